@@ -1,20 +1,17 @@
 package io.metastore.alarm;
 
 import io.metastore.api.etcdserverpb.AlarmMember;
-import io.metastore.engine.Cursor;
-import io.metastore.engine.Direction;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.View;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
  * The rows of alarms in META. Their keys are a prefix, the member id in eight bytes, and the alarm
  * type in one byte; their values are empty. They sort by member, then by type.
  */
-final class AlarmRows {
+public final class AlarmRows {
     static final byte[] EMPTY = {};
 
     private static final byte[] PREFIX = "alarm/".getBytes(StandardCharsets.US_ASCII);
@@ -32,14 +29,8 @@ final class AlarmRows {
     }
 
     /** All alarms in a state, in the order of their rows. */
-    static List<AlarmMember> all(View view) {
-        List<AlarmMember> alarms = new ArrayList<>();
-        try (Cursor rows = view.scan(Keyspace.META, PREFIX, PREFIX_END, Direction.FORWARD)) {
-            while (rows.next()) {
-                alarms.add(decode(rows.key()));
-            }
-        }
-        return List.copyOf(alarms);
+    public static List<AlarmMember> all(View view) {
+        return List.copyOf(view.list(Keyspace.META, PREFIX, PREFIX_END, row -> decode(row.key())));
     }
 
     private static AlarmMember decode(byte[] key) {

@@ -35,11 +35,6 @@ public final class AlarmStore {
         return raised;
     }
 
-    /** The raised alarms in a state, sorted by member and type. */
-    public static List<AlarmMember> raised(View view) {
-        return AlarmRows.all(view);
-    }
-
     /** Whether any member has raised an alarm of this type. */
     public boolean isRaised(AlarmType kind) {
         for (AlarmMember alarm : raised) {

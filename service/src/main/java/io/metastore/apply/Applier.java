@@ -7,7 +7,7 @@ import io.metastore.command.Command;
 import io.metastore.command.LevelRaise;
 import io.metastore.engine.WriteBatch;
 import io.metastore.level.Level;
-import io.metastore.member.MemberStore;
+import io.metastore.member.MemberRows;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.TimeWriter;
 import io.metastore.mvcc.hash.RunningHash;
@@ -243,7 +243,7 @@ public final class Applier {
 
     /** Returns the level afterwards. */
     private LevelRaise raiseLevel(LevelRaise raise, WriteBatch batch) {
-        if (MemberStore.members(batch).stream()
+        if (MemberRows.all(batch).stream()
                 .allMatch(member -> raise.getMemberIdsList().contains(member.getID()))) {
             stores.level().raise(batch, raise.getLevel());
             if (stores.level().isAtLeast(Level.LARGE_STORES)) {

@@ -4,19 +4,17 @@ import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.Event;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.engine.Cursor;
-import io.metastore.engine.Direction;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.WriteBatch;
 import io.metastore.feed.Access;
 import io.metastore.feed.Changes;
 import io.metastore.lease.Lease;
-import io.metastore.lease.LeaseStore;
+import io.metastore.lease.LeaseRows;
 import io.metastore.lease.LeaseWriter;
 import io.metastore.mvcc.TimeWriter;
 import io.metastore.mvcc.WriteTxn;
 import io.metastore.mvcc.row.KeyMetadata;
 import io.metastore.mvcc.row.Revisions;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -111,7 +109,7 @@ public final class ChangeReplay {
         if (id == 0) {
             return;
         }
-        Lease known = LeaseStore.find(batch, id);
+        Lease known = LeaseRows.find(batch, id);
         if (known == null) {
             leases.grant(id, ttlSeconds > 0 ? ttlSeconds : UNKNOWN_TTL_SECONDS);
         } else if (ttlSeconds > 0 && ttlSeconds != known.ttlSeconds()) {
@@ -133,18 +131,13 @@ public final class ChangeReplay {
 
     /** A lease that still has keys was granted after the feed had listed the leases. */
     private void end(long id) {
-        if (leases.exists(id) && LeaseStore.attachedKey(batch, id, new byte[0]) == null) {
+        if (leases.exists(id) && LeaseRows.attachedKey(batch, id, new byte[0]) == null) {
             leases.revoke(id);
         }
     }
 
     private void replace(Access access) {
-        List<byte[]> old = new ArrayList<>();
-        try (Cursor rows = batch.scan(Keyspace.AUTH, new byte[0], null, Direction.FORWARD)) {
-            while (rows.next()) {
-                old.add(rows.key());
-            }
-        }
+        List<byte[]> old = batch.list(Keyspace.AUTH, new byte[0], null, Cursor::key);
         old.forEach(key -> batch.delete(Keyspace.AUTH, key));
         for (Access.Row row : access.getRowsList()) {
             batch.put(Keyspace.AUTH, row.getKey().toByteArray(), row.getValue().toByteArray());

@@ -4,7 +4,7 @@ import io.metastore.auth.AuthState;
 import io.metastore.auth.PermissionCheck;
 import io.metastore.command.Command;
 import io.metastore.engine.View;
-import io.metastore.lease.LeaseStore;
+import io.metastore.lease.LeaseRows;
 
 /**
  * Checks the permissions of a command's author again when the command is applied, because users and
@@ -26,7 +26,7 @@ final class CommandPermissions {
                 new PermissionCheck(
                         state,
                         command.getAuthor(),
-                        (lease, from) -> LeaseStore.attachedKey(view, lease, from));
+                        (lease, from) -> LeaseRows.attachedKey(view, lease, from));
         switch (command.getRequestCase()) {
             case PUT -> access.put(command.getPut());
             case DELETE_RANGE -> access.deleteRange(command.getDeleteRange());

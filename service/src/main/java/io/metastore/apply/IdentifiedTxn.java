@@ -6,7 +6,7 @@ import io.metastore.apply.retries.RetryTable;
 import io.metastore.command.Command;
 import io.metastore.command.IdentifiedAnswer;
 import io.metastore.command.IdentifiedAnswer.Outcome;
-import io.metastore.lease.LeaseStore;
+import io.metastore.lease.LeaseRows;
 import java.util.function.BiFunction;
 
 /**
@@ -21,7 +21,7 @@ final class IdentifiedTxn {
             ApplyContext context,
             RetryTable.Limits limits,
             BiFunction<Command, ApplyContext, Message> dispatch) {
-        long clockMillis = LeaseStore.clockMillis(context.batch());
+        long clockMillis = LeaseRows.clock(context.batch());
         IdentifiedAnswer known =
                 RetryTable.find(context.batch(), command.getIdentity(), clockMillis);
         if (known != null) {

@@ -9,12 +9,10 @@ import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.command.Allowance;
-import io.metastore.engine.Keyspace;
 import io.metastore.engine.View;
 import io.metastore.engine.WriteBatch;
 import io.metastore.mvcc.WriteTxn;
 import io.metastore.mvcc.row.MetaRows;
-import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,17 +47,12 @@ public final class Spending {
 
     /** The costs of all writes of a tenant that had an allowance. Any thread. */
     public static long writtenBytes(View tenant) {
-        return sum(tenant, WRITTEN);
+        return MetaRows.number(tenant, WRITTEN, 0);
     }
 
     /** The values that all such writes in the cluster have kept. Any thread. */
     public static long keptBytes(View cluster) {
-        return sum(cluster, KEPT);
-    }
-
-    private static long sum(View view, byte[] key) {
-        byte[] row = view.get(Keyspace.META, key);
-        return row == null ? 0 : ByteBuffer.wrap(row).getLong();
+        return MetaRows.number(cluster, KEPT, 0);
     }
 
     long revokedBytesMax() {

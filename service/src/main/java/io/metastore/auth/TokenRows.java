@@ -11,6 +11,7 @@ import io.metastore.engine.Direction;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.View;
 import io.metastore.engine.WriteBatch;
+import io.metastore.mvcc.row.MetaRows;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,14 +35,12 @@ final class TokenRows {
     private TokenRows() {}
 
     static long usedMillis(View view, ByteString token) {
-        byte[] row = view.get(Keyspace.META, key(token));
-        return row == null ? 0 : ByteBuffer.wrap(row).getLong();
+        return MetaRows.number(view, key(token), 0);
     }
 
     static void put(WriteBatch batch, AuthTokenUse use) {
         byte[] key = key(use.getToken());
-        byte[] used = ByteBuffer.allocate(Long.BYTES).putLong(use.getUsedUnixMillis()).array();
-        batch.put(Keyspace.META, key, used);
+        MetaRows.put(batch, key, use.getUsedUnixMillis());
         remove(batch, key, CHECKED, use.getExpiredUnixMillis());
     }
 

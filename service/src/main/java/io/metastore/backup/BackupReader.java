@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.BiConsumer;
 
 /**
@@ -123,14 +124,10 @@ public final class BackupReader implements StateSource {
 
     /** The revision that the backup has when it is loaded. Reads the whole history. */
     public long revision() {
-        long revision = Math.max(1, BackupMeta.of(database).compaction().scheduled());
-        BoltBucket history = database.bucket(Buckets.KEY);
-        if (history != null) {
-            for (BoltCursor rows = history.rows(); rows.next(); ) {
-                revision = Math.max(revision, Buckets.mainRevision(rows.key()));
-            }
-        }
-        return revision;
+        var revision = new LongAccumulator(Math::max, 1);
+        revision.accumulate(BackupMeta.of(database).compaction().scheduled());
+        database.visit(Buckets.KEY, (key, value) -> revision.accumulate(Buckets.mainRevision(key)));
+        return revision.get();
     }
 
     /** The names of the tenants in the backup besides "default". */

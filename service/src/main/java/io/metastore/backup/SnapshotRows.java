@@ -1,6 +1,6 @@
 package io.metastore.backup;
 
-import io.metastore.alarm.AlarmStore;
+import io.metastore.alarm.AlarmRows;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.Member;
@@ -13,8 +13,8 @@ import io.metastore.engine.Keyspace;
 import io.metastore.engine.Snapshot;
 import io.metastore.engine.TenantSnapshot;
 import io.metastore.lease.Lease;
-import io.metastore.lease.LeaseStore;
-import io.metastore.member.MemberStore;
+import io.metastore.lease.LeaseRows;
+import io.metastore.member.MemberRows;
 import io.metastore.mvcc.CompactionState;
 import io.metastore.standby.StandbyStore;
 import io.metastore.tenant.TenantStore;
@@ -62,7 +62,7 @@ final class SnapshotRows implements BoltSource {
     private void writeAlarms(BoltRows rows) throws IOException {
         rows.bucket(Buckets.text(Buckets.ALARM));
         List<byte[]> keys =
-                AlarmStore.raised(snapshot).stream()
+                AlarmRows.all(snapshot).stream()
                         .map(AlarmMember::toByteArray)
                         .sorted(Arrays::compareUnsigned)
                         .toList();
@@ -97,13 +97,13 @@ final class SnapshotRows implements BoltSource {
 
     private void writeLeases(BoltRows rows) throws IOException {
         rows.bucket(Buckets.text(Buckets.LEASE));
-        long clockMillis = LeaseStore.clockMillis(snapshot);
+        long clockMillis = LeaseRows.clock(snapshot);
         // The clock of a tenant moves only with its own commands.
         if (snapshot instanceof TenantSnapshot tenant
                 && StandbyStore.read(tenant).getMode() == Mode.PRIMARY) {
             clockMillis = Math.max(clockMillis, TenantStore.clockMillis(tenant.cluster()));
         }
-        for (Lease lease : LeaseStore.all(snapshot)) {
+        for (Lease lease : LeaseRows.all(snapshot)) {
             StoredLease stored =
                     StoredLease.newBuilder()
                             .setId(lease.id())
@@ -121,7 +121,7 @@ final class SnapshotRows implements BoltSource {
     }
 
     private List<Member> members() {
-        return snapshot instanceof TenantSnapshot ? List.of() : MemberStore.members(snapshot);
+        return snapshot instanceof TenantSnapshot ? List.of() : MemberRows.all(snapshot);
     }
 
     private void writeMembers(BoltRows rows) throws IOException {

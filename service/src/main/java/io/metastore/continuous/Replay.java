@@ -23,7 +23,7 @@ import io.metastore.feed.Changes;
 import io.metastore.feed.SegmentHeader;
 import io.metastore.jdk.ProgressListener;
 import io.metastore.lease.Lease;
-import io.metastore.lease.LeaseStore;
+import io.metastore.lease.LeaseRows;
 import io.metastore.lease.LeaseWriter;
 import io.metastore.mvcc.Compactor;
 import io.metastore.mvcc.MvccStore;
@@ -268,7 +268,7 @@ public final class Replay implements StateSource {
 
     /** Alarms were those of other members, and the owners of leases need time to come back. */
     private static void startAfresh(Engine engine, StateStores stores) {
-        List<Lease> leases = LeaseStore.all(engine);
+        List<Lease> leases = LeaseRows.all(engine);
         for (int from = 0; from <= leases.size(); from += ROWS_AT_ONCE) {
             try (WriteBatch batch = engine.begin()) {
                 stores.alarms().raised().forEach(alarm -> stores.alarms().clear(batch, alarm));

@@ -1,6 +1,6 @@
 package io.metastore.datadir;
 
-import io.metastore.alarm.AlarmStore;
+import io.metastore.alarm.AlarmRows;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.api.tenant.TenantPlace;
@@ -42,7 +42,7 @@ public record RestoredState(
                 store.revision(),
                 store.compactRevision(),
                 engine.count(Keyspace.LATEST, new byte[0], null),
-                AlarmStore.raised(engine).stream()
+                AlarmRows.all(engine).stream()
                         .map(AlarmMember::getAlarm)
                         .distinct()
                         .sorted()

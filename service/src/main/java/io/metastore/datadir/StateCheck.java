@@ -11,6 +11,7 @@ import io.metastore.engine.TenantView;
 import io.metastore.engine.View;
 import io.metastore.jdk.ProgressListener;
 import io.metastore.lease.LeaseCheck;
+import io.metastore.member.MemberRows;
 import io.metastore.member.MemberStore;
 import io.metastore.mvcc.HistoryCheck;
 import io.metastore.mvcc.row.Records;
@@ -98,7 +99,7 @@ final class StateCheck implements HistoryCheck.CheckListener {
     }
 
     private void checkMembers(@Nullable DataOwner owner) {
-        List<Member> members = MemberStore.members(view);
+        List<Member> members = MemberRows.all(view);
         long cluster = MemberStore.clusterId(view);
         if (owner == null || (members.isEmpty() && cluster == 0)) {
             return;
@@ -112,7 +113,7 @@ final class StateCheck implements HistoryCheck.CheckListener {
         }
         // A member that has joined also applies the entries from before it was added.
         if (!owner.getJoined()
-                && !MemberStore.isRemoved(view, owner.getMemberId())
+                && !MemberRows.isRemoved(view, owner.getMemberId())
                 && members.stream().noneMatch(member -> member.getID() == owner.getMemberId())) {
             findings.problem(
                     "member %s, whose directory this is, is not among the members"
@@ -122,7 +123,7 @@ final class StateCheck implements HistoryCheck.CheckListener {
 
     /** Whether no entry can be committed without the disk of this member. */
     boolean isOnlyVoter(DataOwner owner) {
-        return MemberStore.members(view).stream()
+        return MemberRows.all(view).stream()
                 .filter(member -> !member.getIsLearner())
                 .map(Member::getID)
                 .toList()

@@ -1,5 +1,8 @@
 package io.metastore.engine;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Ordered reads of a state. Keys compare as unsigned bytes. */
@@ -21,6 +24,18 @@ public interface View {
      * @param to the exclusive upper bound, or null for none
      */
     Cursor scan(Keyspace keyspace, byte[] from, byte @Nullable [] to, Direction direction);
+
+    /** What a function reads from each row with {@code from <= key < to}, in ascending order. */
+    default <T> List<T> list(
+            Keyspace keyspace, byte[] from, byte @Nullable [] to, Function<Cursor, T> read) {
+        List<T> all = new ArrayList<>();
+        try (Cursor rows = scan(keyspace, from, to, Direction.FORWARD)) {
+            while (rows.next()) {
+                all.add(read.apply(rows));
+            }
+        }
+        return all;
+    }
 
     /** The number of rows with {@code from <= key < to}. Some engines know it without a scan. */
     default long count(Keyspace keyspace, byte[] from, byte @Nullable [] to) {

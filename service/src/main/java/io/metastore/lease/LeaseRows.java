@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * expiry. Each attached key has an empty row after that of its lease, whose key is the lease id
  * followed by the user key. User keys are never empty, so the two kinds of rows cannot collide.
  */
-final class LeaseRows {
+public final class LeaseRows {
     static final byte[] CLOCK = "lease-clock".getBytes(StandardCharsets.US_ASCII);
     static final byte[] EMPTY = {};
     private static final int ID_BYTES = Long.BYTES;
@@ -49,21 +49,22 @@ final class LeaseRows {
         return new Lease(ByteBuffer.wrap(key).getLong(), row.getLong(), row.getLong());
     }
 
-    static @Nullable Lease find(View view, long id) {
+    /** Returns a lease in a state, or null if it does not exist. */
+    public static @Nullable Lease find(View view, long id) {
         byte[] key = leaseKey(id);
         byte[] value = view.get(Keyspace.LEASE, key);
         return value == null ? null : decode(key, value);
     }
 
     /** The first lease whose unsigned id is not less than {@code from}, or null. */
-    static @Nullable Lease next(View view, long from) {
+    public static @Nullable Lease next(View view, long from) {
         try (Cursor cursor = view.scan(Keyspace.LEASE, leaseKey(from), null, Direction.FORWARD)) {
             return cursor.next() ? decode(cursor.key(), cursor.value()) : null;
         }
     }
 
     /** The user keys attached to a lease, ascending. */
-    static List<byte[]> attachedKeys(View view, long id) {
+    public static List<byte[]> attachedKeys(View view, long id) {
         List<byte[]> keys = new ArrayList<>();
         visitKeys(view, id, keys::add);
         return keys;
@@ -72,7 +73,7 @@ final class LeaseRows {
     /**
      * Passes the user keys attached to a lease to the visitor, ascending, until it returns false.
      */
-    static void visitKeys(View view, long id, Predicate<byte[]> visitor) {
+    public static void visitKeys(View view, long id, Predicate<byte[]> visitor) {
         byte[] first = attachmentKey(id, new byte[1]);
         byte[] end = id == -1L ? null : leaseKey(id + 1);
         try (Cursor cursor = view.scan(Keyspace.LEASE, first, end, Direction.FORWARD)) {
@@ -94,7 +95,7 @@ final class LeaseRows {
     }
 
     /** The first user key attached to a lease that is not less than {@code from}, or null. */
-    static byte @Nullable [] attachedKey(View view, long id, byte[] from) {
+    public static byte @Nullable [] attachedKey(View view, long id, byte[] from) {
         byte[] first = attachmentKey(id, from.length == 0 ? new byte[1] : from);
         byte[] end = id == -1L ? null : leaseKey(id + 1);
         try (Cursor cursor = view.scan(Keyspace.LEASE, first, end, Direction.FORWARD)) {
@@ -102,8 +103,8 @@ final class LeaseRows {
         }
     }
 
-    /** All leases in a state, in the order of their rows. */
-    static List<Lease> all(View view) {
+    /** All leases in a state, in ascending order of their unsigned ids. */
+    public static List<Lease> all(View view) {
         List<Lease> leases = new ArrayList<>();
         try (Cursor cursor = view.scan(Keyspace.LEASE, EMPTY, null, Direction.FORWARD)) {
             while (cursor.next()) {
@@ -115,7 +116,8 @@ final class LeaseRows {
         return leases;
     }
 
-    static long clock(View view) {
+    /** The lease clock in a state. */
+    public static long clock(View view) {
         byte[] value = view.get(Keyspace.META, CLOCK);
         return value == null ? 0 : ByteBuffer.wrap(value).getLong();
     }

@@ -1,14 +1,12 @@
 package io.metastore.lease;
 
 import io.metastore.engine.Engine;
-import io.metastore.engine.View;
 import io.metastore.engine.WriteBatch;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,47 +79,6 @@ public final class LeaseStore {
     /** All leases, earliest expiry first. The iteration is weakly consistent. */
     public Iterable<Lease> leases() {
         return byExpiry;
-    }
-
-    /** Returns a lease in a state, or null if it does not exist. */
-    public static @Nullable Lease find(View view, long id) {
-        return LeaseRows.find(view, id);
-    }
-
-    /** The first lease in a state whose unsigned id is not less than {@code from}, or null. */
-    public static @Nullable Lease next(View view, long from) {
-        return LeaseRows.next(view, from);
-    }
-
-    /** All leases in a state, in ascending order of their unsigned ids. */
-    public static List<Lease> all(View view) {
-        return LeaseRows.all(view);
-    }
-
-    /** The lease clock in a state. */
-    public static long clockMillis(View view) {
-        return LeaseRows.clock(view);
-    }
-
-    /** The user keys attached to a lease in a state, in ascending order. */
-    public static List<byte[]> attachedKeys(View view, long id) {
-        return LeaseRows.attachedKeys(view, id);
-    }
-
-    /**
-     * Passes the user keys attached to a lease in a state to the visitor, ascending, until it
-     * returns false.
-     */
-    public static void visitKeys(View view, long id, Predicate<byte[]> visitor) {
-        LeaseRows.visitKeys(view, id, visitor);
-    }
-
-    /**
-     * The first user key attached to a lease in a state that is not less than {@code from}, or
-     * null.
-     */
-    public static byte @Nullable [] attachedKey(View view, long id, byte[] from) {
-        return LeaseRows.attachedKey(view, id, from);
     }
 
     /** Invariant: the set has the same leases as the rows. One that it lacks would never expire. */

@@ -3,34 +3,25 @@ package io.metastore.member;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.command.LastReplacement;
-import io.metastore.engine.Cursor;
-import io.metastore.engine.Direction;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.View;
 import io.metastore.engine.WriteBatch;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of members: one row per member, and a marker in META for each removed member. */
-final class MemberRows {
+public final class MemberRows {
     private static final byte[] REMOVED = "removed/".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] REPLACEMENT = "replacement".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] NOTHING = {};
 
     private MemberRows() {}
 
-    /** The members, in ascending order of their ids. */
-    static List<Member> all(View view) {
-        List<Member> members = new ArrayList<>();
-        try (Cursor rows = view.scan(Keyspace.MEMBER, NOTHING, null, Direction.FORWARD)) {
-            while (rows.next()) {
-                members.add(decode(rows.value()));
-            }
-        }
-        return members;
+    /** The members, in ascending order of their ids. Fails if a row is damaged. */
+    public static List<Member> all(View view) {
+        return view.list(Keyspace.MEMBER, NOTHING, null, row -> decode(row.value()));
     }
 
     static @Nullable Member find(View view, long id) {
@@ -47,7 +38,7 @@ final class MemberRows {
         batch.put(Keyspace.META, removedKey(id), NOTHING);
     }
 
-    static boolean isRemoved(View view, long id) {
+    public static boolean isRemoved(View view, long id) {
         return view.get(Keyspace.META, removedKey(id)) != null;
     }
 

@@ -69,20 +69,6 @@ public final class MemberStore {
         return row == null ? 0 : ByteBuffer.wrap(row).getLong();
     }
 
-    /**
-     * The members in a state.
-     *
-     * @throws IllegalStateException if a row is damaged
-     */
-    public static List<Member> members(View view) {
-        return MemberRows.all(view);
-    }
-
-    /** Whether a member has been removed from the cluster in a state. */
-    public static boolean isRemoved(View view, long id) {
-        return MemberRows.isRemoved(view, id);
-    }
-
     /** Returns the members, and whether the member {@code id} was removed, from the same state. */
     public MemberView view(long id) {
         try (Snapshot snapshot = engine.snapshot()) {

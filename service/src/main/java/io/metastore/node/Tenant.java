@@ -11,7 +11,7 @@ import io.metastore.apply.retries.RetryTable;
 import io.metastore.auth.AuthStore;
 import io.metastore.command.TenantRecord;
 import io.metastore.engine.Snapshot;
-import io.metastore.lease.LeaseStore;
+import io.metastore.lease.LeaseRows;
 import io.metastore.level.Level;
 import io.metastore.metrics.Buckets;
 import io.metastore.metrics.Meters;
@@ -488,7 +488,7 @@ public final class Tenant {
     /** A page of the writes that it remembers for {@link #repeatableWrites}. Blocks. */
     public ListRepeatableWritesResponse rememberedWrites(long from) {
         try (Snapshot state = stores.engine().snapshot()) {
-            var page = RetryTable.page(state, from, LeaseStore.clockMillis(state));
+            var page = RetryTable.page(state, from, LeaseRows.clock(state));
             return page.getMore() ? page : AuthStore.withTokens(page, state);
         }
     }

@@ -7,18 +7,17 @@ import io.metastore.api.admin.FollowedTenants;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.engine.Cursor;
-import io.metastore.engine.Direction;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.View;
 import io.metastore.engine.WriteBatch;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * The mode of the cluster, and the imports that wait for their last part. Only the apply thread
@@ -134,22 +133,12 @@ public final class StandbyStore {
 
     /** All parts, in order. */
     public static ByteString parts(View view) {
-        List<ByteString> parts = new ArrayList<>();
-        try (Cursor rows = view.scan(Keyspace.META, PARTS, PARTS_END, Direction.FORWARD)) {
-            while (rows.next()) {
-                parts.add(UnsafeByteOperations.unsafeWrap(rows.value()));
-            }
-        }
-        return ByteString.copyFrom(parts);
+        Function<Cursor, ByteString> part = row -> UnsafeByteOperations.unsafeWrap(row.value());
+        return ByteString.copyFrom(view.list(Keyspace.META, PARTS, PARTS_END, part));
     }
 
     public static void deleteParts(WriteBatch batch) {
-        List<byte[]> keys = new ArrayList<>();
-        try (Cursor rows = batch.scan(Keyspace.META, PARTS, PARTS_END, Direction.FORWARD)) {
-            while (rows.next()) {
-                keys.add(rows.key());
-            }
-        }
+        List<byte[]> keys = batch.list(Keyspace.META, PARTS, PARTS_END, Cursor::key);
         keys.forEach(key -> batch.delete(Keyspace.META, key));
     }
 }

@@ -12,6 +12,7 @@ import io.metastore.engine.SnapshotSource;
 import io.metastore.engine.memory.MemoryEngine;
 import io.metastore.engine.rocksdb.RocksDbEngine;
 import io.metastore.lease.Lease;
+import io.metastore.lease.LeaseRows;
 import io.metastore.lease.LeaseStore;
 import io.metastore.mvcc.row.KeyMetadata;
 import java.nio.charset.StandardCharsets;
@@ -123,7 +124,7 @@ final class ApplierDeterminismTest {
                 StreamSupport.stream(fixture.leases.leases().spliterator(), false).toList();
         Map<Long, List<String>> byLeases = new HashMap<>();
         for (Lease lease : leases) {
-            assertThat(LeaseStore.find(fixture.engine, lease.id())).isEqualTo(lease);
+            assertThat(LeaseRows.find(fixture.engine, lease.id())).isEqualTo(lease);
             List<String> keys = fixture.attached(lease.id());
             if (!keys.isEmpty()) {
                 byLeases.put(lease.id(), keys);

@@ -14,6 +14,7 @@ import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.WriteBatch;
 import io.metastore.engine.memory.MemoryEngine;
+import io.metastore.lease.LeaseRows;
 import io.metastore.lease.LeaseStore;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.MvccStore;
@@ -116,7 +117,7 @@ final class ApplyFixture {
     }
 
     List<String> attached(long lease) {
-        return LeaseStore.attachedKeys(engine, lease).stream()
+        return LeaseRows.attachedKeys(engine, lease).stream()
                 .map(key -> new String(key, StandardCharsets.UTF_8))
                 .toList();
     }

@@ -14,7 +14,7 @@ import io.metastore.api.etcdserverpb.LeaseGrantResponse;
 import io.metastore.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.metastore.api.etcdserverpb.LeaseRevokeResponse;
 import io.metastore.engine.Keyspace;
-import io.metastore.lease.LeaseStore;
+import io.metastore.lease.LeaseRows;
 import io.metastore.mvcc.Change;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -63,7 +63,7 @@ final class LeaseApplierTest {
         fixture.applyAt(10_000, tick());
 
         assertThat(fixture.refusal(grant(7, 600))).isEqualTo(EtcdError.LEASE_EXISTS);
-        assertThat(LeaseStore.find(fixture.engine, 7).expiryMillis()).isEqualTo(60_000);
+        assertThat(LeaseRows.find(fixture.engine, 7).expiryMillis()).isEqualTo(60_000);
     }
 
     @Test
@@ -103,7 +103,7 @@ final class LeaseApplierTest {
         fixture.applyAt(1_000, keepAlive(1));
 
         assertThat(fixture.leases.clockMillis()).isEqualTo(5_000);
-        assertThat(LeaseStore.find(fixture.engine, 1).expiryMillis()).isEqualTo(15_000);
+        assertThat(LeaseRows.find(fixture.engine, 1).expiryMillis()).isEqualTo(15_000);
     }
 
     @Test

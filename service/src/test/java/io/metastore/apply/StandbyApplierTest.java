@@ -24,7 +24,7 @@ import io.metastore.feed.GrantedLease;
 import io.metastore.feed.HistoryRow;
 import io.metastore.feed.ImportStep;
 import io.metastore.lease.Lease;
-import io.metastore.lease.LeaseStore;
+import io.metastore.lease.LeaseRows;
 import io.metastore.mvcc.TimeReader;
 import io.metastore.standby.StandbyStore;
 import java.io.IOException;
@@ -138,7 +138,7 @@ final class StandbyApplierTest {
         assertThat(member.leases.clockMillis()).isZero();
         member.applyAt(1_000_000, command(Action.PROMOTE, state().getEpoch()), expiry);
 
-        assertThat(LeaseStore.find(member.engine, 5)).isEqualTo(new Lease(5, 60, 1_060_000));
+        assertThat(LeaseRows.find(member.engine, 5)).isEqualTo(new Lease(5, 60, 1_060_000));
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.metastore.Seeds;
+import io.metastore.alarm.AlarmRows;
 import io.metastore.alarm.AlarmStore;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.AlarmType;
@@ -18,6 +19,7 @@ import io.metastore.engine.Keyspace;
 import io.metastore.engine.Snapshot;
 import io.metastore.engine.WriteBatch;
 import io.metastore.engine.memory.MemoryEngine;
+import io.metastore.lease.LeaseRows;
 import io.metastore.lease.LeaseStore;
 import io.metastore.mvcc.CompactionState;
 import io.metastore.mvcc.MvccStore;
@@ -63,9 +65,9 @@ final class BackupRoundTripTest {
                     assertThat(CompactionState.of(loaded)).isEqualTo(compaction);
                     assertThat(new MvccStore(loaded).revision())
                             .isEqualTo(new MvccStore(engine).revision());
-                    assertThat(LeaseStore.attachedKeys(loaded, States.LEASE))
+                    assertThat(LeaseRows.attachedKeys(loaded, States.LEASE))
                             .containsExactlyElementsOf(
-                                    LeaseStore.attachedKeys(engine, States.LEASE));
+                                    LeaseRows.attachedKeys(engine, States.LEASE));
                     assertThat(status(file).totalKeys())
                             .isEqualTo(States.rows(engine, Keyspace.LATEST).size());
                     unfinishedCompactions.add(compaction.scheduled() != compaction.finished());
@@ -114,9 +116,9 @@ final class BackupRoundTripTest {
         Engine loaded = States.load(file);
 
         long millisUsed = 399;
-        assertThat(LeaseStore.find(loaded, States.LEASE).remainingMillis(0))
+        assertThat(LeaseRows.find(loaded, States.LEASE).remainingMillis(0))
                 .isBetween(600_000 - millisUsed, 600_000L);
-        assertThat(LeaseStore.find(loaded, -1).ttlSeconds()).isEqualTo(5);
+        assertThat(LeaseRows.find(loaded, -1).ttlSeconds()).isEqualTo(5);
     }
 
     @Test
@@ -129,7 +131,7 @@ final class BackupRoundTripTest {
         Path file = directory.resolve("file");
         States.back(engine, file);
 
-        assertThat(LeaseStore.find(States.load(file), States.LEASE).remainingMillis(0))
+        assertThat(LeaseRows.find(States.load(file), States.LEASE).remainingMillis(0))
                 .isEqualTo(1000);
     }
 
@@ -150,7 +152,7 @@ final class BackupRoundTripTest {
 
         Engine loaded = States.load(file);
 
-        assertThat(AlarmStore.raised(loaded)).containsExactly(alarm);
+        assertThat(AlarmRows.all(loaded)).containsExactly(alarm);
         assertThat(States.rows(loaded, Keyspace.AUTH))
                 .isEqualTo(States.rows(engine, Keyspace.AUTH))
                 .hasSize(3);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.metastore.alarm.AlarmStore;
+import io.metastore.alarm.AlarmRows;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.api.etcdserverpb.RangeRequest;
@@ -14,7 +14,7 @@ import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.memory.MemoryEngine;
 import io.metastore.lease.Lease;
-import io.metastore.lease.LeaseStore;
+import io.metastore.lease.LeaseRows;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.CompactionState;
 import io.metastore.mvcc.MvccStore;
@@ -106,16 +106,16 @@ final class EtcdBackupTest {
         Engine engine = loaded(fixture);
 
         List<String> notes = fixture.notes("lease");
-        assertThat(LeaseStore.all(engine)).hasSameSizeAs(notes).hasSize(3);
-        assertThat(LeaseStore.clockMillis(engine)).isZero();
+        assertThat(LeaseRows.all(engine)).hasSameSizeAs(notes).hasSize(3);
+        assertThat(LeaseRows.clock(engine)).isZero();
         for (String note : notes) {
             Matcher words = LEASE.matcher(note);
             assertThat(words.matches()).isTrue();
             long id = Long.parseUnsignedLong(words.group(1), 16);
-            Lease lease = LeaseStore.find(engine, id);
+            Lease lease = LeaseRows.find(engine, id);
             long ttlSeconds = Long.parseLong(words.group(2));
             assertThat(lease).isEqualTo(new Lease(id, ttlSeconds, ttlSeconds * 1000));
-            assertThat(LeaseStore.attachedKeys(engine, id))
+            assertThat(LeaseRows.attachedKeys(engine, id))
                     .extracting(key -> new String(key, UTF_8))
                     .containsExactlyElementsOf(
                             Arrays.stream(words.group(4).split(" "))
@@ -133,7 +133,7 @@ final class EtcdBackupTest {
         Engine engine = loaded(fixture);
 
         long member = Long.parseUnsignedLong(fixture.notes("member").get(0));
-        assertThat(AlarmStore.raised(engine))
+        assertThat(AlarmRows.all(engine))
                 .containsExactly(
                         AlarmMember.newBuilder()
                                 .setMemberID(member)

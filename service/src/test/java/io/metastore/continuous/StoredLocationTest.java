@@ -9,7 +9,7 @@ import io.metastore.auth.AuthStore;
 import io.metastore.backup.RestoreOptions;
 import io.metastore.engine.memory.MemoryEngine;
 import io.metastore.lease.Lease;
-import io.metastore.lease.LeaseStore;
+import io.metastore.lease.LeaseRows;
 import io.metastore.mvcc.MvccStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,8 +62,8 @@ class StoredLocationTest {
                             tuple("/config/b", "2", 4L, 1L, LEASE),
                             tuple("/config/old", "0", 2L, 1L, 0L));
             assertThat(store.compactRevision()).isEqualTo(3);
-            assertThat(LeaseStore.all(engine)).containsExactly(new Lease(LEASE, 600, 600_000));
-            assertThat(LeaseStore.attachedKeys(engine, LEASE)).hasSize(1);
+            assertThat(LeaseRows.all(engine)).containsExactly(new Lease(LEASE, 600, 600_000));
+            assertThat(LeaseRows.attachedKeys(engine, LEASE)).hasSize(1);
             assertThat(new AuthStore(engine).state().role("reader")).isNotNull();
         }
     }

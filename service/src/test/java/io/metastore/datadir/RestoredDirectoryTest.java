@@ -16,6 +16,7 @@ import io.metastore.engine.SnapshotFile;
 import io.metastore.engine.WriteBatch;
 import io.metastore.engine.memory.MemoryEngine;
 import io.metastore.engine.rocksdb.RocksDbEngine;
+import io.metastore.lease.LeaseRows;
 import io.metastore.lease.LeaseStore;
 import io.metastore.level.Level;
 import io.metastore.mvcc.MvccStore;
@@ -144,7 +145,7 @@ class RestoredDirectoryTest {
                 RocksDbEngine.openTemporary(directory.resolve("engine"), MemberFiles.METADATA)) {
             engine.restore(MemberFiles.SNAPSHOTS.open(state));
             assertThat(engine.sizeBytes() / (double) (keys * valueBytes)).isBetween(1.0, 1.5);
-            assertThat(LeaseStore.attachedKeys(engine, LEASE)).hasSize(keys / 2);
+            assertThat(LeaseRows.attachedKeys(engine, LEASE)).hasSize(keys / 2);
         }
     }
 

@@ -93,9 +93,9 @@ final class LeaseStoreTest {
 
         List<byte[]> revoked = write(w -> w.revoke(7));
         assertThat(revoked).containsExactly(A, B);
-        assertThat(LeaseStore.find(engine, 7)).isNull();
-        assertThat(LeaseStore.attachedKeys(engine, 7)).isEmpty();
-        assertThat(LeaseStore.attachedKeys(engine, -1)).containsExactly(B);
+        assertThat(LeaseRows.find(engine, 7)).isNull();
+        assertThat(LeaseRows.attachedKeys(engine, 7)).isEmpty();
+        assertThat(LeaseRows.attachedKeys(engine, -1)).containsExactly(B);
         assertThatThrownBy(() -> write(w -> w.revoke(7)))
                 .hasMessage(EtcdError.LEASE_NOT_FOUND.message());
     }
@@ -119,7 +119,7 @@ final class LeaseStoreTest {
 
         assertThat(reopened.clockMillis()).isEqualTo(25_000);
         assertThat(reopened.leases()).containsExactly(new Lease(7, 60, 65_000));
-        assertThat(LeaseStore.find(engine, 7).remainingMillis(25_000)).isEqualTo(40_000);
+        assertThat(LeaseRows.find(engine, 7).remainingMillis(25_000)).isEqualTo(40_000);
     }
 
     private static LeaseWriter moveClock(LeaseWriter writer, long millis) {

@@ -19,7 +19,7 @@ import io.metastore.engine.TenantSizes;
 import io.metastore.engine.TenantUsage;
 import io.metastore.engine.TenantView;
 import io.metastore.engine.memory.MemoryEngine;
-import io.metastore.lease.LeaseStore;
+import io.metastore.lease.LeaseRows;
 import io.metastore.node.access.Caller;
 import io.metastore.tenant.TenantStore;
 import java.io.IOException;
@@ -142,7 +142,7 @@ class TenantsTest {
                 .ignoringFields("storedBytes")
                 .isEqualTo(TenantSizes.recount(engine, 1));
         assertThat(
-                        LeaseStore.find(new TenantView(restored, 1), 1)
+                        LeaseRows.find(new TenantView(restored, 1), 1)
                                 .remainingMillis(TenantStore.clockMillis(restored)))
                 .isEqualTo(6_000);
         assertThat(TenantStore.read(restored).history().getLastNumber()).isEqualTo(2);

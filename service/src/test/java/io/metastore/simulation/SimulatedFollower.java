@@ -20,7 +20,7 @@ import io.metastore.feed.BaseStart;
 import io.metastore.feed.Changes;
 import io.metastore.feed.HistoryRow;
 import io.metastore.feed.ImportStep;
-import io.metastore.lease.LeaseStore;
+import io.metastore.lease.LeaseRows;
 import io.metastore.mvcc.row.KeyRange;
 import io.metastore.mvcc.row.MetaRows;
 import io.metastore.node.access.Caller;
@@ -186,7 +186,7 @@ final class SimulatedFollower {
         try (Snapshot state = source.snapshot();
                 Cursor rows = state.scan(Keyspace.HISTORY, new byte[0], null, Direction.FORWARD)) {
             var leases = Changes.newBuilder().setAllLeases(true);
-            LeaseStore.all(state)
+            LeaseRows.all(state)
                     .forEach(
                             lease ->
                                     leases.addLeasesBuilder()

@@ -7,7 +7,7 @@ import io.metastore.api.admin.ChangeModeRequest;
 import io.metastore.api.admin.ChangeModeRequest.Action;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.mvccpb.KeyValue;
-import io.metastore.lease.LeaseStore;
+import io.metastore.lease.LeaseRows;
 import io.metastore.mvcc.Change;
 import io.metastore.mvcc.HistoryRequest;
 import io.metastore.mvcc.MvccStore;
@@ -92,7 +92,7 @@ final class StandbySite implements Script {
         for (KeyValue key : keys(store)) {
             assertThat(
                             key.getLease() == 0
-                                    || LeaseStore.attachedKeys(member.engine(), key.getLease())
+                                    || LeaseRows.attachedKeys(member.engine(), key.getLease())
                                             .stream()
                                             .map(ByteString::copyFrom)
                                             .anyMatch(key.getKey()::equals))

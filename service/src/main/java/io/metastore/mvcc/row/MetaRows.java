@@ -62,7 +62,7 @@ public final class MetaRows {
         batch.put(Keyspace.META, name, BigEndian.of(number));
     }
 
-    private static long number(View view, byte[] name, long absent) {
+    public static long number(View view, byte[] name, long absent) {
         byte[] row = view.get(Keyspace.META, name);
         return row == null ? absent : BigEndian.get(row, 0);
     }

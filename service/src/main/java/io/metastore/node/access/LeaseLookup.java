@@ -3,7 +3,7 @@ package io.metastore.node.access;
 import io.metastore.auth.LeaseKeys;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Snapshot;
-import io.metastore.lease.LeaseStore;
+import io.metastore.lease.LeaseRows;
 import java.util.concurrent.Executor;
 
 /**
@@ -18,10 +18,10 @@ public record LeaseLookup(LeaseKeys brief, LeaseKeys whole, Executor workers) {
         return new LeaseLookup(
                 (lease, from) -> {
                     try (Snapshot state = engine.briefSnapshot()) {
-                        return LeaseStore.attachedKey(state, lease, from);
+                        return LeaseRows.attachedKey(state, lease, from);
                     }
                 },
-                (lease, from) -> LeaseStore.attachedKey(engine, lease, from),
+                (lease, from) -> LeaseRows.attachedKey(engine, lease, from),
                 workers);
     }
 }

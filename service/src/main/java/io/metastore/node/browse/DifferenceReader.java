@@ -2,7 +2,7 @@ package io.metastore.node.browse;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
-import io.metastore.lease.LeaseStore;
+import io.metastore.lease.LeaseRows;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.ReadTxn;
 import io.metastore.mvcc.row.KeyRange;
@@ -82,7 +82,7 @@ final class DifferenceReader {
     /** A key that had a lease gets that one, or else keeps its present one. */
     private long lease(KeyValue past, long present) {
         long old = past.getLease();
-        return old == 0 || LeaseStore.find(txn.view(), old) != null ? old : present;
+        return old == 0 || LeaseRows.find(txn.view(), old) != null ? old : present;
     }
 
     private void add(Difference difference) {

@@ -1,7 +1,6 @@
 package io.metastore.node.kv;
 
 import io.metastore.api.EtcdError;
-import io.metastore.api.EtcdException;
 import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.etcdserverpb.TxnResponse;
 import io.metastore.apply.retries.RetryTable;
@@ -10,7 +9,7 @@ import io.metastore.command.IdentifiedAnswer.Outcome;
 import io.metastore.command.RequestIdentity;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Snapshot;
-import io.metastore.lease.LeaseStore;
+import io.metastore.lease.LeaseRows;
 import io.metastore.metrics.Meters;
 import io.metastore.node.access.Caller;
 import io.metastore.node.replication.Headers;
@@ -86,7 +85,7 @@ public final class RepeatableWrites {
     private CompletionStage<IdentifiedAnswer> earlier(
             RequestIdentity identity, Throwable failure, Caller caller) {
         Throwable cause = Failures.cause(failure);
-        if (!(cause instanceof EtcdException known) || known.error() != EtcdError.NO_SPACE) {
+        if (!Failures.is(cause, EtcdError.NO_SPACE)) {
             return CompletableFuture.failedFuture(cause);
         }
         return reads.linearizable(caller.executor(), caller.trace())
@@ -101,7 +100,7 @@ public final class RepeatableWrites {
 
     private @Nullable IdentifiedAnswer find(RequestIdentity identity) {
         try (Snapshot snapshot = engine.snapshot()) {
-            return RetryTable.find(snapshot, identity, LeaseStore.clockMillis(snapshot));
+            return RetryTable.find(snapshot, identity, LeaseRows.clock(snapshot));
         }
     }
 
@@ -123,7 +122,7 @@ public final class RepeatableWrites {
 
     private long rememberedSeconds() {
         try (Snapshot snapshot = engine.snapshot()) {
-            return RetryTable.shortenedSeconds(snapshot, LeaseStore.clockMillis(snapshot));
+            return RetryTable.shortenedSeconds(snapshot, LeaseRows.clock(snapshot));
         }
     }
 }

@@ -7,7 +7,7 @@ import io.metastore.auth.PermissionCheck;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Snapshot;
 import io.metastore.lease.Lease;
-import io.metastore.lease.LeaseStore;
+import io.metastore.lease.LeaseRows;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.node.access.Caller;
 import io.metastore.node.browse.PageBudget;
@@ -56,7 +56,7 @@ public final class LeasePages {
         long next = request.from();
         try (Snapshot state = engine.snapshot()) {
             for (int seen = 0; seen < request.limit() && !budget.isUsedUp(); seen++) {
-                Lease lease = LeaseStore.next(state, next);
+                Lease lease = LeaseRows.next(state, next);
                 if (lease == null) {
                     return new LeasePage(revision, shown, 0, restricted);
                 }
@@ -79,7 +79,7 @@ public final class LeasePages {
         List<ByteString> keys = new ArrayList<>();
         boolean[] more = {false};
         if (wanted) {
-            LeaseStore.visitKeys(
+            LeaseRows.visitKeys(
                     state,
                     lease.id(),
                     key -> {

@@ -8,6 +8,7 @@ import io.metastore.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Snapshot;
 import io.metastore.lease.Lease;
+import io.metastore.lease.LeaseRows;
 import io.metastore.lease.LeaseStore;
 import io.metastore.node.replication.Headers;
 import io.metastore.node.replication.LeaseClock;
@@ -36,7 +37,7 @@ public final class LeaseReader {
     }
 
     boolean isEnding(long id) {
-        Lease lease = LeaseStore.find(engine, id);
+        Lease lease = LeaseRows.find(engine, id);
         return lease != null && lease.isEnding();
     }
 
@@ -71,14 +72,14 @@ public final class LeaseReader {
                         .setHeader(headers.current())
                         .setID(request.getID());
         try (Snapshot snapshot = engine.snapshot()) {
-            Lease lease = LeaseStore.find(snapshot, request.getID());
+            Lease lease = LeaseRows.find(snapshot, request.getID());
             if (lease == null) {
                 return response.setTTL(-1).build();
             }
             long remainingMillis = lease.remainingMillis(clock.nowMillis());
             response.setTTL(Math.max(0, remainingMillis / 1000)).setGrantedTTL(lease.ttlSeconds());
             if (request.getKeys()) {
-                LeaseStore.attachedKeys(snapshot, lease.id())
+                LeaseRows.attachedKeys(snapshot, lease.id())
                         .forEach(key -> response.addKeys(UnsafeByteOperations.unsafeWrap(key)));
             }
             return response.build();

@@ -8,7 +8,7 @@ import io.metastore.api.v3lockpb.LockRequest;
 import io.metastore.api.v3lockpb.LockResponse;
 import io.metastore.auth.AuthStore;
 import io.metastore.command.Author;
-import io.metastore.lease.LeaseStore;
+import io.metastore.lease.LeaseRows;
 import io.metastore.node.ReplicaFixture;
 import io.metastore.node.TestEnvironment;
 import io.metastore.node.access.AuditTrail;
@@ -121,7 +121,7 @@ final class LockFixture {
         var access =
                 new Caller.Rules(
                         auth::state,
-                        (lease, from) -> LeaseStore.attachedKey(member.engine, lease, from),
+                        (lease, from) -> LeaseRows.attachedKey(member.engine, lease, from),
                         executor -> CompletableFuture.completedFuture(null));
         Authenticator authenticator =
                 (credentials, origin, executor) ->

@@ -7,7 +7,7 @@ import io.metastore.command.Command;
 import io.metastore.engine.Engine;
 import io.metastore.engine.TenantEngine;
 import io.metastore.engine.TenantSizes;
-import io.metastore.lease.LeaseStore;
+import io.metastore.lease.LeaseRows;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.mvcc.ReadTxn;
 import io.metastore.mvcc.row.KeyRange;
@@ -159,7 +159,7 @@ public final class CommitOrder {
 
     private static List<Object> contents(Engine state) {
         var store = new MvccStore(state);
-        List<Object> contents = new ArrayList<>(LeaseStore.all(state));
+        List<Object> contents = new ArrayList<>(LeaseRows.all(state));
         contents.add(store.hasher().computedAt(0).hash());
         try (ReadTxn read = store.read()) {
             read.visit(KeyRange.everything(), contents::add);

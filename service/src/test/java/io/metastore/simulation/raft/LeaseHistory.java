@@ -1,7 +1,7 @@
 package io.metastore.simulation.raft;
 
 import io.metastore.engine.View;
-import io.metastore.lease.LeaseStore;
+import io.metastore.lease.LeaseRows;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,7 +18,7 @@ public final class LeaseHistory {
     /** An entry that names leases has been applied to the state. */
     void applied(long nowMillis, View state, List<Long> named) {
         for (long id : named) {
-            boolean exists = LeaseStore.find(state, id) != null;
+            boolean exists = LeaseRows.find(state, id) != null;
             if (exists) {
                 begun.putIfAbsent(id, nowMillis);
             } else if (begun.containsKey(id) && ended.putIfAbsent(id, nowMillis) == null) {
