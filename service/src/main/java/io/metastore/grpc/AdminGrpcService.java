@@ -1,6 +1,5 @@
 package io.metastore.grpc;
 
-import io.grpc.Status;
 import io.metastore.api.admin.AddIndexRequest;
 import io.metastore.api.admin.BackupReport;
 import io.metastore.api.admin.ChangeModeRequest;
@@ -29,25 +28,18 @@ import io.metastore.api.admin.UpgradeStatusRequest;
 import io.metastore.api.admin.UpgradeStatusResponse;
 import io.metastore.api.admin.VersionRequest;
 import io.metastore.api.admin.VersionResponse;
-import io.metastore.input.InvalidInputException;
 import io.metastore.node.Node;
 import io.metastore.node.Tenant;
-import io.metastore.node.access.Caller;
 import io.metastore.node.browse.BrowseService;
 import io.metastore.node.browse.TimeService;
 import io.metastore.node.index.IndexService;
 import io.metastore.node.maintenance.BackupReports;
-import io.metastore.node.standby.StandbyRejectedException;
 import io.metastore.node.standby.StandbyService;
 import io.metastore.node.top.SpaceService;
 import io.metastore.node.top.TopService;
-import io.metastore.node.upgrade.UpgradeRejectedException;
 import io.metastore.node.upgrade.UpgradeService;
 import io.quarkus.grpc.GrpcService;
 import io.smallrye.mutiny.Uni;
-import jakarta.inject.Inject;
-import java.util.concurrent.CompletionStage;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -64,11 +56,6 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
     private final StandbyService standby;
     private final BackupReports backups;
     private final Function<String, @Nullable Tenant> others;
-
-    @Inject
-    AdminGrpcService(Calls calls, Node node) {
-        this(calls, node, node.tenant());
-    }
 
     AdminGrpcService(Calls calls, Node node, Tenant tenant) {
         this.calls = calls;
@@ -95,7 +82,7 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
 
     @Override
     public Uni<IndexResponse> addIndex(AddIndexRequest request) {
-        return checked(request, indexes::add);
+        return calls.unary(request, indexes::add);
     }
 
     @Override
@@ -115,17 +102,17 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
 
     @Override
     public Uni<FinishUpgradeResponse> finishUpgrade(FinishUpgradeRequest request) {
-        return rejectable(request, UpgradeRejectedException.class, upgrades::finish);
+        return calls.unary(request, upgrades::finish);
     }
 
     @Override
     public Uni<TopResponse> top(TopRequest request) {
-        return checked(request, top::top);
+        return calls.unary(request, top::top);
     }
 
     @Override
     public Uni<SpaceResponse> topSpace(SpaceRequest request) {
-        return checked(request, space::space);
+        return calls.unary(request, space::space);
     }
 
     @Override
@@ -145,12 +132,12 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
 
     @Override
     public Uni<StandbyStatusResponse> changeMode(ChangeModeRequest request) {
-        return rejectable(request, StandbyRejectedException.class, standby::changeMode);
+        return calls.unary(request, standby::changeMode);
     }
 
     @Override
     public Uni<StandbyStatusResponse> importChanges(ImportRequest request) {
-        return rejectable(request, StandbyRejectedException.class, standby::importChanges);
+        return calls.unary(request, standby::importChanges);
     }
 
     @Override
@@ -164,19 +151,5 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
         if (tenant != null) {
             tenant.member().backupReports().keep(report, true);
         }
-    }
-
-    /** Gives the rejection of a request's arguments its status. */
-    private <Q, A> Uni<A> checked(Q request, BiFunction<Q, Caller, CompletionStage<A>> operation) {
-        var invalid = InvalidInputException.class;
-        return calls.unary(request, Calls.showing(invalid, Status.INVALID_ARGUMENT, operation));
-    }
-
-    private <Q, A> Uni<A> rejectable(
-            Q request,
-            Class<? extends RuntimeException> rejection,
-            BiFunction<Q, Caller, CompletionStage<A>> operation) {
-        return calls.unary(
-                request, Calls.showing(rejection, Status.FAILED_PRECONDITION, operation));
     }
 }

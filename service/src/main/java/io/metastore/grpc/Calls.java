@@ -7,13 +7,16 @@ import io.grpc.stub.StreamObserver;
 import io.metastore.api.EtcdException;
 import io.metastore.api.GrpcErrors;
 import io.metastore.grpc.interceptor.Presented;
+import io.metastore.input.InvalidInputException;
 import io.metastore.message.EventLoops;
 import io.metastore.message.VertxInternals;
 import io.metastore.node.Tenant;
 import io.metastore.node.access.Caller;
 import io.metastore.node.access.Callers;
 import io.metastore.node.access.UnavailableException;
+import io.metastore.node.kv.RequestIdInUseException;
 import io.metastore.node.runtime.Failures;
+import io.metastore.node.runtime.RejectedException;
 import io.metastore.node.runtime.StandbyException;
 import io.metastore.tenant.TenantRules;
 import io.netty.channel.EventLoop;
@@ -74,21 +77,6 @@ final class Calls {
                 .transform(Calls::status);
     }
 
-    /** The same operation, which shows one kind of failure with a status and its own message. */
-    static <Q, A> BiFunction<Q, Caller, CompletionStage<A>> showing(
-            Class<? extends RuntimeException> kind,
-            Status status,
-            BiFunction<Q, Caller, CompletionStage<A>> operation) {
-        Function<Throwable, CompletionStage<A>> shown =
-                failure -> {
-                    Throwable cause = Failures.cause(failure);
-                    Status described = status.withDescription(cause.getMessage());
-                    return CompletableFuture.failedStage(
-                            kind.isInstance(cause) ? described.asRuntimeException() : failure);
-                };
-        return (request, caller) -> operation.apply(request, caller).exceptionallyCompose(shown);
-    }
-
     /** Sends the result of an operation. */
     static <A> void answer(StreamObserver<A> observer, Supplier<CompletionStage<A>> operation) {
         operation
@@ -139,6 +127,14 @@ final class Calls {
         Throwable cause = Failures.cause(failure);
         if (cause instanceof UnavailableException || cause instanceof StandbyException) {
             return Status.UNAVAILABLE.withDescription(cause.getMessage()).asRuntimeException();
+        }
+        if (cause instanceof RejectedException || cause instanceof RequestIdInUseException) {
+            return Status.FAILED_PRECONDITION
+                    .withDescription(cause.getMessage())
+                    .asRuntimeException();
+        }
+        if (cause instanceof InvalidInputException) {
+            return Status.INVALID_ARGUMENT.withDescription(cause.getMessage()).asRuntimeException();
         }
         if (cause instanceof TenantRules.Rejected rejected) {
             Status status =

@@ -12,22 +12,15 @@ import io.metastore.api.etcdserverpb.MemberRemoveRequest;
 import io.metastore.api.etcdserverpb.MemberRemoveResponse;
 import io.metastore.api.etcdserverpb.MemberUpdateRequest;
 import io.metastore.api.etcdserverpb.MemberUpdateResponse;
-import io.metastore.node.Node;
 import io.metastore.node.Tenant;
 import io.metastore.node.membership.ClusterService;
 import io.quarkus.grpc.GrpcService;
-import jakarta.inject.Inject;
 
 /** {@code etcdserverpb.Cluster}. Event loop. */
 @GrpcService
 public final class ClusterGrpcService extends ClusterGrpc.ClusterImplBase {
     private final Calls calls;
     private final ClusterService cluster;
-
-    @Inject
-    ClusterGrpcService(Calls calls, Node node) {
-        this(calls, node.tenant());
-    }
 
     ClusterGrpcService(Calls calls, Tenant tenant) {
         this.calls = calls;

@@ -28,7 +28,6 @@ import io.metastore.node.maintenance.Maintenance;
 import io.metastore.node.maintenance.MaintenanceService;
 import io.metastore.node.membership.LeadershipTransfer;
 import io.quarkus.grpc.GrpcService;
-import jakarta.inject.Inject;
 
 /** {@code etcdserverpb.Maintenance}. Event loop. */
 @GrpcService
@@ -37,11 +36,6 @@ public final class MaintenanceGrpcService extends MaintenanceGrpc.MaintenanceImp
     private final MaintenanceService maintenance;
     private final Maintenance tasks;
     private final LeadershipTransfer transfer;
-
-    @Inject
-    MaintenanceGrpcService(Calls calls, Node node) {
-        this(calls, node, node.tenant());
-    }
 
     MaintenanceGrpcService(Calls calls, Node node, Tenant tenant) {
         this.calls = calls;

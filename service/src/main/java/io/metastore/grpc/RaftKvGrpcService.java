@@ -1,6 +1,5 @@
 package io.metastore.grpc;
 
-import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.metastore.api.raftkv.DeleteRequest;
 import io.metastore.api.raftkv.DeleteResponse;
@@ -15,27 +14,16 @@ import io.metastore.api.raftkv.PutResponse;
 import io.metastore.api.raftkv.RaftKVServiceGrpc;
 import io.metastore.api.raftkv.ScanRequest;
 import io.metastore.api.raftkv.ScanResponse;
-import io.metastore.node.Node;
 import io.metastore.node.Tenant;
-import io.metastore.node.access.Caller;
-import io.metastore.node.kv.RequestIdInUseException;
 import io.metastore.node.raftkv.NodeFacts;
 import io.metastore.node.raftkv.RaftKvService;
 import io.quarkus.grpc.GrpcService;
-import jakarta.inject.Inject;
-import java.util.concurrent.CompletionStage;
-import java.util.function.BiFunction;
 
 /** {@code raftkv.v1.RaftKVService}. Event loop. */
 @GrpcService
 public final class RaftKvGrpcService extends RaftKVServiceGrpc.RaftKVServiceImplBase {
     private final Calls calls;
     private final RaftKvService service;
-
-    @Inject
-    RaftKvGrpcService(Calls calls, Node node) {
-        this(calls, node.tenant());
-    }
 
     RaftKvGrpcService(Calls calls, Tenant tenant) {
         this.calls = calls;
@@ -50,7 +38,7 @@ public final class RaftKvGrpcService extends RaftKVServiceGrpc.RaftKVServiceImpl
 
     @Override
     public void put(PutRequest request, StreamObserver<PutResponse> observer) {
-        calls.unary(request, observer, named(service::put));
+        calls.unary(request, observer, service::put);
     }
 
     @Override
@@ -60,7 +48,7 @@ public final class RaftKvGrpcService extends RaftKVServiceGrpc.RaftKVServiceImpl
 
     @Override
     public void delete(DeleteRequest request, StreamObserver<DeleteResponse> observer) {
-        calls.unary(request, observer, named(service::delete));
+        calls.unary(request, observer, service::delete);
     }
 
     @Override
@@ -78,11 +66,5 @@ public final class RaftKvGrpcService extends RaftKVServiceGrpc.RaftKVServiceImpl
     public void getNodeInfo(
             GetNodeInfoRequest request, StreamObserver<GetNodeInfoResponse> observer) {
         calls.unary(request, observer, service::nodeInfo);
-    }
-
-    /** An id that belongs to another request is an error that etcd does not know. */
-    private static <Q, A> BiFunction<Q, Caller, CompletionStage<A>> named(
-            BiFunction<Q, Caller, CompletionStage<A>> write) {
-        return Calls.showing(RequestIdInUseException.class, Status.FAILED_PRECONDITION, write);
     }
 }

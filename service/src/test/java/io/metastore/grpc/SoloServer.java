@@ -70,7 +70,7 @@ public final class SoloServer implements AutoCloseable {
                 member,
                 List.of(
                         new TenantsGrpcService(calls, tenants),
-                        new AdminGrpcService(calls, member.node())));
+                        new AdminGrpcService(calls, member.node(), member.node().tenant())));
     }
 
     private SoloServer(SoloMember member, List<BindableService> services) {
@@ -94,15 +94,15 @@ public final class SoloServer implements AutoCloseable {
         Calls calls = new Calls(tenant);
         return List.of(
                 new KvGrpcService(calls, tenant),
-                new AdminGrpcService(calls, node),
+                new AdminGrpcService(calls, node, tenant),
                 new SettingsGrpcService(calls, FlagSettings.service()),
                 new AuthGrpcService(calls, tenant),
-                new ClusterGrpcService(calls, node),
+                new ClusterGrpcService(calls, tenant),
                 new LeaseGrpcService(calls, tenant),
                 new WatchGrpcService(calls, tenant),
                 new LockGrpcService(calls, tenant),
                 new ElectionGrpcService(calls, tenant),
-                new MaintenanceGrpcService(calls, node));
+                new MaintenanceGrpcService(calls, node, tenant));
     }
 
     static ServerInterceptor credentials(Node node) {

@@ -24,7 +24,7 @@ import io.metastore.lease.LeaseRows;
 import io.metastore.mvcc.row.KeyRange;
 import io.metastore.mvcc.row.MetaRows;
 import io.metastore.node.access.Caller;
-import io.metastore.node.standby.StandbyRejectedException;
+import io.metastore.node.runtime.RejectedException;
 import io.metastore.node.standby.StandbyService;
 import io.metastore.simulation.process.Lane;
 import io.metastore.simulation.process.SimulatedExecutor;
@@ -97,9 +97,7 @@ final class SimulatedFollower {
             try {
                 send(sender);
             } catch (RuntimeException failure) {
-                assertThat(
-                                Status.fromThrowable(failure).getCause()
-                                        instanceof StandbyRejectedException)
+                assertThat(Status.fromThrowable(failure).getCause() instanceof RejectedException)
                         .as("%s", failure.getCause())
                         .isFalse();
                 sender = null;

@@ -2,7 +2,7 @@ package io.metastore.app.reload;
 
 import io.metastore.api.admin.LogLevelResponse;
 import io.metastore.log.LogLine;
-import io.metastore.node.settings.SettingsRejectedException;
+import io.metastore.node.runtime.RejectedException;
 import io.metastore.settings.SettingsTable;
 import io.metastore.text.GoDuration;
 import java.time.Duration;
@@ -83,10 +83,10 @@ public final class LogLevel {
         try {
             SettingsTable.named("log-level").type().canonical(wanted);
         } catch (IllegalArgumentException unknown) {
-            throw new SettingsRejectedException("the log level must be " + unknown.getMessage());
+            throw new RejectedException("the log level must be " + unknown.getMessage());
         }
         if (duration.toMillis() <= 0 || duration.compareTo(DURATION_MAX) > 0) {
-            throw new SettingsRejectedException(
+            throw new RejectedException(
                     "the time must be from 1ms to %s; for a lasting change, set log-level"
                             .formatted(GoDuration.text(DURATION_MAX)));
         }

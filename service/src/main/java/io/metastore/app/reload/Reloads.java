@@ -9,8 +9,8 @@ import io.metastore.app.config.NodeConfig;
 import io.metastore.app.config.NodeConfigMapping;
 import io.metastore.log.LogLine;
 import io.metastore.metrics.Meters;
+import io.metastore.node.runtime.RejectedException;
 import io.metastore.node.settings.RunningSettings;
-import io.metastore.node.settings.SettingsRejectedException;
 import io.metastore.settings.Setting;
 import io.metastore.settings.SettingException;
 import io.metastore.settings.SettingValues;
@@ -124,7 +124,7 @@ public final class Reloads implements RunningSettings, AutoCloseable {
         lastRejection = null;
         try {
             reloadNow(onlyNews);
-        } catch (SettingsRejectedException logged) {
+        } catch (RejectedException logged) {
             // The log has the reason, and nobody waits for it.
         } catch (RuntimeException e) {
             LOG.error("unexpected failure of a reload", e);
@@ -136,12 +136,12 @@ public final class Reloads implements RunningSettings, AutoCloseable {
         return CompletableFuture.supplyAsync(
                 () -> {
                     if (files.overrideFile() == null) {
-                        throw new SettingsRejectedException("this member has no override-file");
+                        throw new RejectedException("this member has no override-file");
                     }
                     try {
                         return plan(overrides);
                     } catch (SettingException invalid) {
-                        throw new SettingsRejectedException(String.valueOf(invalid.getMessage()));
+                        throw new RejectedException(String.valueOf(invalid.getMessage()));
                     }
                 },
                 thread);
@@ -182,13 +182,13 @@ public final class Reloads implements RunningSettings, AutoCloseable {
     }
 
     /** A client gets the reason itself, and must not fill the log by asking again. */
-    private SettingsRejectedException rejected(@Nullable String reason) {
+    private RejectedException rejected(@Nullable String reason) {
         String message = "the settings stay as they are: " + reason;
         if (!message.equals(lastRejection)) {
             LOG.warn(message);
         }
         lastRejection = message;
-        return new SettingsRejectedException(message);
+        return new RejectedException(message);
     }
 
     private Plan plan(@Nullable Map<String, String> overrides) {

@@ -3,12 +3,13 @@ package io.metastore.node.settings;
 import io.metastore.api.admin.LogLevelRequest;
 import io.metastore.api.admin.LogLevelResponse;
 import io.metastore.api.admin.ReloadSettingsResponse;
+import io.metastore.node.runtime.RejectedException;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
 /**
  * The settings of this process. No method blocks; invalid settings fail with {@link
- * SettingsRejectedException}. Any thread.
+ * RejectedException}. Any thread.
  */
 public interface RunningSettings {
     /** The values in effect that are not the defaults, by name. */

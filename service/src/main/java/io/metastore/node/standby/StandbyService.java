@@ -15,12 +15,13 @@ import io.metastore.node.access.Caller;
 import io.metastore.node.admission.Admission;
 import io.metastore.node.replication.LinearizableReads;
 import io.metastore.node.replication.Proposer;
+import io.metastore.node.runtime.RejectedException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 
 /**
  * Changes the mode of the cluster and takes the imports of a follower. Stages complete on the
- * caller's executor, and may fail with a {@link StandbyRejectedException}. Any thread.
+ * caller's executor, and may fail with a {@link RejectedException}. Any thread.
  */
 public final class StandbyService {
     /** Both texts are in the replicated state, and the URLs in the errors of all clients. */
@@ -81,24 +82,22 @@ public final class StandbyService {
         Action action = request.getAction();
         StandbyStatusResponse now = status.now();
         if (action == Action.UNRECOGNIZED) {
-            throw new StandbyRejectedException("the action is unknown");
+            throw new RejectedException("the action is unknown");
         }
         if (Math.max(request.getPrimary().length(), request.getObstacle().length())
                 > TEXT_CHARS_MAX) {
-            throw new StandbyRejectedException(
-                    "a text has more than " + TEXT_CHARS_MAX + " characters");
+            throw new RejectedException("a text has more than " + TEXT_CHARS_MAX + " characters");
         }
         if ((action == Action.FOLLOW || action == Action.YIELD)
                 && (request.getPrimary().isEmpty()
                         || request.getPrimaryClusterId() == now.getClusterId())) {
-            throw new StandbyRejectedException(
-                    "the primary must be named, and have another cluster ID");
+            throw new RejectedException("the primary must be named, and have another cluster ID");
         }
         if (action == Action.FORCE_PROMOTE
                 && now.getState().getMode() == Mode.STANDBY
                 && now.getFollowing()
                 && !request.getAllowTwoPrimaries()) {
-            throw new StandbyRejectedException(
+            throw new RejectedException(
                     "the primary %s still responds, so there would be two"
                             .formatted(now.getState().getPrimary()));
         }
@@ -112,7 +111,7 @@ public final class StandbyService {
 
     private CompletionStage<StandbyStatusResponse> admitted(ImportRequest request, Caller caller) {
         if (request.getMore() && request.getData().isEmpty()) {
-            throw new StandbyRejectedException("a part is empty");
+            throw new RejectedException("a part is empty");
         }
         if (request.getMore()) {
             requireRoom(status.now().getState(), request, Runtime.getRuntime().maxMemory());
@@ -130,7 +129,7 @@ public final class StandbyService {
         long bytesMax = heapBytes / HEAP_SHARE;
         if (part.getEpoch() == state.getEpoch()
                 && state.getWaitingBytes() + part.getData().size() > bytesMax) {
-            throw new StandbyRejectedException(
+            throw new RejectedException(
                     "one revision is larger than %d MiB, an eighth of the heap of a member of the standby; give all its members more memory"
                             .formatted(bytesMax >> 20));
         }
@@ -143,7 +142,7 @@ public final class StandbyService {
                         response -> {
                             var outcome = (StandbyOutcome) response;
                             if (!outcome.getRejection().isEmpty()) {
-                                throw new StandbyRejectedException(outcome.getRejection());
+                                throw new RejectedException(outcome.getRejection());
                             }
                             return status.completed(outcome.getStatus().toBuilder());
                         });

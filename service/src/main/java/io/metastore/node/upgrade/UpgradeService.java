@@ -21,6 +21,8 @@ import io.metastore.node.access.Caller;
 import io.metastore.node.membership.ClusterView;
 import io.metastore.node.membership.PeerRequestSender;
 import io.metastore.node.replication.Proposals;
+import io.metastore.node.runtime.RejectedException;
+import io.metastore.node.runtime.Stages;
 import io.metastore.node.runtime.TaskScheduler;
 import io.metastore.peer.ProgressResponse;
 import io.metastore.raft.Consensus;
@@ -40,6 +42,8 @@ import java.util.function.Supplier;
 public final class UpgradeService {
     /** How often a new cluster asks again while a founder is missing. */
     static final long RETRY_MILLIS = 1000;
+
+    private static final String REJECTED = "cannot finish the upgrade: ";
 
     private final Identity identity;
     private final ClusterView cluster;
@@ -157,7 +161,7 @@ public final class UpgradeService {
                 request, () -> survey().thenApplyAsync(this::status, caller.executor()));
     }
 
-    /** Fails with {@link UpgradeRejectedException} unless all members can follow. */
+    /** Fails with {@link RejectedException} unless all members can follow. */
     public CompletionStage<FinishUpgradeResponse> finish(
             FinishUpgradeRequest request, Caller caller) {
         return caller.asRoot(
@@ -199,7 +203,7 @@ public final class UpgradeService {
         List<String> obstacles = new ArrayList<>(all.obstacles(to));
         obstacles.addAll(obstaclesOfData(all.level(), to));
         if (!obstacles.isEmpty()) {
-            throw new UpgradeRejectedException(obstacles);
+            throw new RejectedException(REJECTED + String.join("; ", obstacles));
         }
         return proposals
                 .submit(Command.newBuilder().setLevelRaise(all.raise(to)).build(), executor)
@@ -208,24 +212,13 @@ public final class UpgradeService {
 
     private static void requireReached(Message reached, int wanted) {
         if (((LevelRaise) reached).getLevel() < wanted) {
-            throw new UpgradeRejectedException(List.of("a member was added meanwhile: try again"));
+            throw new RejectedException(REJECTED + "a member was added meanwhile: try again");
         }
     }
 
     /** Asks all members at once. Completes on any thread, and never fails. */
     private CompletionStage<Survey> survey() {
-        CompletionStage<List<Survey.Report>> all =
-                CompletableFuture.completedFuture(new ArrayList<>());
-        for (Member member : cluster.members()) {
-            all =
-                    all.thenCombine(
-                            ask(member),
-                            (reports, report) -> {
-                                reports.add(report);
-                                return reports;
-                            });
-        }
-        return all.thenApply(Survey::new);
+        return Stages.ofEach(cluster.members(), this::ask).thenApply(Survey::new);
     }
 
     private CompletionStage<Survey.Report> ask(Member member) {

@@ -3,10 +3,8 @@ package io.metastore.rest.cluster;
 import static io.metastore.rest.resource.Resources.uni;
 
 import io.metastore.api.admin.ReloadSettingsRequest;
-import io.metastore.node.settings.SettingsRejectedException;
 import io.metastore.node.settings.SettingsService;
 import io.metastore.rest.exchange.Call;
-import io.metastore.rest.problem.ProblemCode;
 import io.metastore.result.Reloaded;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.GET;
@@ -40,11 +38,6 @@ public final class SettingsResource {
             description = "An invalid file changes nothing. Only for the role root.")
     public Uni<Reloaded> reloadSettings(@Context Call call) {
         return uni(settings.reload(ReloadSettingsRequest.getDefaultInstance(), call.caller()))
-                .onFailure(SettingsRejectedException.class)
-                .transform(
-                        rejected ->
-                                ProblemCode.FAILED_PRECONDITION.exception(
-                                        String.valueOf(rejected.getMessage())))
                 .map(Reloaded::of);
     }
 }

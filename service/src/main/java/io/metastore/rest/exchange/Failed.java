@@ -6,6 +6,7 @@ import io.metastore.api.EtcdException;
 import io.metastore.input.InvalidInputException;
 import io.metastore.node.access.UnavailableException;
 import io.metastore.node.runtime.Failures;
+import io.metastore.node.runtime.RejectedException;
 import io.metastore.node.runtime.StandbyException;
 import io.metastore.rest.json.JsonText;
 import io.metastore.rest.problem.EtcdProblems;
@@ -37,6 +38,9 @@ public record Failed(Problem problem) implements Reply {
         }
         if (cause instanceof InvalidInputException invalid) {
             return new Failed(Problem.of(ProblemCode.INVALID_ARGUMENT, invalid.reason()));
+        }
+        if (cause instanceof RejectedException) {
+            return new Failed(Problem.of(ProblemCode.FAILED_PRECONDITION, cause.toString()));
         }
         if (cause instanceof TenantRules.Rejected rejected) {
             ProblemCode code =

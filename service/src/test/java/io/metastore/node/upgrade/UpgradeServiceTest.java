@@ -22,6 +22,7 @@ import io.metastore.node.ReplicaFixture;
 import io.metastore.node.access.Caller;
 import io.metastore.node.membership.ClusterView;
 import io.metastore.node.membership.Placement;
+import io.metastore.node.runtime.RejectedException;
 import io.metastore.peer.ProgressResponse;
 import io.metastore.raft.SnapshotTransfer;
 import java.util.HashMap;
@@ -121,7 +122,7 @@ final class UpgradeServiceTest {
         int proposed = member.sent.size();
 
         assertThatThrownBy(() -> finish(service))
-                .hasCauseInstanceOf(UpgradeRejectedException.class)
+                .hasCauseInstanceOf(RejectedException.class)
                 .hasMessageContaining("member two (2) does not respond")
                 .hasMessageContaining("member three (3) cannot run at level " + HIGHEST);
         assertThat(member.sent).hasSize(proposed);
