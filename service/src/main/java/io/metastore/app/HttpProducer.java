@@ -21,19 +21,21 @@ import io.metastore.grpc.interceptor.CallRules;
 import io.metastore.grpc.interceptor.CertificateUsers;
 import io.metastore.http.HttpAccess;
 import io.metastore.http.HttpRoutes;
-import io.metastore.http.ReportedVersions;
 import io.metastore.http.VariablesHandler;
 import io.metastore.http.VersionHandler;
 import io.metastore.http.gateway.GatewayHandler;
 import io.metastore.http.gateway.GatewayLimits;
 import io.metastore.http.gateway.GatewayMethods;
+import io.metastore.http.health.CheckResult;
 import io.metastore.http.health.HealthRoutes;
+import io.metastore.http.health.NodeCheck;
 import io.metastore.http.health.NodeChecks;
 import io.metastore.http.health.NodeProbe;
 import io.metastore.message.MessageWork;
 import io.metastore.metrics.Meters;
 import io.metastore.node.Node;
 import io.metastore.node.access.Callers;
+import io.metastore.tls.member.Certificates;
 import io.micrometer.prometheus.PrometheusMeterRegistry;
 import io.quarkus.grpc.GlobalInterceptor;
 import io.quarkus.vertx.http.runtime.VertxHttpRecorder;
@@ -46,6 +48,7 @@ import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /** Makes what the HTTP side of the client port works with, and what is measured at the edge. */
@@ -82,7 +85,17 @@ final class HttpProducer {
     @Produces
     @Singleton
     NodeChecks checks(NodeProbe probe, MemberCertificates certificates) {
-        return new NodeChecks(probe, CertificateCheck.of(certificates));
+        var uses = certificates.byUse().entrySet().stream();
+        return new NodeChecks(probe, uses.map(use -> check(use.getKey(), use.getValue())).toList());
+    }
+
+    /**
+     * Shows problems with certificates among the checks of {@code /readyz}. Never fails: requests
+     * to another member would not help, and would only reduce the number of members that serve.
+     */
+    private static NodeCheck check(String use, Certificates certificates) {
+        Supplier<CheckResult> result = () -> CheckResult.passed(certificates.state().problem());
+        return NodeCheck.immediate("certificate_for_" + use, false, result);
     }
 
     @Produces
@@ -177,8 +190,6 @@ final class HttpProducer {
     @Produces
     @Singleton
     HttpRoutes routes(NodeConfig config, HealthRoutes health, GatewayHandler gateway, Node node) {
-        ReportedVersions versions =
-                new ReportedVersions(EtcdVersion.RELEASE, EtcdVersion.CLUSTER, EtcdVersion.CLUSTER);
         return new HttpRoutes(
                 new HttpAccess(
                         Set.copyOf(config.values().list("cors")),
@@ -187,7 +198,7 @@ final class HttpProducer {
                 config.values().flag("enable-grpc-gateway")
                         ? Optional.of(gateway)
                         : Optional.empty(),
-                new VersionHandler(() -> versions),
+                new VersionHandler(EtcdVersion.RELEASE, EtcdVersion.CLUSTER),
                 new VariablesHandler(() -> RaftVariables.of(node)));
     }
 

@@ -304,7 +304,7 @@ final class HttpRoutesTest {
                                         new GatewayLimits(1000),
                                         AmpleMemory::open,
                                         new MessageWork(AmpleMemory::open))),
-                        new VersionHandler(() -> new ReportedVersions("3.7.3", "3.7.0", "3.7.0")),
+                        new VersionHandler("3.7.3", "3.7.0"),
                         new VariablesHandler(() -> new JsonObject().put("term", 7)));
         var metrics = new MetricsHandler(() -> "figure{label=\"a\",} 1.0\n");
         return new HttpFixture(

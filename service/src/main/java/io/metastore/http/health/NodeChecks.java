@@ -1,7 +1,6 @@
 package io.metastore.http.health;
 
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -35,11 +34,12 @@ public final class NodeChecks {
                                 "non_learner",
                                 () -> !probe.isRestrictedLearner(),
                                 "member is a learner"));
+        // Quiet, so that a healthy member lists the same checks as etcd.
         var own =
                 List.of(
-                        new Quiet("progress", probe::progress),
-                        new Quiet("tenants", probe::tenants));
-        readyz = Stream.of(ofEtcd, own, further).<NodeCheck>flatMap(List::stream).toList();
+                        NodeCheck.immediate("progress", true, probe::progress),
+                        NodeCheck.immediate("tenants", true, probe::tenants));
+        readyz = Stream.of(ofEtcd, own, further).flatMap(List::stream).toList();
         this.probe = probe;
     }
 
@@ -59,8 +59,9 @@ public final class NodeChecks {
     }
 
     private static NodeCheck reading(String name, Supplier<CompletionStage<Void>> read) {
-        return new NamedCheck(
+        return new NodeCheck(
                 name,
+                false,
                 () ->
                         read.get()
                                 .handle(
@@ -71,13 +72,10 @@ public final class NodeChecks {
     }
 
     private static NodeCheck testing(String name, BooleanSupplier test, String reason) {
-        return new NamedCheck(
+        return NodeCheck.immediate(
                 name,
-                () ->
-                        CompletableFuture.completedFuture(
-                                test.getAsBoolean()
-                                        ? CheckResult.passed()
-                                        : CheckResult.failed(reason)));
+                false,
+                () -> test.getAsBoolean() ? CheckResult.passed() : CheckResult.failed(reason));
     }
 
     /** The message of a failure. */
@@ -87,27 +85,5 @@ public final class NodeChecks {
             cause = cause.getCause();
         }
         return String.valueOf(cause.getMessage());
-    }
-
-    /** Quiet, so that a healthy member lists the same checks as etcd. */
-    private record Quiet(String name, Supplier<CheckResult> result) implements NodeCheck {
-
-        @Override
-        public boolean isQuiet() {
-            return true;
-        }
-
-        @Override
-        public CompletionStage<CheckResult> run() {
-            return CompletableFuture.completedFuture(result.get());
-        }
-    }
-
-    private record NamedCheck(String name, Supplier<CompletionStage<CheckResult>> question)
-            implements NodeCheck {
-        @Override
-        public CompletionStage<CheckResult> run() {
-            return question.get();
-        }
     }
 }
