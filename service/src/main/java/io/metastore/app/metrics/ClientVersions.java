@@ -46,15 +46,13 @@ final class ClientVersions {
     }
 
     private LongAdder registered(String type, String version) {
-        LongAdder count = new LongAdder();
-        meters.counter(
+
+        return meters.count(
                 "etcd_server_client_requests_total",
                 "Requests by the version of the client.",
-                count::sum,
                 "type",
                 type,
                 "client_api_version",
                 version);
-        return count;
     }
 }

@@ -81,18 +81,15 @@ public final class HttpMetrics implements RequestObserver {
     }
 
     private LongAdder registered(Answer answer) {
-        LongAdder count = new LongAdder();
         Labels route = answer.route();
-        meters.counter(
+        return meters.count(
                 "metastore_http_requests_total",
                 "Number of completed requests to the REST interface by status.",
-                count::sum,
                 "method",
                 route.method(),
                 "route",
                 route.template(),
                 "status",
                 Integer.toString(answer.status()));
-        return count;
     }
 }

@@ -2,15 +2,13 @@ package io.metastore.app.metrics;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.metastore.log.LineCounts;
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
+import io.metastore.metrics.Meters;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
 import java.lang.management.ManagementFactory;
 import java.lang.management.RuntimeMXBean;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
-import java.util.function.ToDoubleFunction;
+import java.util.function.DoubleSupplier;
 
 /**
  * The process as the operating system sees it, under the names that every Prometheus client library
@@ -24,30 +22,26 @@ public final class ProcessMetrics {
     }
 
     static void register(MeterRegistry registry, ProcessMemory memory) {
-        gauge(registry, "process_resident_memory_bytes", "Memory used.", memory::residentBytes);
-        gauge(
-                registry,
-                "process_virtual_memory_bytes",
-                "Virtual memory used.",
-                memory::virtualBytes);
+        Meters meters = new RegistryMeters(registry);
+        meters.gauge("process_resident_memory_bytes", "Memory used.", memory::residentBytes);
+        meters.gauge("process_virtual_memory_bytes", "Virtual memory used.", memory::virtualBytes);
         startTime(registry);
-        lines(registry, "warn", LineCounts::warnings);
-        lines(registry, "error", LineCounts::errors);
+        lines(meters, "warn", LineCounts.ofThisProcess()::warnings);
+        lines(meters, "error", LineCounts.ofThisProcess()::errors);
         if (ManagementFactory.getOperatingSystemMXBean()
                 instanceof UnixOperatingSystemMXBean system) {
-            files(registry, system);
-            processor(registry, system);
+            files(meters, system);
+            meters.counter(
+                    "process_cpu_seconds_total",
+                    "CPU time used.",
+                    () -> system.getProcessCpuTime() / 1e9);
         }
     }
 
-    private static void lines(
-            MeterRegistry registry, String level, ToDoubleFunction<LineCounts> count) {
-        FunctionCounter.builder("metastore_log_lines_total", LineCounts.ofThisProcess(), count)
-                .description(
-                        "Number of warnings and errors in the log, including every unexpected"
-                                + " failure.")
-                .tag("level", level)
-                .register(registry);
+    private static void lines(Meters meters, String level, DoubleSupplier count) {
+        String help =
+                "Number of warnings and errors in the log, including every unexpected failure.";
+        meters.counter("metastore_log_lines_total", help, count, "level", level);
     }
 
     private static void startTime(MeterRegistry registry) {
@@ -65,26 +59,12 @@ public final class ProcessMetrics {
                 .register(registry);
     }
 
-    private static void files(MeterRegistry registry, UnixOperatingSystemMXBean system) {
+    private static void files(Meters meters, UnixOperatingSystemMXBean system) {
         for (String name : new String[] {"process_open_fds", "os_fd_used"}) {
-            gauge(registry, name, "Open files.", system::getOpenFileDescriptorCount);
+            meters.gauge(name, "Open files.", system::getOpenFileDescriptorCount);
         }
         for (String name : new String[] {"process_max_fds", "os_fd_limit"}) {
-            gauge(registry, name, "Files that may be open.", system::getMaxFileDescriptorCount);
+            meters.gauge(name, "Files that may be open.", system::getMaxFileDescriptorCount);
         }
-    }
-
-    private static void processor(MeterRegistry registry, UnixOperatingSystemMXBean system) {
-        FunctionCounter.builder(
-                        "process_cpu_seconds_total",
-                        system,
-                        bean -> bean.getProcessCpuTime() / (double) TimeUnit.SECONDS.toNanos(1))
-                .description("CPU time used.")
-                .register(registry);
-    }
-
-    private static void gauge(
-            MeterRegistry registry, String name, String help, Supplier<Number> figure) {
-        Gauge.builder(name, figure).description(help).register(registry);
     }
 }

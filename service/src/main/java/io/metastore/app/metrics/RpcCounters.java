@@ -1,5 +1,6 @@
 package io.metastore.app.metrics;
 
+import com.google.common.base.CaseFormat;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Status;
@@ -89,21 +90,7 @@ final class RpcCounters {
         return switch (code) {
             case OK -> "OK";
             case CANCELLED -> "Canceled";
-            case UNKNOWN -> "Unknown";
-            case INVALID_ARGUMENT -> "InvalidArgument";
-            case DEADLINE_EXCEEDED -> "DeadlineExceeded";
-            case NOT_FOUND -> "NotFound";
-            case ALREADY_EXISTS -> "AlreadyExists";
-            case PERMISSION_DENIED -> "PermissionDenied";
-            case RESOURCE_EXHAUSTED -> "ResourceExhausted";
-            case FAILED_PRECONDITION -> "FailedPrecondition";
-            case ABORTED -> "Aborted";
-            case OUT_OF_RANGE -> "OutOfRange";
-            case UNIMPLEMENTED -> "Unimplemented";
-            case INTERNAL -> "Internal";
-            case UNAVAILABLE -> "Unavailable";
-            case DATA_LOSS -> "DataLoss";
-            case UNAUTHENTICATED -> "Unauthenticated";
+            default -> CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.UPPER_CAMEL, code.name());
         };
     }
 }
