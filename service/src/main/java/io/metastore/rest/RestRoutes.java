@@ -217,11 +217,7 @@ public final class RestRoutes {
         return () -> callers.gate().isRecovering() ? 0 : tenant.revision();
     }
 
-    static RouteTable table(Node node, RestSettings settings) {
-        return table(node, node.tenant(), settings);
-    }
-
-    private static RouteTable table(Node node, Tenant tenant, RestSettings settings) {
+    static RouteTable table(Node node, Tenant tenant, RestSettings settings) {
         List<Route> routes = new ArrayList<>();
         routes.addAll(keys(node, tenant));
         KvService kv = tenant.kv();

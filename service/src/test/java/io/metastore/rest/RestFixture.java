@@ -95,7 +95,7 @@ public final class RestFixture implements BeforeAllCallback, AfterAllCallback {
 
     /** All routes but those at the root. */
     public List<Route> routes() {
-        return RestRoutes.table(member.node(), SETTINGS).routes();
+        return RestRoutes.table(member.node(), member.node().tenant(), SETTINGS).routes();
     }
 
     public HttpFixture http() {

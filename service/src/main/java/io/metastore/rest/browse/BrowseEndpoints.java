@@ -79,7 +79,7 @@ public final class BrowseEndpoints {
         }
         ChangesRequest request =
                 new ChangesRequest(
-                        prefix(parameters),
+                        parameters.bytesOrEmpty("prefix"),
                         from,
                         parameters.number("to", 0),
                         entries.values(),
@@ -106,7 +106,7 @@ public final class BrowseEndpoints {
     /** Searches names and values; a step may find nothing and still not be the last. */
     public CompletionStage<Reply> find(Call call) {
         Parameters parameters = call.parameters();
-        ByteString text = Objects.requireNonNullElse(parameters.bytes("text"), ByteString.EMPTY);
+        ByteString text = parameters.bytesOrEmpty("text");
         Query query = query(parameters);
         if (text.isEmpty() && query.isEmpty()) {
             throw Parameters.invalid("text", "must be what to look for, unless there is \"where\"");
@@ -119,7 +119,7 @@ public final class BrowseEndpoints {
                 position.revision() != 0 ? position.revision() : parameters.number("revision", 0);
         FindRequest request =
                 new FindRequest(
-                        prefix(parameters),
+                        parameters.bytesOrEmpty("prefix"),
                         text,
                         Where.valueOf(in.toUpperCase(Locale.ROOT)),
                         position.from(),
@@ -175,11 +175,6 @@ public final class BrowseEndpoints {
                                 "continue", new Position(revision, found.next()).token());
                     }
                 });
-    }
-
-    private static ByteString prefix(Parameters parameters) {
-        ByteString prefix = parameters.bytes("prefix");
-        return prefix == null ? ByteString.EMPTY : prefix;
     }
 
     private static EntryJson entries(Parameters parameters) {

@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Puts a key or a range back to an earlier revision, step by step. Event loop. */
 public final class RestoreEndpoint {
-    private static final int OK = 200;
 
     private final BrowseService browse;
 
@@ -71,29 +70,27 @@ public final class RestoreEndpoint {
 
     private static Reply reply(Call call, Restored restored) {
         JsonContent content =
-                JsonContent.object(
-                        json -> {
-                            json.writeNumberField("seen", restored.seen());
-                            json.writeArrayFieldStart("items");
-                            for (Restored.Key key : restored.keys()) {
-                                json.writeStartObject();
-                                json.writeStringField("type", key.deleted() ? "delete" : "put");
-                                BytesFormat.TEXT.write(json, "key", key.key());
-                                json.writeNumberField("valueBytes", key.valueBytes());
-                                if (key.leaseEnded()) {
-                                    json.writeBooleanField("leaseEnded", true);
-                                }
-                                json.writeEndObject();
-                            }
-                            json.writeEndArray();
-                            if (restored.conflict() != null) {
-                                BytesFormat.TEXT.write(json, "conflict", restored.conflict());
-                            }
-                            if (restored.next() != null) {
-                                json.writeStringField(
-                                        "continue", ContinueToken.text(restored.next()));
-                            }
-                        });
-        return JsonReply.of(OK, call.exchange().revision(), content);
+                json -> {
+                    json.writeNumberField("seen", restored.seen());
+                    json.writeArrayFieldStart("items");
+                    for (Restored.Key key : restored.keys()) {
+                        json.writeStartObject();
+                        json.writeStringField("type", key.deleted() ? "delete" : "put");
+                        BytesFormat.TEXT.write(json, "key", key.key());
+                        json.writeNumberField("valueBytes", key.valueBytes());
+                        if (key.leaseEnded()) {
+                            json.writeBooleanField("leaseEnded", true);
+                        }
+                        json.writeEndObject();
+                    }
+                    json.writeEndArray();
+                    if (restored.conflict() != null) {
+                        BytesFormat.TEXT.write(json, "conflict", restored.conflict());
+                    }
+                    if (restored.next() != null) {
+                        json.writeStringField("continue", ContinueToken.text(restored.next()));
+                    }
+                };
+        return JsonReply.object(call.exchange().revision(), 0, content);
     }
 }

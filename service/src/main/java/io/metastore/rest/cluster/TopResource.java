@@ -3,7 +3,6 @@ package io.metastore.rest.cluster;
 import static io.metastore.rest.resource.Resources.uni;
 import static org.eclipse.microprofile.openapi.annotations.enums.ParameterIn.QUERY;
 
-import com.google.protobuf.ByteString;
 import io.metastore.api.admin.SpaceRequest;
 import io.metastore.api.admin.TopRequest;
 import io.metastore.node.top.TopLimits;
@@ -71,7 +70,7 @@ public final class TopResource {
                         .setOrder(TopRequest.Order.valueOf(order))
                         .setClient(Objects.requireNonNullElse(given.text("client"), ""))
                         .setLimit(limit(given))
-                        .setPrefix(prefix(given));
+                        .setPrefix(given.bytesOrEmpty("prefix"));
         return uni(call.tenant().member().top().top(request.build(), call.caller()))
                 .map(TopJson::of);
     }
@@ -92,7 +91,10 @@ public final class TopResource {
     @Parameter(name = "prefix64", in = QUERY)
     public Uni<TopSpace> getTopSpace(@Context Call call) {
         Parameters given = call.parameters();
-        var request = SpaceRequest.newBuilder().setLimit(limit(given)).setPrefix(prefix(given));
+        var request =
+                SpaceRequest.newBuilder()
+                        .setLimit(limit(given))
+                        .setPrefix(given.bytesOrEmpty("prefix"));
         return uni(call.tenant().space().space(request.build(), call.caller())).map(TopJson::of);
     }
 
@@ -107,14 +109,6 @@ public final class TopResource {
     }
 
     private static int limit(Parameters given) {
-        long limit = given.number("limit", TopLimits.ROWS);
-        if (limit < 1 || limit > TopLimits.ROWS_MAX) {
-            throw Parameters.invalid("limit", "must be between 1 and " + TopLimits.ROWS_MAX);
-        }
-        return (int) limit;
-    }
-
-    private static ByteString prefix(Parameters given) {
-        return Objects.requireNonNullElse(given.bytes("prefix"), ByteString.EMPTY);
+        return given.limit(TopLimits.ROWS, TopLimits.ROWS_MAX);
     }
 }

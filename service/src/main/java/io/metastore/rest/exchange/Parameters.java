@@ -8,6 +8,7 @@ import io.metastore.rest.problem.ProblemException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -80,6 +81,10 @@ public final class Parameters {
                 : Base64Bytes.decode(name + "64", encoded.toStringUtf8().replace(' ', '+'));
     }
 
+    public ByteString bytesOrEmpty(String name) {
+        return Objects.requireNonNullElse(bytes(name), ByteString.EMPTY);
+    }
+
     public @Nullable String text(String name) {
         ByteString value = values.get(name);
         return value == null ? null : value.toStringUtf8();
@@ -134,9 +139,13 @@ public final class Parameters {
 
     /** The number of entries that a page may have. */
     public int limit() {
-        long limit = number("limit", LIMIT);
-        if (limit < 1 || limit > LIMIT_MAX) {
-            throw invalid("limit", "must be between 1 and " + LIMIT_MAX);
+        return limit(LIMIT, LIMIT_MAX);
+    }
+
+    public int limit(int missing, int max) {
+        long limit = number("limit", missing);
+        if (limit < 1 || limit > max) {
+            throw invalid("limit", "must be between 1 and " + max);
         }
         return (int) limit;
     }

@@ -1,7 +1,6 @@
 package io.metastore.rest.list;
 
 import io.metastore.api.EtcdError;
-import io.metastore.api.EtcdException;
 import io.metastore.input.Range;
 import io.metastore.node.browse.BrowseService;
 import io.metastore.node.browse.CountRequest;
@@ -14,7 +13,6 @@ import io.metastore.rest.exchange.Call;
 import io.metastore.rest.exchange.JsonReply;
 import io.metastore.rest.exchange.Parameters;
 import io.metastore.rest.exchange.Reply;
-import io.metastore.rest.json.JsonContent;
 import io.metastore.rest.problem.EtcdProblems;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -82,9 +80,7 @@ public final class ListEndpoints {
     /** A client whose pages have been compacted away may continue in the current state. */
     private static Throwable explained(ListRequest request, Throwable failure) {
         Throwable cause = Failures.cause(failure);
-        boolean compacted =
-                cause instanceof EtcdException known && known.error() == EtcdError.COMPACTED;
-        if (!compacted || request.position().revision() == 0) {
+        if (!Failures.is(cause, EtcdError.COMPACTED) || request.position().revision() == 0) {
             return cause;
         }
         String next = request.position().now().token();
@@ -112,9 +108,7 @@ public final class ListEndpoints {
     }
 
     private static Reply deleted(RangeDeletion.Deleted deleted) {
-        return JsonReply.of(
-                OK,
-                deleted.revision(),
-                JsonContent.object(json -> json.writeNumberField("deleted", deleted.keys())));
+        return JsonReply.object(
+                deleted.revision(), 0, json -> json.writeNumberField("deleted", deleted.keys()));
     }
 }

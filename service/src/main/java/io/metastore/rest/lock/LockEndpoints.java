@@ -21,7 +21,6 @@ import java.util.concurrent.CompletionStage;
 
 /** The paths below {@code /api/v1/locks}. Event loop. */
 public final class LockEndpoints {
-    private static final int OK = 200;
 
     private final LockService locks;
     private final LockPages pages;
@@ -60,10 +59,10 @@ public final class LockEndpoints {
     }
 
     private static Reply locked(LockResponse owned) {
-        return JsonReply.of(
-                OK,
+        return JsonReply.object(
                 owned.getHeader().getRevision(),
-                JsonContent.object(json -> BytesFormat.TEXT.write(json, "key", owned.getKey())));
+                0,
+                json -> BytesFormat.TEXT.write(json, "key", owned.getKey()));
     }
 
     private static LockRequest request(JsonInput input) {
@@ -81,11 +80,7 @@ public final class LockEndpoints {
     public CompletionStage<Reply> unlock(Call call) {
         var request = UnlockRequest.newBuilder().setKey(call.variableBytes()).build();
         return locks.unlock(request, call.caller())
-                .thenApply(
-                        unlocked ->
-                                JsonReply.of(
-                                        OK,
-                                        unlocked.getHeader().getRevision(),
-                                        JsonContent.object(JsonContent.NOTHING)));
+                .thenApply(unlocked -> unlocked.getHeader().getRevision())
+                .thenApply(revision -> JsonReply.object(revision, 0, JsonContent.NOTHING));
     }
 }

@@ -9,16 +9,14 @@ import io.metastore.rest.exchange.JsonReply;
 import io.metastore.rest.exchange.Reply;
 import io.metastore.rest.json.BytesFormat;
 import java.io.IOException;
-import java.util.Map;
 
 /** Writes locks and their queues. */
 final class LockJson {
-    private static final int OK = 200;
 
     private LockJson() {}
 
     static Reply page(LockPage page) {
-        return new JsonReply(OK, page.revision(), size(page), json -> write(json, page), Map.of());
+        return JsonReply.object(page.revision(), size(page), json -> write(json, page));
     }
 
     private static long size(LockPage page) {
@@ -29,7 +27,6 @@ final class LockJson {
     }
 
     private static void write(JsonGenerator json, LockPage page) throws IOException {
-        json.writeStartObject();
         json.writeArrayFieldStart("items");
         for (ListedLock lock : page.locks()) {
             json.writeStartObject();
@@ -53,6 +50,5 @@ final class LockJson {
         if (page.next() != null) {
             json.writeStringField("continue", ContinueToken.text(page.next()));
         }
-        json.writeEndObject();
     }
 }

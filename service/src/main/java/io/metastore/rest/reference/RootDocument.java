@@ -12,24 +12,22 @@ import java.util.concurrent.CompletionStage;
  * behind a proxy, too. Event loop.
  */
 public final class RootDocument {
-    private static final int OK = 200;
 
     private RootDocument() {}
 
     public static CompletionStage<Reply> get(Call call) {
         JsonContent document =
-                JsonContent.object(
-                        json -> {
-                            json.writeStringField(
-                                    "about",
-                                    "MetaStore: clients of etcd v3 use this address as it is, and"
-                                            + " all others speak HTTP");
-                            json.writeStringField("keys", "kv");
-                            json.writeStringField("status", "status");
-                            json.writeStringField("openapi", "q/openapi");
-                            json.writeStringField("problems", "problems");
-                        });
+                json -> {
+                    json.writeStringField(
+                            "about",
+                            "MetaStore: clients of etcd v3 use this address as it is, and"
+                                    + " all others speak HTTP");
+                    json.writeStringField("keys", "kv");
+                    json.writeStringField("status", "status");
+                    json.writeStringField("openapi", "q/openapi");
+                    json.writeStringField("problems", "problems");
+                };
         return CompletableFuture.completedFuture(
-                JsonReply.of(OK, call.exchange().revision(), document));
+                JsonReply.object(call.exchange().revision(), 0, document));
     }
 }
