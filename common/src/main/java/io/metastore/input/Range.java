@@ -1,6 +1,7 @@
 package io.metastore.input;
 
 import com.google.protobuf.ByteString;
+import io.metastore.api.RangeEnds;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -25,19 +26,7 @@ public record Range(ByteString key, ByteString end, @Nullable ByteString prefix)
     public static final Range ALL = ofPrefix(ByteString.EMPTY);
 
     public static Range ofPrefix(ByteString prefix) {
-        return new Range(prefix.isEmpty() ? ZERO : prefix, behind(prefix), prefix);
-    }
-
-    /** The first key that does not begin with the prefix. */
-    private static ByteString behind(ByteString prefix) {
-        for (int last = prefix.size() - 1; last >= 0; last--) {
-            int next = (prefix.byteAt(last) & 0xFF) + 1;
-            if (next <= 0xFF) {
-                return prefix.substring(0, last)
-                        .concat(ByteString.copyFrom(new byte[] {(byte) next}));
-            }
-        }
-        return ZERO;
+        return new Range(prefix.isEmpty() ? ZERO : prefix, RangeEnds.ofPrefix(prefix), prefix);
     }
 
     /**

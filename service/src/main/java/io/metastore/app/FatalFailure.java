@@ -1,8 +1,10 @@
 package io.metastore.app;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.metastore.jdk.Threads;
 import io.metastore.node.membership.MemberRemovedException;
 import io.quarkus.runtime.Quarkus;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -51,11 +53,7 @@ final class FatalFailure {
     }
 
     private static void haltLater() {
-        try {
-            Thread.sleep(ORDERLY_STOP_MILLIS_MAX);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Uninterruptibles.sleepUninterruptibly(ORDERLY_STOP_MILLIS_MAX, TimeUnit.MILLISECONDS);
         if (!stopped) {
             Runtime.getRuntime().halt(EXIT_CODE);
         }

@@ -17,11 +17,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jboss.logging.Logger;
 
 /** Runs a node in this process. */
-public final class QuarkusNode implements NodeRunner {
+public final class QuarkusNode {
     private static final int FAILURE = 1;
     private static final Logger LOG = Logger.getLogger(QuarkusNode.class);
 
-    @Override
+    /** Returns the exit code after the node has stopped. Errors have been printed. */
     public int run(ServerSettings settings) {
         boolean signals = ReloadSignal.handle();
         settings.properties().forEach(System::setProperty);

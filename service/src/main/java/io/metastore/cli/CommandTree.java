@@ -1,6 +1,6 @@
 package io.metastore.cli;
 
-import io.metastore.app.NodeRunner;
+import io.metastore.app.sources.ServerSettings;
 import io.metastore.cli.command.ToolRunner;
 import io.metastore.cli.etcdctl.Etcdctl;
 import io.metastore.cli.flags.Terminal;
@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToIntFunction;
 
 /**
  * All commands. As in etcd, the server starts if the first argument is a flag.
@@ -20,7 +21,10 @@ import java.util.Map;
  * @param environment environment variables for the tools' flags
  */
 record CommandTree(
-        Console console, NodeRunner runner, ToolContext tools, Map<String, String> environment) {
+        Console console,
+        ToIntFunction<ServerSettings> runner,
+        ToolContext tools,
+        Map<String, String> environment) {
     /** Runs a command and returns its exit code. */
     int run(List<String> arguments) {
         try {

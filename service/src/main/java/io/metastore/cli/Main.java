@@ -1,7 +1,7 @@
 package io.metastore.cli;
 
-import io.metastore.app.NodeRunner;
 import io.metastore.app.QuarkusNode;
+import io.metastore.app.sources.ServerSettings;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.Etcdctl;
 import io.metastore.cli.etcdctl.LeadingFlags;
@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToIntFunction;
 
 /** The entry point of the program. */
 @QuarkusMain
@@ -60,7 +61,7 @@ public final class Main {
         List<String> asked =
                 serve ? List.of("server") : Contexts.withSource(command, System.getenv());
         // Other commands do not have the libraries of a member.
-        NodeRunner runner = settings -> new QuarkusNode().run(settings);
+        ToIntFunction<ServerSettings> runner = settings -> new QuarkusNode().run(settings);
         return new CommandTree(console, runner, ToolContext.of(console), environment).run(asked);
     }
 

@@ -1,6 +1,6 @@
 package io.metastore.cli;
 
-import io.metastore.app.NodeRunner;
+import io.metastore.app.sources.ServerSettings;
 import io.metastore.app.sources.SettingsResolver;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ExitCode;
@@ -12,11 +12,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import org.jboss.logging.Logger;
 
 /** Runs a member of a cluster. */
-record ServerCommand(Console console, NodeRunner runner) {
+record ServerCommand(Console console, ToIntFunction<ServerSettings> runner) {
     static final String NAME = "server";
 
     private static final Set<String> VERSION = Set.of("--version", "-version", "--version=true");
@@ -45,7 +46,8 @@ record ServerCommand(Console console, NodeRunner runner) {
             properties.put(name, System.getProperty(name));
         }
         try {
-            return runner.run(SettingsResolver.resolve(arguments, System.getenv(), properties));
+            return runner.applyAsInt(
+                    SettingsResolver.resolve(arguments, System.getenv(), properties));
         } catch (SettingException e) {
             if (!isJsonWanted(arguments)) {
                 throw e;

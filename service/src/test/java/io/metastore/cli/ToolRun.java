@@ -1,6 +1,6 @@
 package io.metastore.cli;
 
-import io.metastore.app.NodeRunner;
+import io.metastore.app.sources.ServerSettings;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolContext;
 import java.io.IOException;
@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ToIntFunction;
 import java.util.zip.GZIPInputStream;
 
 /** Runs commands as a user would, without a process, and keeps what they print. */
@@ -55,7 +56,7 @@ final class ToolRun {
         var console = new Console(new PrintWriter(out), new PrintWriter(err));
         var nanos = new AtomicLong();
         var tools = new ToolContext(console, terminal, () -> nanos.addAndGet(tickNanos));
-        NodeRunner runner =
+        ToIntFunction<ServerSettings> runner =
                 settings -> {
                     throw new AssertionError("a tool starts no server");
                 };

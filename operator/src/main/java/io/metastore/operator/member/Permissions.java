@@ -1,6 +1,7 @@
 package io.metastore.operator.member;
 
 import com.google.protobuf.ByteString;
+import io.metastore.api.RangeEnds;
 import io.metastore.api.authpb.Permission;
 import io.metastore.operator.api.PermissionSpec;
 import io.metastore.operator.api.RoleSpec;
@@ -29,14 +30,7 @@ final class Permissions {
         ByteString prefix = ByteString.copyFromUtf8(String.valueOf(spec.prefix()));
         return prefix.isEmpty()
                 ? permission.setKey(ZERO).setRangeEnd(ZERO).build()
-                : permission.setKey(prefix).setRangeEnd(end(prefix)).build();
-    }
-
-    /** The first key after all keys with the prefix. UTF-8 never contains the largest byte. */
-    private static ByteString end(ByteString prefix) {
-        byte[] end = prefix.toByteArray();
-        end[end.length - 1]++;
-        return ByteString.copyFrom(end);
+                : permission.setKey(prefix).setRangeEnd(RangeEnds.ofPrefix(prefix)).build();
     }
 
     /** Identifies the keys of a permission: a role has one permission for each range. */

@@ -1,9 +1,11 @@
 package io.metastore.app.stop;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.metastore.disk.library.SystemLibrary;
 import io.metastore.jdk.Threads;
 import io.metastore.node.health.MemberHealth;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.jboss.logging.Logger;
@@ -62,10 +64,6 @@ public final class StopDeadline {
     }
 
     private static void sleep(long millis) {
-        try {
-            Thread.sleep(millis);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Uninterruptibles.sleepUninterruptibly(millis, TimeUnit.MILLISECONDS);
     }
 }

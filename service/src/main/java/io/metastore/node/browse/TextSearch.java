@@ -45,10 +45,6 @@ final class TextSearch {
         this.budget = new PageBudget(room);
     }
 
-    Found run(ReadTxn txn) {
-        return run(txn, Lookup.NONE);
-    }
-
     /** Uses the index if it can, and scans otherwise. */
     Found run(ReadTxn txn, Lookup lookup) {
         Found found = runWithIndex(txn, lookup);

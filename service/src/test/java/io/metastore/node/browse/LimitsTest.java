@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.ReadTxn;
 import io.metastore.mvcc.row.KeyRange;
+import io.metastore.node.index.Lookup;
 import io.metastore.query.Query;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -40,7 +41,7 @@ final class LimitsTest {
                             request, ALL, AnswerRoom.UNBOUNDED, () -> nanos.addAndGet(600_000_000));
 
             try (ReadTxn txn = state.store.read()) {
-                Found found = search.run(txn);
+                Found found = search.run(txn, Lookup.NONE);
                 assertThat(found.scanned()).isEqualTo(1);
                 assertThat(found.next()).isEqualTo(bytes("k1"));
             }

@@ -20,16 +20,10 @@ import java.util.stream.Collectors;
  * Gives each member the priority of its zone, which is known only when its pod has a node. The
  * members then move the leadership themselves, also while the operator is down. Any thread.
  */
-final class LeaderZones {
+record LeaderZones(KubernetesClient client) {
     static final String CONDITION = "LeaderInZone";
 
     private static final String ZONE_LABEL = "topology.kubernetes.io/zone";
-
-    private final KubernetesClient client;
-
-    LeaderZones(KubernetesClient client) {
-        this.client = client;
-    }
 
     /** Returns nothing for a cluster without such zones. */
     Optional<Finding> keep(MetaStoreCluster cluster, Observation observation) {
