@@ -20,7 +20,7 @@ from typing import Any
 from cluster import Cluster, Setup, cpu_seconds, output
 from members import Failure, Member
 from report import Report, Row
-from tenants import add_tenant
+from tenants import tenant_endpoint
 
 PARTS = {"disaster": "an agent and a follower beside tenants of 1 MB, of which a tenth takes a write each second; then the cluster is lost"}
 MORE: dict[str, str] = {}
@@ -33,7 +33,7 @@ ROWS = [
     Row("promote-all", "Promoting all tenants, s", "≤ 10", "≤ 10"),
     Row("restore-all", "From the backup to a member that serves all tenants, s", "≤ 120", "≤ 120"),
 ]
-VALUES, VALUE_BYTES, VALUES_IN_TXN = 250, 4000, 125
+VALUES, VALUE_BYTES, FILLED_AT_ONCE = 250, 4000, 100
 READY_SECONDS_MAX = 1800
 
 
@@ -63,16 +63,14 @@ def connect(member: Member) -> contextlib.closing[http.client.HTTPConnection]:
     return contextlib.closing(http.client.HTTPConnection(member.client, timeout=60))
 
 
-def pair(number: int) -> dict[str, str]:
-    return {"key": base64.b64encode(b"k%d" % number).decode(), "value": base64.b64encode(os.urandom(VALUE_BYTES)).decode()}
+def first_key() -> dict[str, str]:
+    return {"key": base64.b64encode(b"!").decode(), "value": base64.b64encode(os.urandom(VALUE_BYTES)).decode()}
 
 
-def fill(member: Member, names: Sequence[str]) -> None:
-    with connect(member) as connection:
-        for name in names:
-            add_tenant(member, name)
-            for first in range(0, VALUES, VALUES_IN_TXN):
-                ask(connection, name, "txn", {"success": [{"requestPut": pair(first + i)} for i in range(VALUES_IN_TXN)]})
+def fill(cluster: Cluster, names: Sequence[str]) -> None:
+    for first in range(0, len(names), FILLED_AT_ONCE):
+        endpoints = [tenant_endpoint(cluster.members[0], name) for name in names[first:first + FILLED_AT_ONCE]]
+        output([cluster.setup.load, "-turns", "-stores", "-rate", 1, "-objects", VALUES, "-size", VALUE_BYTES, "-endpoints", ",".join(endpoints)])
 
 
 def contents(member: Member, names: Sequence[str]) -> list[object]:
@@ -93,7 +91,7 @@ def writing(cluster: Cluster, names: Sequence[str]) -> Iterator[None]:
                 for number, name in enumerate(itertools.cycle(own)):
                     if over.wait(begun + number / len(own) - time.monotonic()):
                         return
-                    ask(connection, name, "put", pair(0))
+                    ask(connection, name, "put", first_key())
         except (Failure, OSError) as failure:
             cluster.fail(f"a write has failed: {failure}")
 
@@ -124,13 +122,16 @@ class Copier:
         return False
 
 
-def watch(cluster: Cluster, copiers: Sequence[Copier], seconds: float) -> None:
+def await_first_copies(cluster: Cluster, copiers: Sequence[Copier]) -> None:
     begun = time.monotonic()
     while sum(copier.is_ready() for copier in copiers) < len(copiers):
         if time.monotonic() - begun > READY_SECONDS_MAX:
             raise Failure("the agent or the follower does not become ready")
         time.sleep(0.5)
     cluster.add("copies-ready", time.monotonic() - begun)
+
+
+def watch(cluster: Cluster, copiers: Sequence[Copier], seconds: float) -> None:
     before, begun = [cpu_seconds(copier.process.pid()) for copier in copiers], time.monotonic()
     while time.monotonic() - begun < seconds:
         if behind := [copier.process.name for copier in copiers if not copier.is_ready()]:
@@ -148,12 +149,14 @@ def disaster(source: Cluster, standby: Cluster, scale: Scale) -> None:
     for cluster in source, standby:
         cluster.start(1)
     old, new, program = source.members[0], standby.members[0], source.setup.server
-    fill(old, names)
+    fill(source, names)
+    source.report.say("the tenants are filled; the first copies take several minutes")
     with contextlib.ExitStack() as running:
         copiers = [Copier(source, "agent", "backup", "run", location, "--endpoints", old.client),
                    Copier(source, "follower", "standby", "follow", "--all-tenants", "--from", old.client, "--endpoints", new.client)]
         for copier in copiers:
             running.callback(copier.process.kill)
+        await_first_copies(source, copiers)
         with writing(source, names[::10]):
             watch(source, copiers, scale.steady_seconds)
         expected = contents(old, names)

@@ -29,7 +29,8 @@ final class LimitsPageTest {
     private static final Path SOURCES = Path.of("src/main/java");
     private static final String NODE =
             sources(SOURCES.resolve("io/metastore/node"))
-                    + text(SOURCES.resolve("io/metastore/app/NodeProducer.java"));
+                    + text(SOURCES.resolve("io/metastore/app/NodeProducer.java"))
+                    + text(SOURCES.resolve("io/metastore/app/NodeSettingsMapping.java"));
 
     @Test
     void the_page_agrees_with_the_code() throws IOException {

@@ -89,8 +89,11 @@ public final class FollowerStatus implements Health, Epoch.Observer {
             reached.accumulate(now);
             log.progressed();
         }
+        // The last mark of a tenant that has been idle since is older than what the standby has.
+        if (state.getMarkUnixMillis() != standby.getState().getMarkUnixMillis()) {
+            lag.reached(state.getMarkUnixMillis());
+        }
         standby = status;
-        lag.reached(status.getState().getMarkUnixMillis());
     }
 
     @Override

@@ -83,6 +83,13 @@ class TenantCopiesTest {
         assertThat(new PointSearch(catalogOf("acme"), 0).at(idle).revision())
                 .isEqualTo(before.revision());
         int chapters = catalogOf("acme").chapters().size();
+        acme.put("k", 15);
+        for (int millis = 0; millis < 3 * SECOND; millis++) {
+            world.sleep(1);
+            assertThat(stage.agent.isReady() && stage.follower.isReady())
+                    .as("while it wakes")
+                    .isTrue();
+        }
         acme.changeLeases();
         acme.changeUsers();
         acme.put("k", 20);
