@@ -16,7 +16,7 @@ final class SharedDialer implements Dialer {
     /** A large response costs the member time for each stream of its connection. */
     private static final int HOLDERS_IN_A_ROW = 256;
 
-    private static final int LANES = 8;
+    private static final int LANES = 4;
 
     /** Its holder may have been idle while the connection was replaced. */
     private final class Shared implements Link {
