@@ -18,6 +18,7 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.Router;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /** A server with the route under test, and clients that put on the wire whatever they want. */
@@ -27,8 +28,10 @@ public final class GrpcFixture implements AutoCloseable {
 
     private final Vertx vertx = Vertx.vertx();
     private final HttpServer server;
+    final List<Throwable> uncaught = new CopyOnWriteArrayList<>();
 
     public GrpcFixture(List<BindableService> services, ServerInterceptor... interceptors) {
+        vertx.exceptionHandler(uncaught::add);
         Router router = Router.router(vertx);
         PreparedConnections.on(router);
         router.route()

@@ -53,6 +53,7 @@ final class LargeResponseTest {
             Buffer expected = GrpcFixture.message(0, response(bytes).toByteArray());
             assertThat(body.length()).isEqualTo(expected.length());
             assertThat(Arrays.mismatch(body.getBytes(), expected.getBytes())).isEqualTo(-1);
+            assertThat(server.uncaught).isEmpty();
         }
     }
 

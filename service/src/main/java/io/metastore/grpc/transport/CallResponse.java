@@ -75,7 +75,10 @@ final class CallResponse {
     }
 
     boolean isReady() {
-        return behind == null && !response.closed() && !response.writeQueueFull();
+        return behind == null
+                && !response.ended()
+                && !response.closed()
+                && !response.writeQueueFull();
     }
 
     /** Sent with the first message, or with the status if there is no message. */
