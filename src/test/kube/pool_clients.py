@@ -36,7 +36,8 @@ def patroni_command(pool: Pool) -> list[object]:
                        "parameters": {"unix_socket_directories": str(pool.directory)},
                        "authentication": {"superuser": {"username": "postgres"}, "replication": {"username": "replicator"}}}}))
     # PostgreSQL does not run as root. All its processes end with the first one in their namespace.
-    return ["unshare", "--user", "--map-user=65534", "--pid", "--kill-child", CLIENTS / "bin/patroni", pool.directory / "patroni.json"]
+    return ["unshare", "--user", "--map-user=65534", "--pid", "--kill-child", "--mount-proc",
+            CLIENTS / "bin/patroni", pool.directory / "patroni.json"]
 
 
 def go_on(*clients: Member) -> None:
