@@ -261,7 +261,7 @@ public final class TenantRestoreCommand {
 
     /** A backup from before the first tenant looks like that of one tenant. */
     private void refuseDefault(Predicate<ResponseHeader> isOfThisCluster) {
-        try (Site cluster = Members.site(TenantCommands.options(call))) {
+        try (Site cluster = Members.site(TenantCommands.optionsOrNew(call))) {
             if (!sourceTenant.equals(TenantNames.DEFAULT)
                     && isOfThisCluster.test(cluster.memberStatus().getHeader())) {
                 throw new ToolFailure(
