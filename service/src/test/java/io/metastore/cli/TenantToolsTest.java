@@ -350,12 +350,19 @@ class TenantToolsTest {
                 "{name: git-b, hosts: []}",
                 "{name: git-d, hosts: [locked.git.test]}");
 
+        Run foreseen = run("apply -f @list.json --dry-run");
+        assertThat(foreseen.exitCode()).isOne();
+        assertThat(foreseen.err()).contains("git-d in line 3: hosts: ").hasLineCount(1);
         Run partly = run("apply -f @list.json");
         assertThat(partly.exitCode()).isOne();
         assertThat(partly.out()).contains("kept without --prune: git-c.", "2 of 3 tenants");
         assertThat(partly.err()).contains("git-d in line 3: hosts: ");
         assertThat(run("show git-a").out()).contains("git.test");
         assertThat(run("show git-b").out()).containsPattern("--watchers +7\n");
+
+        listWith("{name: git-misspelt, open: true, hosts: [git.test]}");
+        assertThat(run("apply -f @list.json --dry-run").err())
+                .contains("git.test belongs to the tenant git-a");
 
         listWith("{name: git-a}", "{name: git-b, limits: {watchers: 8}}");
         assertThat(run("apply -f @list.json --prune").err())

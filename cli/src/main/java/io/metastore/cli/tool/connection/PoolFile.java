@@ -229,13 +229,17 @@ public record PoolFile(
         }
     }
 
-    /** The cluster that a flag names. */
+    /** The cluster that a flag names, or without one an argument. */
     public Cluster cluster(String flag, String name) {
         Cluster cluster = clusters.get(name);
         if (cluster == null) {
             throw new ToolUsageException(
-                    "--%s: %s has no cluster \"%s\", only %s"
-                            .formatted(flag, path, name, String.join(", ", clusters.keySet())));
+                    "%s%s has no cluster \"%s\", only %s"
+                            .formatted(
+                                    flag.isEmpty() ? "" : "--" + flag + ": ",
+                                    path,
+                                    name,
+                                    String.join(", ", clusters.keySet())));
         }
         return cluster;
     }

@@ -7,6 +7,7 @@ import io.metastore.api.admin.AdminGrpc;
 import io.metastore.api.admin.VersionRequest;
 import io.metastore.api.tenant.ListTenantsRequest;
 import io.metastore.api.tenant.TenantInfo;
+import io.metastore.api.tenant.TenantSettings;
 import io.metastore.api.tenant.TenantsGrpc;
 import io.metastore.api.tenant.TenantsGrpc.TenantsBlockingStub;
 import io.metastore.cli.command.Command;
@@ -30,6 +31,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -147,6 +149,7 @@ final class ApplyCommand {
         Map<String, TenantInfo> present = new TreeMap<>();
         TenantFacts.residents(stub().listTenants(ListTenantsRequest.getDefaultInstance()))
                 .forEach(tenant -> present.put(tenant.getName(), tenant));
+        Map<String, TenantInfo> before = Map.copyOf(present);
         boolean overcommit = flags.isOn("overcommit");
         for (ListedTenant tenant : listed) {
             TenantInfo found = present.remove(tenant.name());
@@ -165,6 +168,42 @@ final class ApplyCommand {
         }
         steps.removeIf(step -> step.action() == Action.change && step.changes().isEmpty());
         steps.sort(Comparator.comparing(ApplyStep::action));
+        if (flags.isOn("dry-run")) {
+            foresee(listed, before);
+        }
+    }
+
+    /** Finds the host names that the cluster would reject. */
+    private void foresee(List<ListedTenant> listed, Map<String, TenantInfo> present) {
+        Map<String, String> owners = new HashMap<>();
+        unlisted.forEach(
+                name ->
+                        present.getOrDefault(name, TenantInfo.getDefaultInstance())
+                                .getSettings()
+                                .getHosts()
+                                .getValuesList()
+                                .forEach(host -> owners.put(host, name)));
+        for (ListedTenant tenant : listed) {
+            TenantInfo found = present.getOrDefault(tenant.name(), TenantInfo.getDefaultInstance());
+            TenantSettings wanted = tenant.settings();
+            TenantSettings merged = found.getSettings().toBuilder().mergeFrom(wanted).build();
+            boolean signsIn = found.getAuthEnabled() || found.getAwaitsData() || tenant.hasData();
+            boolean locked =
+                    !signsIn && !merged.getOpen() && merged.getAuthorities().getValuesCount() == 0;
+            for (String host : (wanted.hasHosts() ? wanted : merged).getHosts().getValuesList()) {
+                String owner = owners.putIfAbsent(host, tenant.name());
+                if (locked || (owner != null && !owner.equals(tenant.name()))) {
+                    String reason =
+                            locked
+                                    ? "needs an authority, or the tenant must be open"
+                                    : "belongs to the tenant " + owner;
+                    errors.put(
+                            tenant.name(),
+                            "%s in line %d: hosts: %s %s"
+                                    .formatted(tenant.name(), tenant.line(), host, reason));
+                }
+            }
+        }
     }
 
     private boolean has(Action action) {

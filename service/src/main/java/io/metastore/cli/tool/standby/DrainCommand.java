@@ -42,7 +42,7 @@ public final class DrainCommand {
 
     private static int run(Invocation call) {
         Pool pool = Pool.given(call.arguments());
-        String cluster = pool.file().cluster("pool", call.arguments().word(0)).name();
+        String cluster = pool.file().cluster("", call.arguments().word(0)).name();
         var moves = new MoveCommand(call, pool);
         List<String> names = residents(moves.survey(), cluster);
         if (pool.file().clusters().keySet().stream()

@@ -158,8 +158,8 @@ public final class MoveCommand implements Clusters {
 
     private void interrupted(String name, WorkDirectory work) throws IOException {
         console.error(
-                "interrupted; the clients of %1$s may be waiting. Repeat the command, or run metastore tenant move %1$s --abort"
-                        .formatted(name));
+                "interrupted; the clients of %1$s may be waiting. Repeat the command, or run metastore tenant move %1$s --abort --pool %2$s"
+                        .formatted(name, pool.file().path()));
         work.close();
     }
 
