@@ -207,13 +207,13 @@ public final class Applier {
             case LEASE_EXPIRY -> LeaseApplier.expire(context, command.getLeaseExpiry());
             case LEASE_CLOCK_TICK -> command.getLeaseClockTick();
             case CLUSTER_BOOTSTRAP,
-                            MEMBER_PUBLICATION,
-                            MEMBER_ADDITION,
-                            MEMBER_REMOVAL,
-                            MEMBER_REPLACEMENT,
-                            MEMBER_UPDATE,
-                            MEMBER_PROMOTION,
-                            MEMBER_SURVIVAL ->
+                    MEMBER_PUBLICATION,
+                    MEMBER_ADDITION,
+                    MEMBER_REMOVAL,
+                    MEMBER_REPLACEMENT,
+                    MEMBER_UPDATE,
+                    MEMBER_PROMOTION,
+                    MEMBER_SURVIVAL ->
                     MemberApplier.apply(context, stores.members(), command);
             case LEVEL_RAISE -> raiseLevel(command.getLevelRaise(), context.batch());
             case MODE_CHANGE -> new ModeApplier(context, stores).apply(command.getModeChange());
@@ -221,18 +221,18 @@ public final class Applier {
             case INDEX_CHANGE -> stores.indexes().apply(context.batch(), command.getIndexChange());
             case ALARM -> AlarmApplier.apply(context, stores.alarms(), command.getAlarm());
             case AUTH_ENABLE,
-                            AUTH_DISABLE,
-                            AUTH_TOKEN_KEY,
-                            AUTH_TOKEN_USE,
-                            AUTH_USER_ADD,
-                            AUTH_USER_DELETE,
-                            AUTH_USER_CHANGE_PASSWORD,
-                            AUTH_USER_GRANT_ROLE,
-                            AUTH_USER_REVOKE_ROLE,
-                            AUTH_ROLE_ADD,
-                            AUTH_ROLE_DELETE,
-                            AUTH_ROLE_GRANT_PERMISSION,
-                            AUTH_ROLE_REVOKE_PERMISSION ->
+                    AUTH_DISABLE,
+                    AUTH_TOKEN_KEY,
+                    AUTH_TOKEN_USE,
+                    AUTH_USER_ADD,
+                    AUTH_USER_DELETE,
+                    AUTH_USER_CHANGE_PASSWORD,
+                    AUTH_USER_GRANT_ROLE,
+                    AUTH_USER_REVOKE_ROLE,
+                    AUTH_ROLE_ADD,
+                    AUTH_ROLE_DELETE,
+                    AUTH_ROLE_GRANT_PERMISSION,
+                    AUTH_ROLE_REVOKE_PERMISSION ->
                     AuthApplier.apply(context, stores.auth(), command);
             case TENANT_CHANGE -> throw new IllegalStateException("it concerns several states");
             case REQUEST_NOT_SET ->

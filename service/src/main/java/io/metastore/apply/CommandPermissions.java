@@ -33,18 +33,18 @@ final class CommandPermissions {
             case TXN -> access.txn(command.getTxn());
             case LEASE_REVOKE -> access.writeLease(command.getLeaseRevoke().getID());
             case AUTH_ENABLE,
-                            AUTH_DISABLE,
-                            AUTH_USER_ADD,
-                            AUTH_USER_DELETE,
-                            AUTH_USER_CHANGE_PASSWORD,
-                            AUTH_USER_GRANT_ROLE,
-                            AUTH_USER_REVOKE_ROLE,
-                            AUTH_ROLE_ADD,
-                            AUTH_ROLE_DELETE,
-                            AUTH_ROLE_GRANT_PERMISSION,
-                            AUTH_ROLE_REVOKE_PERMISSION,
-                            INDEX_CHANGE,
-                            TENANT_CHANGE ->
+                    AUTH_DISABLE,
+                    AUTH_USER_ADD,
+                    AUTH_USER_DELETE,
+                    AUTH_USER_CHANGE_PASSWORD,
+                    AUTH_USER_GRANT_ROLE,
+                    AUTH_USER_REVOKE_ROLE,
+                    AUTH_ROLE_ADD,
+                    AUTH_ROLE_DELETE,
+                    AUTH_ROLE_GRANT_PERMISSION,
+                    AUTH_ROLE_REVOKE_PERMISSION,
+                    INDEX_CHANGE,
+                    TENANT_CHANGE ->
                     access.root();
             default -> {}
         }

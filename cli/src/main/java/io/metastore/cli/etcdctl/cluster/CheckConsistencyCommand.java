@@ -37,7 +37,7 @@ public final class CheckConsistencyCommand {
     private static final long REQUESTS_MAX = 2_000_000;
 
     private static final String DETAILS =
-            """
+"""
 Clients write, read and watch a few keys at each voting member, of MetaStore or etcd. No read may be older than
 a response before it, or differ from the watched history. No acknowledged write may be missing there.
 You may restart members or cut links meanwhile; a request that fails proves nothing and is only counted.
