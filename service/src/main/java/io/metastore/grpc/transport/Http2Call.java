@@ -44,8 +44,8 @@ final class Http2Call<Q, A> extends ServerCall<Q, A> implements RequestMessages.
     private boolean ended;
     private boolean cancelled;
 
-    /** Whether the service has last been told that it cannot send. */
-    private boolean unready;
+    /** Whether the service has sent, or has been told that it cannot, since it heard of room. */
+    private boolean waits;
 
     Http2Call(
             ServerMethodDefinition<Q, A> method,
@@ -62,9 +62,7 @@ final class Http2Call<Q, A> extends ServerCall<Q, A> implements RequestMessages.
     void start(Metadata headers) {
         request.response().closeHandler(closed -> cancel());
         if (!getMethodDescriptor().getType().serverSendsOneMessage()) {
-            drain =
-                    Drain.whenever(request.response(), () -> tell(Listener::onReady))
-                            .onlyIf(() -> unready);
+            drain = Drain.whenever(request.response(), this::hasRoom).onlyIf(() -> waits);
         }
         guarded(() -> listener = method.getServerCallHandler().startCall(this, headers));
         if (request.response().closed()) {
@@ -138,6 +136,11 @@ final class Http2Call<Q, A> extends ServerCall<Q, A> implements RequestMessages.
         }
     }
 
+    private void hasRoom() {
+        waits = false;
+        tell(Listener::onReady);
+    }
+
     private void cancel() {
         if (!ended) {
             ended = true;
@@ -161,6 +164,7 @@ final class Http2Call<Q, A> extends ServerCall<Q, A> implements RequestMessages.
     @Override
     public void sendMessage(A message) {
         if (!ended) {
+            waits = true;
             response.message((MessageLite) message);
         }
     }
@@ -177,8 +181,9 @@ final class Http2Call<Q, A> extends ServerCall<Q, A> implements RequestMessages.
 
     @Override
     public boolean isReady() {
-        unready = ended || !response.isReady() || (drain != null && drain.isDue());
-        return !unready;
+        boolean ready = !ended && response.isReady() && (drain == null || !drain.isDue());
+        waits |= !ready;
+        return ready;
     }
 
     @Override
