@@ -76,7 +76,7 @@ final class RunningNode implements AutoCloseable {
     private final boolean forceNewCluster;
     private final Runnable firstElection;
     private volatile boolean opened;
-    private volatile List<Long> others = List.of();
+    private volatile List<Long> others;
 
     RunningNode(
             ConsensusConfig config,
@@ -109,6 +109,7 @@ final class RunningNode implements AutoCloseable {
                         new PeerMetrics(observer, lateHeartbeats),
                         voteFile::getTerm);
         JRaftOptions.apply(config, directory, options);
+        this.others = othersThan(self, config.peers());
         this.transfers = new Transfers(observer, line -> line.to(LOG), System::nanoTime);
         this.log = directory.raftLog(allowsSegments, observer);
         log.onAppend(driver::appended);
@@ -258,7 +259,11 @@ final class RunningNode implements AutoCloseable {
     /** Records where members are reached, for this run and for the next start. */
     void reachAt(Collection<Peer> members) {
         network.reachAt(members);
-        others = members.stream().map(Peer::id).filter(id -> id != PeerIds.idOf(self)).toList();
+        others = othersThan(self, members);
+    }
+
+    private static List<Long> othersThan(PeerId self, Collection<Peer> members) {
+        return members.stream().map(Peer::id).filter(id -> id != PeerIds.idOf(self)).toList();
     }
 
     CompletionStage<Void> change(GroupChange change) {
