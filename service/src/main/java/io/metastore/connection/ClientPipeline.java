@@ -41,8 +41,9 @@ import org.jspecify.annotations.Nullable;
  *   ReadGate       whether the connection reads      CountedWrites  unread responses
  *   (TLS)                                            (TLS)
  *   Http2Guard     floods, silence, unread data      (decoder, encoder)
- *   (Vert.x)       and inside of it:                 Http1Requests  unfinished requests
- *     Http2Calls     open calls, unfinished requests (Vert.x)
+ *   LateWindowProbe                                  Http1Requests  unfinished requests
+ *   (Vert.x)       and inside of it:                 (Vert.x)
+ *     Http2Calls     open calls, unfinished requests
  *     CountedFlow    unread responses
  *     ClosedStreams  ends each stream once
  *   DeferredFlush  one flush for each turn
@@ -172,6 +173,7 @@ public final class ClientPipeline extends ChannelInboundHandlerAdapter {
             }
             pipeline.addFirst(guard.gate());
             pipeline.addBefore(transport.name(), null, guard);
+            pipeline.addBefore(transport.name(), null, new LateWindowProbe());
             pipeline.addAfter(transport.name(), null, new DeferredFlush(http2));
         } else {
             pipeline.addFirst(new Http1Requests.CountedWrites(account));

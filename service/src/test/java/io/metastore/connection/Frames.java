@@ -34,6 +34,11 @@ public final class Frames {
         return frame(PING, 0, 0, new byte[Long.BYTES]);
     }
 
+    /** The ping with which Go's gRPC sizes its window, or its answer. */
+    static ByteBuf windowProbe(boolean answer) {
+        return frame(PING, answer ? 1 : 0, 0, new byte[] {2, 4, 16, 16, 9, 14, 7, 7});
+    }
+
     public static ByteBuf call(int stream) {
         return frame(HEADERS, END_HEADERS, stream, POST);
     }
