@@ -46,11 +46,14 @@ def measure(setup: Setup, report: Report, products: Sequence[str], parts: set[st
 
 
 def warm_up(cluster: Cluster) -> None:
-    """etcd has nothing to compile, and only needs its objects."""
+    """Java's compiler gets little time at full load, so most of this is paced. etcd only needs its objects."""
     cluster.slow_down(0)
     cluster.start(3)
     timing = cluster.setup.timing
-    load.once(cluster, *MIX, "-probes", seconds=timing.short if cluster.product == "etcd" else timing.warm_up)
+    if cluster.product != "etcd":
+        load.once(cluster, *MIX, seconds=timing.short)
+        load.once(cluster, *MIX, "-rate", 300, "-probes", seconds=timing.warm_up)
+    load.once(cluster, *MIX, "-probes", seconds=timing.short)
 
 
 def turn(cluster: Cluster, millis: int, *flags: object) -> tuple[Any, float, int]:

@@ -66,7 +66,7 @@ def parser() -> argparse.ArgumentParser:
     add("--pools", action="store_true", help="measure pools")
     add("--recovery", type=positive, nargs="?", const=recovery.Scale.tenants, metavar="TENANTS", help="tenants of 1 MB (1000)")
     add("--size", type=byte_count, help="bytes of all values, such as 4GB")
-    add("--value", type=byte_count, default="4KiB", metavar="SIZE", help="with --size: bytes of a value (4KiB)")
+    add("--value", type=byte_count, default="4KiB", metavar="SIZE", help="with --size: bytes of a value (4KiB); from 10000 on, the load has pods")
     add("--budget", type=byte_count, default="1GiB", metavar="SIZE", help="with --size: --rocksdb-memory-bytes (1GiB)")
     add("--heap", type=byte_count, default="1GiB", metavar="SIZE", help="with --size: Java's heap on RocksDB (1GiB)")
     add("--indexes", type=pod_count, metavar="PODS", help="pods in the index; 100000 and 1000000 have goals")
@@ -135,7 +135,7 @@ def smoke(setup: Setup, report: Report) -> None:
         speed.measure(setup, report, [product], parts)
     disks.measure(setup, report, ["rocksdb"], set(disks.PARTS), large_store=2000)
     ordinary.measure(setup, report, ["etcd", "memory"], set(ordinary.PARTS), ordinary.Day(60, 1, first_turns=3, later_turns=5))
-    tenants.measure(setup, report, ["etcd", "memory"], set(tenants.PARTS), tenants.Scale(3, 20, 200, 1000, 1, 4, 2))
+    tenants.measure(setup, report, ["etcd", "memory"], set(tenants.PARTS), tenants.Scale(3, 20, 200, 1000, 1, 4, 2, 2))
     pools.measure(dataclasses.replace(setup, scratch=Path(tempfile.mkdtemp(dir=setup.scratch))), report, ["memory"], set(pools.PARTS),
                   pools.Scale(1, 1, 1, 2, 1))
     recovery.measure(setup, report, ["memory"], recovery.Scale(10, 2))
@@ -149,8 +149,9 @@ def smoke(setup: Setup, report: Report) -> None:
 
 def measure(setup: Setup, report: Report, options: argparse.Namespace) -> None:
     products, parts = choose(options)
-    if options.size and shutil.disk_usage(setup.scratch).free < DISK_FACTOR * options.size:
-        raise Failure(f"{setup.scratch.parent} needs room for {DISK_FACTOR} times --size; TMPDIR chooses another place")
+    factor = DISK_FACTOR if "backup" in parts else DISK_FACTOR - 1
+    if options.size and shutil.disk_usage(setup.scratch).free < factor * options.size:
+        raise Failure(f"{setup.scratch.parent} needs room for {factor} times --size; TMPDIR chooses another place")
     if products != ["etcd"]:
         # A first start may have to create the class archive.
         with Cluster(setup, report, products[-1], []) as cluster:

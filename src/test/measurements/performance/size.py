@@ -11,6 +11,7 @@ import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
+import disks
 import load
 import pods
 from cluster import Cluster, Setup, Timing, output
@@ -76,6 +77,7 @@ BYTES_PER_SECOND_MIN = 5e6
 LONG_PATIENCE = 20
 # Compactions three times as often as in the table of speed allow shorter windows: at 10 s, and then every 5 s.
 COMPACTING = ("-compact", "5s")
+POD_BYTES_MIN = 10_000
 TIMING = Timing(warm_up=60, lead=8, window=15)
 # Before the break of a distant transfer, and again after it.
 DISTANT_BYTES_MAX = 400_000_000
@@ -110,6 +112,10 @@ class Store:
         return self.keys * self.value_bytes
 
     @property
+    def load(self) -> list[object]:
+        return [*COMPACTING, *(disks.MIX if self.value_bytes >= POD_BYTES_MIN else [])]
+
+    @property
     def seconds_max(self) -> float:
         return 120 + self.bytes / BYTES_PER_SECOND_MIN
 
@@ -122,7 +128,7 @@ def measure(setup: Setup, report: Report, product: str, parts: set[str], store: 
         fill(cluster, store)
         # Its writes also truncate the log, so that a new member needs a snapshot.
         if parts != {"fill"}:
-            warm_up(cluster)
+            warm_up(cluster, store)
         peak = 0
         # A backup displaces the store from the system's cache, and after a restart the member is no longer warm.
         for part in writes, compaction, watchers, upkeep, stream, query, leases, transfer, distant, backup, restart:
@@ -170,11 +176,11 @@ def fill(cluster: Cluster, store: Store) -> None:
     cluster.add("quota", cluster.status()["dbSizeInUse"] / store.bytes)
 
 
-def warm_up(cluster: Cluster) -> None:
+def warm_up(cluster: Cluster, store: Store) -> None:
     # A single member gets all requests and more of the cores.
     seconds = cluster.setup.timing.warm_up / 2
     cluster.report.say(f"{cluster.product:8}{seconds:g} s of warm-up …")
-    load.once(cluster, *COMPACTING, seconds=seconds)
+    load.once(cluster, *store.load, seconds=seconds)
     # The first compaction reads all that was filled, and may take longer than the warm-up.
     load.rest(cluster)
 
@@ -182,12 +188,12 @@ def warm_up(cluster: Cluster) -> None:
 def writes(cluster: Cluster, store: Store) -> None:
     with new_cluster(cluster.setup, cluster.report, cluster.product, store) as empty:
         empty.start(1)
-        warm_up(empty)
+        warm_up(empty, store)
 
         def both(*flags: object) -> list[load.Window]:
             found = []
             for each in empty, cluster:
-                found.append(load.steady(each, *COMPACTING, *flags))
+                found.append(load.steady(each, *store.load, *flags))
                 each.settle()
             return found
 

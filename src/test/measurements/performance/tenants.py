@@ -20,6 +20,7 @@ from report import Report, Row
 
 PARTS = {
     "many": "100 tenants with 5 MB and 10 writes per second each, and 100 etcd processes",
+    "clusters": "12 tenants with 5 MB and 10 writes per second each on three members, and 12 clusters of three etcd processes",
     "thousand": "1,000 idle tenants, beside a member without any",
     "neighbour": "100 writes per second in one tenant, while another does all that its default limits allow",
 }
@@ -32,10 +33,11 @@ HARMS: dict[str, list[object]] = {
     "compact": ["-workers", 10],
 }
 ROWS = [
-    Row("many-memory", "Many stores: memory of all processes, with shared pages counted once, MB", "≤ 0.25 ×", "≤ 0.25 ×"),
-    Row("many-cores", "Many stores: CPU time of all processes, % of a core", "≤ 0.5 ×", "≤ 0.5 ×"),
-    Row("many-median", "Many stores: median, ms"),
-    Row("many-p99", "Many stores: p99, ms"),
+    *(row for key, stores in [("many", "Many stores"), ("clusters", "Stores with three copies")] for row in [
+        Row(f"{key}-memory", f"{stores}: memory of all processes, with shared pages counted once, MB", *["≤ 0.25 ×"] * 2 * (key == "many")),
+        Row(f"{key}-cores", f"{stores}: CPU time of all processes, % of a core", *["≤ 0.5 ×"] * 2 * (key == "many")),
+        Row(f"{key}-median", f"{stores}: median, ms"),
+        Row(f"{key}-p99", f"{stores}: p99, ms")]),
     Row("add-median", "Adding a tenant: median, ms", "≤ 100", "≤ 100"),
     Row("add-p99", "Adding a tenant: p99, ms", "≤ 100", "≤ 100"),
     Row("thousand-memory", "Idle tenants: more resident memory, MB", "≤ 100", "≤ 100"),
@@ -62,11 +64,14 @@ class Scale:
     turn_seconds: float = 4
     warm_turns: int = 12
     turns: int = 6
+    clusters: int = 12
 
 
 def measure(setup: Setup, report: Report, products: Sequence[str], parts: set[str], scale: Scale) -> None:
     if "many" in parts:
-        many(setup, report, products, scale)
+        many(setup, report, products, scale, copies=1)
+    if "clusters" in parts:
+        many(setup, report, products, dataclasses.replace(scale, stores=scale.clusters), copies=3)
     for name, part in ("thousand", thousand), ("neighbour", neighbour):
         for product in [product for product in products if product != "etcd" and name in parts]:
             with Cluster(setup, report, product, []) as cluster, cluster.part(name):
@@ -104,15 +109,18 @@ def turns_at(cluster: Cluster, endpoints: Sequence[str], rate: int, scale: Scale
         yield partial(ordinary.timed, cluster, lambda: list(json.loads(next_line(True))["millis"]))
 
 
-def start_stores(cluster: Cluster, count: int) -> list[str]:
+def start_stores(cluster: Cluster, count: int, copies: int) -> list[str]:
+    """The clients of the stores are spread over the members."""
     if cluster.product != "etcd":
-        cluster.start(1)
-        return [tenant_endpoint(cluster.members[0], f"t{number}") for number in range(count)]
-    for member in [cluster.new_member() for _ in range(count)]:
-        member.start(member.command([cluster.setup.etcd / "etcd"], "http", [member]), cluster.environment)
+        cluster.start(copies)
+        return [tenant_endpoint(cluster.members[number % copies], f"t{number}") for number in range(count)]
+    groups = [[cluster.new_member() for _ in range(copies)] for _ in range(count)]
+    for group in groups:
+        for member in group:
+            member.start(member.command([cluster.setup.etcd / "etcd"], "http", group), cluster.environment)
     for member in cluster.members:
         member.await_ready()
-    return cluster.endpoints()
+    return [group[0].client for group in groups]
 
 
 def signal_all(cluster: Cluster, number: signal.Signals) -> None:
@@ -124,16 +132,17 @@ def proportional_bytes(member: Member) -> int:
     return 1024 * int(Path(f"/proc/{member.pid()}/smaps_rollup").read_text().split("Pss:")[1].split()[0])
 
 
-def many(setup: Setup, report: Report, products: Sequence[str], scale: Scale) -> None:
+def many(setup: Setup, report: Report, products: Sequence[str], scale: Scale, copies: int) -> None:
     """Between its turns, a product is suspended, because a hundred idle processes would disturb the others."""
+    name = "many" if copies == 1 else "clusters"
     taken: dict[str, list[Turn]] = {product: [] for product in products}
     with contextlib.ExitStack() as stack:
         turns = {}
         for product in products:
-            report.say(f"{product:8}many …")
+            report.say(f"{product:8}{name} …")
             cluster = stack.enter_context(Cluster(setup, report, product, []))
             turns[cluster] = stack.enter_context(
-                turns_at(cluster, start_stores(cluster, scale.stores), WRITES_PER_STORE * scale.stores, scale))
+                turns_at(cluster, start_stores(cluster, scale.stores, copies), WRITES_PER_STORE * scale.stores, scale))
             stack.callback(signal_all, cluster, signal.SIGCONT)
             for _ in range(scale.warm_turns):
                 turns[cluster]()
@@ -141,13 +150,14 @@ def many(setup: Setup, report: Report, products: Sequence[str], scale: Scale) ->
         for _ in range(scale.turns):
             for cluster, turn in turns.items():
                 signal_all(cluster, signal.SIGCONT)
-                time.sleep(scale.turn_seconds / 4)
+                # Members that wake up together may first elect a leader.
+                time.sleep(copies * scale.turn_seconds / 4)
                 taken[cluster.product].append(turn())
                 signal_all(cluster, signal.SIGSTOP)
         for cluster in turns:
-            cluster.add("many-memory", sum(proportional_bytes(member) for member in cluster.members) / 1e6)
+            cluster.add(f"{name}-memory", sum(proportional_bytes(member) for member in cluster.members) / 1e6)
         for key, figure in ("cores", ordinary.percent_of_a_core), ("median", ordinary.quantile(0.5)), ("p99", ordinary.quantile(0.99)):
-            ordinary.add(report, f"many-{key}", figure, taken)
+            ordinary.add(report, f"{name}-{key}", figure, taken)
 
 
 def thousand(cluster: Cluster, scale: Scale) -> None:
