@@ -20,3 +20,6 @@ replicas: 2
 resources: {}
 nodeSelector: {}
 tolerations: []
+affinity: {}
+priorityClassName: ""
+podAnnotations: {}

@@ -70,6 +70,16 @@ helm upgrade shop "$cluster" --reuse-values --set spec.replicas=5 >/dev/null
     store_fail "two members were not refused"
 [[ $(helm template shop "$cluster" --set replicas=5 2>&1) == *replicas*'not allowed'* ]] || store_fail "an unknown value was not refused"
 
+[[ $(helm template shop "$cluster" --set spec.replica=5 2>&1) == *'spec.replica is not allowed'* ]] || store_fail "an unknown field was not refused"
+[[ $(helm template shop "$cluster" --set spec.replicas=4 2>&1) == *'must be 1, 3, 5 or 7'* ]] || store_fail "four members were rendered"
+echo 'spec: {options: {max-request-bytes: 10485760}}' | helm upgrade shop "$cluster" --reuse-values --set enabled=true -f - >/dev/null
+expect 10485760 msc shop -o 'jsonpath={.spec.options.max-request-bytes}'
+helm upgrade operator "$operator" --namespace stores --set enabled=true,priorityClassName=high,podAnnotations.team=data \
+    --set-json 'affinity={"podAntiAffinity":{}}' >/dev/null
+expect 'high data {}' deployment metastore-operator --namespace stores \
+    -o 'jsonpath={.spec.template.spec.priorityClassName} {.spec.template.metadata.annotations.team} {..podAntiAffinity}'
+expect Prune=false,Delete=false crd metastoreclusters.metastore.io -o 'jsonpath={.metadata.annotations.argocd\.argoproj\.io/sync-options}'
+
 helm uninstall operator --namespace stores >/dev/null
 expect '' deployments --namespace stores -o name
 expect 5 metastoreclusters shop -o 'jsonpath={.spec.replicas}'

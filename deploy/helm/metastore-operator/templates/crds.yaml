@@ -1,8 +1,8 @@
-{{- /* Helm never upgrades the folder crds of a chart, so these are templates. */}}
+{{- /* Helm never upgrades the folder crds of a chart, so these are templates. To delete one deletes all its resources. */}}
 {{- if .Values.crds }}
 {{- range $path, $_ := .Files.Glob "definitions/*.yml" }}
 {{- $definition := $.Files.Get $path | fromYaml }}
-{{- $_ := set $definition.metadata "annotations" (dict "helm.sh/resource-policy" "keep") }}
+{{- $_ := set $definition.metadata "annotations" (dict "helm.sh/resource-policy" "keep" "argocd.argoproj.io/sync-options" "Prune=false,Delete=false") }}
 ---
 {{ toYaml $definition }}
 {{- end }}
