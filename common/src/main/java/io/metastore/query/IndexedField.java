@@ -21,9 +21,11 @@ public final class IndexedField {
     static final int TERMS_MAX = 256;
 
     /** For values about which the field says nothing. Every query has this term. */
-    private static final long UNKNOWN = 0;
+    public static final long UNKNOWN = 0;
 
-    private static final long MISSING = 1;
+    /** For values that lack the field. */
+    public static final long MISSING = 1;
+
     private static final long FNV_OFFSET = 0xcbf29ce484222325L;
     private static final long FNV_PRIME = 0x100000001b3L;
 

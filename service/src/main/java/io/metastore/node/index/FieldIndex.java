@@ -51,6 +51,12 @@ final class FieldIndex {
         long keys() {
             return rows.count(BY_KEY, NONE, null);
         }
+
+        long keysWithField() {
+            return keys()
+                    - rows.count(
+                            BY_TERM, row(IndexedField.UNKNOWN, NONE), endOf(IndexedField.MISSING));
+        }
     }
 
     private final IndexedField field;

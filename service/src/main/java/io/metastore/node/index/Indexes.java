@@ -241,6 +241,7 @@ public final class Indexes {
                 FieldIndex.State state = current.state();
                 status.setState(state.complete() ? State.READY : State.BUILDING)
                         .setKeys(state.keys())
+                        .setKeysWithField(state.keysWithField())
                         .setMemoryBytes(current.sizeBytes())
                         .setRevision(state.revision());
             }

@@ -51,6 +51,7 @@ public final class IndexEndpoints {
             fields(json, status.getIndex());
             json.writeStringField("state", status.getState().name());
             json.writeNumberField("keys", status.getKeys());
+            json.writeNumberField("keysWithField", status.getKeysWithField());
             json.writeNumberField("memoryBytes", status.getMemoryBytes());
             json.writeNumberField("revision", status.getRevision());
             json.writeEndObject();

@@ -84,6 +84,26 @@ final class IndexCommandsTest {
     }
 
     @Test
+    void a_label_keeps_its_dots_and_the_list_tells_how_many_keys_have_the_field() throws Exception {
+        try (var server = new SoloServer()) {
+            EtcdctlRun script = new EtcdctlRun(server.endpoint()).asMetastore();
+            run(
+                    script,
+                    "put /a {\"metadata\":{\"labels\":{\"a.io/b\":\"web\"}}}",
+                    "put /b {}",
+                    "put /c text");
+            run(script, "index add label --label=a.io/b");
+            awaitReady(script);
+
+            run(script, "find --prefix=/ -l a.io/b=web");
+            assertThat(script.out()).isEqualTo("/a\n");
+            assertThat(script.err()).contains("using the index label");
+            run(script, "index list -wjson");
+            assertThat(script.out()).contains("\"keys\":3,\"keysWithField\":1");
+        }
+    }
+
+    @Test
     void a_wrong_declaration_is_explained() throws Exception {
         try (var server = new SoloServer()) {
             EtcdctlRun script = new EtcdctlRun(server.endpoint()).asMetastore();

@@ -44,13 +44,17 @@ public final class IndexCommands {
 
     public static Command command() {
         Flag field = Flag.text("field", "", "The path of the field, as in find --where.");
+        Flag label = Flag.text("label", "", "A label of Kubernetes objects, in place of --field.");
         Command add =
                 Command.of("add", "<name>", "Adds an index of one field.", IndexCommands::add)
-                        .with(Flag.text("prefix", "", "Only index keys with this prefix."), field)
+                        .with(
+                                Flag.text("prefix", "", "Only index keys with this prefix."),
+                                field,
+                                label)
                         .examples(
                                 "index add by-node --prefix /registry/pods/ --field spec.nodeName",
-                                "# For find -l app=web:",
-                                "index add by-app --prefix /registry/pods/ --field metadata.labels.app");
+                                "# For find -l app.kubernetes.io/name=web:",
+                                "index add by-app --prefix /registry/pods/ --label app.kubernetes.io/name");
         Command list =
                 Command.of(
                                 "list",
@@ -76,8 +80,12 @@ public final class IndexCommands {
                         .setName(flags.words(count -> count == 1, "index add needs a name").get(0))
                         .setPrefix(Numbers.bytes(flags.text("prefix")))
                         .setField(flags.text("field"));
+        if (index.getField().isEmpty() == flags.text("label").isEmpty()) {
+            throw new CommandFailure(
+                    "index add needs --field, such as --field spec.nodeName, or else --label");
+        }
         if (index.getField().isEmpty()) {
-            throw new CommandFailure("index add needs --field, such as --field spec.nodeName");
+            index.setField("metadata.labels.\"%s\"".formatted(flags.text("label")));
         }
         var request = AddIndexRequest.newBuilder().setIndex(index).build();
         IndexResponse added = send(call, admin -> admin.addIndex(request));
@@ -157,7 +165,7 @@ public final class IndexCommands {
         @Override
         public List<List<String>> table() {
             List<List<String>> rows = new ArrayList<>();
-            rows.add(List.of("name", "prefix", "field", "state", "keys", "memory"));
+            rows.add(List.of("name", "prefix", "field", "state", "keys", "memory", "with field"));
             for (IndexStatus status : message.getIndexesList()) {
                 Index index = status.getIndex();
                 rows.add(
@@ -167,7 +175,10 @@ public final class IndexCommands {
                                 ControlCharacters.escaped(index.getField()),
                                 status.getState().name().toLowerCase(Locale.ROOT).replace('_', ' '),
                                 Long.toString(status.getKeys()),
-                                ByteSize.text(status.getMemoryBytes())));
+                                ByteSize.text(status.getMemoryBytes()),
+                                status.hasKeysWithField()
+                                        ? Long.toString(status.getKeysWithField())
+                                        : ""));
             }
             return rows;
         }
@@ -179,6 +190,9 @@ public final class IndexCommands {
                 Map<String, Object> fields = jsonOf(status.getIndex());
                 fields.put("state", status.getState().name());
                 fields.put("keys", status.getKeys());
+                if (status.hasKeysWithField()) {
+                    fields.put("keysWithField", status.getKeysWithField());
+                }
                 fields.put("memoryBytes", status.getMemoryBytes());
                 fields.put("revision", status.getRevision());
                 items.add(fields);
