@@ -2,6 +2,7 @@ package io.metastore.backup;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.backup.format.StoredLease;
 import io.metastore.bbolt.BoltReader;
 import io.metastore.feed.Access;
@@ -14,13 +15,23 @@ import io.metastore.feed.ImportStep;
 import io.metastore.mvcc.CompactionState;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Turns a snapshot into the first copy of a standby. Memory use does not depend on its keys. */
 public final class BaseSteps implements AutoCloseable {
+    /** About what a quota counts for a version beside its row. */
+    private static final int VERSION_BYTES = 400;
+
     private final BoltReader database;
     private final BaseEnd.Builder end = BaseEnd.newBuilder();
     private long bytes;
+    private long versions;
+    private Predicate<byte[]> kept = row -> true;
 
     /** Reads the file once. Its digest must have been checked. */
     public BaseSteps(Path file) {
@@ -39,6 +50,7 @@ public final class BaseSteps implements AutoCloseable {
                     (key, value) -> {
                         end.setRevision(Math.max(end.getRevision(), Buckets.mainRevision(key)));
                         bytes += value.length;
+                        versions++;
                     });
             database.visit(TimeBucket.NAME, this::time);
             Access.Builder access = end.getAccessBuilder();
@@ -71,6 +83,39 @@ public final class BaseSteps implements AutoCloseable {
         return bytes;
     }
 
+    /** If all versions exceed a quota, keeps only the present ones. That needs memory for each. */
+    public void dropHistoryAbove(long quotaBytes) {
+        if (bytes + versions * VERSION_BYTES < quotaBytes) {
+            return;
+        }
+        Map<ByteString, Map.Entry<ByteString, Integer>> present = new HashMap<>();
+        database.visit(
+                Buckets.KEY,
+                (row, value) -> {
+                    KeyValue version = version(value);
+                    // A deletion has no version.
+                    present.compute(
+                            version.getKey(),
+                            (key, older) ->
+                                    version.getVersion() == 0
+                                            ? null
+                                            : Map.entry(ByteString.copyFrom(row), value.length));
+                });
+        Set<ByteString> rows =
+                present.values().stream().map(Map.Entry::getKey).collect(Collectors.toSet());
+        kept = row -> rows.contains(ByteString.copyFrom(row));
+        bytes = present.values().stream().mapToLong(Map.Entry::getValue).sum();
+        end.setScheduledCompaction(revision()).setFinishedCompaction(revision());
+    }
+
+    private static KeyValue version(byte[] value) {
+        try {
+            return KeyValue.parseFrom(value);
+        } catch (InvalidProtocolBufferException e) {
+            throw new CorruptBackupException("version of " + value.length + " bytes is damaged", e);
+        }
+    }
+
     /** The step that begins the copy. */
     public ImportStep start() {
         return ImportStep.newBuilder().setStart(BaseStart.newBuilder().setBytes(bytes)).build();
@@ -82,7 +127,13 @@ public final class BaseSteps implements AutoCloseable {
         database.visit(Buckets.LEASE, (key, value) -> leases.addLeases(lease(value)));
         IndexBucket.read(database).ifPresent(leases::setIndexes);
         receiver.accept(ImportStep.newBuilder().setChanges(leases).build());
-        database.visit(Buckets.KEY, (key, value) -> receiver.accept(row(key, value)));
+        database.visit(
+                Buckets.KEY,
+                (key, value) -> {
+                    if (kept.test(key)) {
+                        receiver.accept(row(key, value));
+                    }
+                });
     }
 
     private static ImportStep row(byte[] key, byte[] value) {

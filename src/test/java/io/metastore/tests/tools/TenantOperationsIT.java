@@ -199,6 +199,26 @@ final class TenantOperationsIT {
         assertThat(refused.err()).contains("has only the tenant default");
     }
 
+    @Test
+    void history_that_a_restore_drops_needs_no_quota() {
+        Client busy = add(member, "busy", "");
+        long lease = busy.lease().leaseGrant(grant(600)).getID();
+        IntStream.range(0, 30)
+                .forEach(i -> busy.kv().put(put("k", i + "x".repeat(100_000), lease)));
+        busy.kv().put(put("gone", "soon"));
+        busy.kv().deleteRange(delete("gone"));
+        String file = scratch.resolve("busy.db").toString();
+        succeed("snapshot save --tenant=busy", file);
+        succeed("tenant add small --quota=1MiB");
+
+        succeed("tenant restore small --yes", file);
+
+        Client small = inTenant(member, "small");
+        assertThat(value(small, "k")).startsWith("29x");
+        assertThat(small.kv().range(get("k")).getKvs(0).getLease()).isEqualTo(lease);
+        assertThat(small.kv().range(get("gone")).getKvsList()).isEmpty();
+    }
+
     private void assertRestored(long replaced, long lease) {
         try (Client stranger = atHost("shop")) {
             assertThatThrownBy(() -> value(stranger, "k"))

@@ -132,9 +132,11 @@ public final class TenantRestoreCommand {
                 BaseSteps base = open(work.path())) {
             TenantInfo tenant = existing == null ? create() : existing;
             long quota = tenant.getSettings().getLimits().getQuotaBytes();
+            // The last step removes the history anyway.
+            base.dropHistoryAbove(quota);
             if (base.bytes() >= quota) {
                 throw new ToolFailure(
-                        "the backup has %s with its history, and the quota is %s; raise it with metastore tenant set"
+                        "the backup has %s, and the quota is %s; raise it with metastore tenant set"
                                 .formatted(ByteSize.text(base.bytes()), ByteSize.text(quota)));
             }
             if (tenant.getKeys() > 0) {
