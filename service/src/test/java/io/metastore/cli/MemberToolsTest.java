@@ -71,6 +71,9 @@ class MemberToolsTest {
         assertThat(run("list", "--user", "root", "--password", "wrong"))
                 .isEqualTo(ExitCode.FAILURE);
         assertThat(tool.err()).contains("refused: " + EtcdError.AUTH_FAILED.message());
+        assertThat(run("list", "--user", "root", "--password", "right "))
+                .isEqualTo(ExitCode.FAILURE);
+        assertThat(tool.err()).contains("ends with a space");
         assertThat(run("list", "--user", "root")).isEqualTo(ExitCode.USAGE);
         assertThat(tool.err()).contains("--user needs a password");
     }

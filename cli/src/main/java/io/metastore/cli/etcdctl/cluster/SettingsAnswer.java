@@ -49,6 +49,9 @@ record SettingsAnswer(List<Report> reports) implements Answer {
                 .forEach(setting -> settings.put(setting.getKey(), setting.getValue().asText()));
         List<String> lines = new ArrayList<>(List.of(endpoint));
         settings.forEach((name, value) -> lines.add("  " + name + ": " + value));
+        if (settings.isEmpty()) {
+            lines.add("  All settings have their defaults.");
+        }
         return new Report(lines, new TreeMap<>(Map.of("endpoint", endpoint, "settings", settings)));
     }
 

@@ -43,6 +43,7 @@ public final class Connection implements AutoCloseable {
     private final boolean hasCertificate;
     private final ManagedChannel channel;
     private final Channel signedIn;
+    private final Optional<SignIn.Account> user;
     private final Optional<EventLoopGroup> network;
     private volatile boolean opened;
 
@@ -59,6 +60,7 @@ public final class Connection implements AutoCloseable {
             Optional<EventLoopGroup> network) {
         this.endpoint = endpoint;
         this.hasCertificate = hasCertificate;
+        this.user = user;
         this.network = network;
         this.channel = builder.build();
         this.signedIn =
@@ -147,7 +149,14 @@ public final class Connection implements AutoCloseable {
     }
 
     private String refusal(String reason) {
-        return endpoint + " refused: " + reason;
+        boolean spaced =
+                reason.equals(EtcdError.AUTH_FAILED.message())
+                        && user.filter(given -> given.user().password().matches("\\s.*|.*\\s"))
+                                .isPresent();
+        return endpoint
+                + " refused: "
+                + reason
+                + (spaced ? "; the password begins or ends with a space" : "");
     }
 
     private static String reason(StatusRuntimeException failure) {
