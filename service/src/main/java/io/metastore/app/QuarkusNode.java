@@ -1,5 +1,6 @@
 package io.metastore.app;
 
+import io.metastore.app.config.NodeConfig;
 import io.metastore.app.reload.ReloadSignal;
 import io.metastore.app.sources.ServerSettings;
 import io.metastore.app.start.StartChecks;
@@ -36,7 +37,9 @@ public final class QuarkusNode {
         try {
             new StartChecks(settings.origins()).run(settings.node());
             DirectoryGuard.prepare(settings.node());
-            UnpackedLibrary.loadForMember(settings.node().member().dataDirectory());
+            NodeConfig.Member member = settings.node().member();
+            UnpackedLibrary.loadForMember(
+                    member.dataDirectory(), member.storage() == NodeConfig.Storage.ROCKSDB);
             Threads.start("compiler-priority", CompilerPriority::lower);
         } catch (RuntimeException e) {
             return failed(StartFailure.explain(e));

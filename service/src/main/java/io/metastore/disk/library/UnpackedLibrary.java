@@ -46,11 +46,33 @@ public final class UnpackedLibrary {
         loadOnce(places());
     }
 
-    /** Like {@link #loadRocksDb}, with the data directory as the last place to try. */
-    public static void loadForMember(Path dataDirectory) {
+    /**
+     * Like {@link #loadRocksDb}, with the data directory as the last place to try.
+     *
+     * @param needed if not, the library is only loaded to find a place for other libraries
+     */
+    public static void loadForMember(Path dataDirectory, boolean needed) {
         List<Path> places = places();
+        if (!needed && allowsPrograms(places.get(0))) {
+            System.getProperties().putIfAbsent(NETTY_DIRECTORY, places.get(0).toString());
+            return;
+        }
         places.add(dataDirectory.toAbsolutePath().resolve(".native"));
         loadOnce(places);
+    }
+
+    /** On a file system that is mounted noexec, no file is executable. */
+    private static boolean allowsPrograms(Path directory) {
+        try {
+            Path probe =
+                    Files.createTempFile(
+                            directory, "metastore", "", PosixFilePermissions.asFileAttribute(MINE));
+            boolean allows = Files.isExecutable(probe);
+            Files.delete(probe);
+            return allows;
+        } catch (IOException | UnsupportedOperationException e) {
+            return false;
+        }
     }
 
     private static List<Path> places() {

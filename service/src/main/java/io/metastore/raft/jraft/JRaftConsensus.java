@@ -20,6 +20,7 @@ import io.metastore.raft.jraft.network.PeerAccess;
 import io.metastore.raft.jraft.network.PeerCalls;
 import io.metastore.raft.jraft.network.PeerIds;
 import io.metastore.raft.jraft.network.PeerRequests;
+import io.metastore.raft.jraft.storage.DataDirectory;
 import io.metastore.raft.jraft.storage.DirectoryLock;
 import io.metastore.raft.jraft.storage.LibrarySettings;
 import java.nio.ByteBuffer;
@@ -72,6 +73,9 @@ public final class JRaftConsensus implements Consensus {
 
     private @Nullable DirectoryLock lock;
 
+    /** A member that joins may have to go back to the program of an old cluster. */
+    private boolean beginsInSegments;
+
     public JRaftConsensus(ConsensusConfig config, PeerAccess access, ConsensusObserver observer) {
         this(
                 config,
@@ -79,6 +83,7 @@ public final class JRaftConsensus implements Consensus {
                 SILENCE_MILLIS + 2 * config.heartbeatIntervalMillis(),
                 () -> access.levels().required().getAsInt() >= Level.LOG_SEGMENTS.number(),
                 observer);
+        beginsInSegments = !config.voters().isEmpty();
     }
 
     /**
@@ -105,6 +110,9 @@ public final class JRaftConsensus implements Consensus {
         }
         lock = DirectoryLock.acquire(config.directory());
         try {
+            if (beginsInSegments) {
+                new DataDirectory(config.directory()).beginInSegments();
+            }
             var node =
                     new RunningNode(
                             config,

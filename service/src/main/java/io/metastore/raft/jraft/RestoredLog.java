@@ -36,7 +36,7 @@ public final class RestoredLog {
     public static final long TERM = 1;
 
     static {
-        LibrarySettings.apply();
+        LibrarySettings.applyToDatabase();
     }
 
     /** Writes the state into a directory, like {@link StateMachine#saveSnapshot}. */

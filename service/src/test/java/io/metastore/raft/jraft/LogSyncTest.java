@@ -32,7 +32,7 @@ class LogSyncTest {
 
     @BeforeAll
     static void count_syncs() {
-        LibrarySettings.apply();
+        LibrarySettings.applyToDatabase();
         statistics = new Statistics();
         System.setProperty(RocksDBLogStorage.PART_ROCKSDB_OPTIONS_KEY, "true");
         StorageOptionsFactory.registerRocksDBOptions(

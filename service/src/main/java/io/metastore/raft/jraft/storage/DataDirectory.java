@@ -68,6 +68,23 @@ public final class DataDirectory {
         }
     }
 
+    /** Gives a blank directory an empty log in segments, so that it needs no RocksDB. */
+    public void beginInSegments() {
+        if (!isBlank()) {
+            return;
+        }
+        try {
+            openVote();
+            PrivateFiles.createDirectory(log());
+            try (var empty =
+                    SegmentLog.create(log(), 1, SegmentLog.SEGMENT_BYTES, SegmentLog.Sync.DATA)) {
+                empty.publish();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot open " + root, e);
+        }
+    }
+
     /** A first start may end while it creates the log. Every entry has a term of at least 1. */
     boolean hasLog(long term) {
         return term > 0 || SegmentList.isIn(log());

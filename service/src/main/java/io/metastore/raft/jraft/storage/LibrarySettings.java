@@ -45,18 +45,27 @@ public final class LibrarySettings {
 
     static {
         PROPERTIES.forEach(LibrarySettings::setIfAbsent);
-        UnpackedLibrary.loadRocksDb();
-        StorageOptionsFactory.registerRocksDBOptions(RocksDBLogStorage.class, logOptions());
-        StorageOptionsFactory.registerRocksDBColumnFamilyOptions(
-                RocksDBLogStorage.class, logFamilyOptions());
         ProfilerSignal.keep();
     }
+
+    private static boolean databaseReady;
 
     private LibrarySettings() {}
 
     /** Makes sure that the settings are applied. */
     public static void apply() {
         // The static initializer has done the work.
+    }
+
+    /** Must come before any use of a log in RocksDB. It loads the native library. */
+    public static synchronized void applyToDatabase() {
+        if (!databaseReady) {
+            UnpackedLibrary.loadRocksDb();
+            StorageOptionsFactory.registerRocksDBOptions(RocksDBLogStorage.class, logOptions());
+            StorageOptionsFactory.registerRocksDBColumnFamilyOptions(
+                    RocksDBLogStorage.class, logFamilyOptions());
+            databaseReady = true;
+        }
     }
 
     /**

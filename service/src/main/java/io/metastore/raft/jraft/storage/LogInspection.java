@@ -101,6 +101,7 @@ final class LogInspection {
         }
         checkCurrent();
         checkRecordFiles();
+        LibrarySettings.applyToDatabase();
         try {
             return checkStore();
         } catch (RocksDBException e) {

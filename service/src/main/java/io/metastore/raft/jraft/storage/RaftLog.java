@@ -13,6 +13,7 @@ import io.metastore.raft.Operations;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -41,10 +42,11 @@ public final class RaftLog implements LogStorage {
     private final LogInspection.@Nullable Segments scanned;
 
     /** Not used once there are segments. Readers hold the lock of this, so that it stays open. */
-    private final DatabaseLog database;
+    private volatile @Nullable DatabaseLog database;
 
     private volatile @Nullable SegmentLog segments;
     private volatile Consumer<LogEntry> appending = entry -> {};
+
     private boolean databaseOpen;
     private boolean moveTried;
     private boolean failed;
@@ -61,17 +63,22 @@ public final class RaftLog implements LogStorage {
         this.scanned = scanned;
         this.segmentsAllowed = segmentsAllowed;
         this.observer = observer;
-        var options = new RaftOptions();
-        options.setSync(true);
-        options.setOpenStatistics(false);
-        this.database = new DatabaseLog(directory.toString(), options);
+    }
+
+    private DatabaseLog database() {
+        return Objects.requireNonNull(database);
     }
 
     @Override
     public synchronized boolean init(LogStorageOptions options) {
         if (scanned == null) {
+            LibrarySettings.applyToDatabase();
+            var synced = new RaftOptions();
+            synced.setSync(true);
+            synced.setOpenStatistics(false);
+            database = new DatabaseLog(directory.toString(), synced);
             databaseOpen = true;
-            return database.init(options);
+            return database().init(options);
         }
         try {
             segments =
@@ -115,7 +122,7 @@ public final class RaftLog implements LogStorage {
     @Override
     public synchronized long getFirstLogIndex() {
         SegmentLog log = segments;
-        return log == null ? database.getFirstLogIndex() : log.firstIndex();
+        return log == null ? database().getFirstLogIndex() : log.firstIndex();
     }
 
     /** The library expects 0 for a log without entries, wherever it continues. */
@@ -123,7 +130,7 @@ public final class RaftLog implements LogStorage {
     public synchronized long getLastLogIndex() {
         SegmentLog log = segments;
         if (log == null) {
-            return database.getLastLogIndex();
+            return database().getLastLogIndex();
         }
         return log.endIndex() > log.firstIndex() ? log.endIndex() - 1 : 0;
     }
@@ -142,7 +149,7 @@ public final class RaftLog implements LogStorage {
 
     private synchronized @Nullable LogEntry read(long index) throws IOException {
         SegmentLog log = segments;
-        return log == null ? database.getEntry(index) : log.get(index);
+        return log == null ? database().getEntry(index) : log.get(index);
     }
 
     @Override
@@ -170,7 +177,7 @@ public final class RaftLog implements LogStorage {
         boolean appended =
                 change(
                         log -> writtenBytes.add(log.append(entries)),
-                        () -> database.append(entries, writtenBytes));
+                        () -> database().append(entries, writtenBytes));
         observer.logWritten(System.nanoTime() - startNanos, writtenBytes() - before);
         if (!appended) {
             return 0;
@@ -181,7 +188,7 @@ public final class RaftLog implements LogStorage {
 
     private void moveToSegments() {
         try {
-            SegmentLog moved = LogMove.copy(database, directory);
+            SegmentLog moved = LogMove.copy(database(), directory);
             synchronized (this) {
                 segments = moved;
                 closeDatabase();
@@ -202,7 +209,7 @@ public final class RaftLog implements LogStorage {
         recent.keep(firstIndexKept, Long.MAX_VALUE);
         return change(
                 log -> log.discardBefore(firstIndexKept),
-                () -> database.truncatePrefix(firstIndexKept));
+                () -> database().truncatePrefix(firstIndexKept));
     }
 
     @Override
@@ -210,13 +217,13 @@ public final class RaftLog implements LogStorage {
         recent.keep(0, lastIndexKept);
         return change(
                 log -> log.discardFrom(lastIndexKept + 1),
-                () -> database.truncateSuffix(lastIndexKept));
+                () -> database().truncateSuffix(lastIndexKept));
     }
 
     @Override
     public boolean reset(long nextLogIndex) {
         recent.keep(nextLogIndex, nextLogIndex - 1);
-        return change(log -> log.reset(nextLogIndex), () -> database.reset(nextLogIndex));
+        return change(log -> log.reset(nextLogIndex), () -> database().reset(nextLogIndex));
     }
 
     /** After a failure, nobody knows what the disk has. The library stops the member. */
@@ -245,7 +252,7 @@ public final class RaftLog implements LogStorage {
     private void closeDatabase() {
         if (databaseOpen) {
             databaseOpen = false;
-            database.shutdown();
+            database().shutdown();
         }
     }
 

@@ -27,7 +27,7 @@ final class InterruptedTruncationTest {
     private static final int STEP_BYTES = 24;
 
     static {
-        LibrarySettings.apply();
+        LibrarySettings.applyToDatabase();
     }
 
     @TempDir private Path directory;

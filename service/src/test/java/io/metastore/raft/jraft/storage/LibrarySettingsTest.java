@@ -19,7 +19,7 @@ class LibrarySettingsTest {
     /** The library's defaults cost each member 32 MiB at once and 256 MiB under load. */
     @Test
     void the_log_uses_little_memory_for_unflushed_entries() {
-        LibrarySettings.apply();
+        LibrarySettings.applyToDatabase();
         try (var options =
                 StorageOptionsFactory.getRocksDBColumnFamilyOptions(
                         null, RocksDBLogStorage.class)) {
@@ -32,7 +32,7 @@ class LibrarySettingsTest {
     /** Runs as a program of its own, because other tests may have loaded the library here. */
     static final class Mapped {
         public static void main(String[] arguments) throws IOException {
-            LibrarySettings.apply();
+            LibrarySettings.applyToDatabase();
             Files.copy(Path.of("/proc/self/maps"), System.out);
         }
     }
@@ -49,7 +49,7 @@ class LibrarySettingsTest {
     /** Runs as a program of its own, because the library reads its properties once. */
     static final class Recycling {
         public static void main(String[] arguments) {
-            LibrarySettings.apply();
+            LibrarySettings.applyToDatabase();
             System.out.print("kept=" + ByteBufferCollector.allocateByRecyclers(1).recycle());
         }
     }
