@@ -11,6 +11,7 @@ final class ProgramHelp {
 
             Commands:
               server       Runs a member. This is the default if the first argument is a flag.
+              demo         Runs a small cluster to try things on, until Ctrl-C.
               get, put, del, txn, watch, compaction
                            Read and change keys.
               undo         Lists the latest changes below a prefix, or takes them back (also: restore-keys).

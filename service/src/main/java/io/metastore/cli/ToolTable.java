@@ -7,6 +7,7 @@ import io.metastore.cli.etcdctl.cluster.EndpointCommands;
 import io.metastore.cli.etcdctl.cluster.MemberCommands;
 import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.connection.ConnectionFlags;
+import io.metastore.cli.tool.demo.DemoCommand;
 import io.metastore.cli.tool.pool.PoolCommands;
 import io.metastore.cli.tool.snapshot.BackupExportCommand;
 import io.metastore.cli.tool.snapshot.BackupListCommand;
@@ -43,6 +44,7 @@ enum ToolTable {
     EXPORT(Start.SHORT, ""),
     CHECK(Start.WHOLE, ""),
     CERT(Start.SHORT, ""),
+    DEMO(Start.SHORT, ""),
     BENCH(Start.MEASURING, "");
 
     /** How the launcher starts the JVM. All but the first have the libraries of a member. */
@@ -78,6 +80,7 @@ enum ToolTable {
             case EXPORT -> BackupExportCommand.command();
             case CHECK -> CheckCommand.command();
             case CERT -> CertCommand.command();
+            case DEMO -> DemoCommand.command();
             case BENCH -> BenchCommand.command();
         };
     }

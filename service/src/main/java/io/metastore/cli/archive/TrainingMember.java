@@ -1,5 +1,6 @@
 package io.metastore.cli.archive;
 
+import io.metastore.cli.tool.FreePorts;
 import io.metastore.tls.Identity;
 import io.metastore.tls.KeyFiles;
 import io.metastore.tls.issue.CertificateAuthority;
@@ -7,8 +8,6 @@ import io.metastore.tls.issue.CertificateProfile;
 import io.metastore.tls.issue.PemFiles;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -42,22 +41,10 @@ record TrainingMember(
 
     /** The recorded member and its partner, on free local ports. */
     static List<TrainingMember> pairIn(Path directory) throws IOException {
-        // The sockets stay open until all ports are known, so that the ports differ.
-        List<ServerSocket> sockets = new ArrayList<>();
-        try {
-            var ports = new int[8];
-            for (int i = 0; i < ports.length; i++) {
-                sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-                ports[i] = sockets.get(i).getLocalPort();
-            }
-            return List.of(
-                    new TrainingMember(directory, ports[0], ports[1], ports[2], ports[3], true),
-                    new TrainingMember(directory, ports[4], ports[5], ports[6], ports[7], false));
-        } finally {
-            for (ServerSocket socket : sockets) {
-                socket.close();
-            }
-        }
+        int[] ports = FreePorts.find(8);
+        return List.of(
+                new TrainingMember(directory, ports[0], ports[1], ports[2], ports[3], true),
+                new TrainingMember(directory, ports[4], ports[5], ports[6], ports[7], false));
     }
 
     /** Issues its certificate. */

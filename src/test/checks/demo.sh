@@ -1,0 +1,60 @@
+#!/usr/bin/env bash
+# Runs "metastore demo" and each command that it suggests, and checks that Ctrl-C leaves nothing behind.
+#
+# usage: demo.sh [SECONDS]     within which it must serve; 15 by default
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/../../.."
+./metastore version >/dev/null
+
+work=$(mktemp -d)
+mkdir "$work/tmp dir"
+fail() {
+    echo "demo.sh: $*" >&2
+    tail -n 30 "$work/said" "$work/tmp dir"/*/*.log >&2 || true
+    exit 1
+}
+await() { timeout 120 sh -c 'until grep -q "$0" "$1"; do sleep 0.1; done' "$1" "$work/said" || fail "it has not said \"$1\""; }
+
+# As on a terminal, it gets a process group of its own. The variables are meant for another cluster.
+set -m
+begun=$SECONDS
+TMPDIR="$work/tmp dir" ETCD_NAME=other ETCDCTL_USER=other:secret ./metastore demo >"$work/said" 2>&1 &
+demo=$!
+set +m
+trap 'kill -- -"$demo" 2>/dev/null || true; wait; rm -rf "$work"' EXIT
+await 'The console'
+took=$((SECONDS - begun))
+console=$(grep -o 'http://.*/console/' "$work/said")
+curl -fsS "$console" | grep -q MetaStore || fail "there is no console"
+await 'tenant restore'
+for process in "$demo" $(pgrep -P "$demo"); do
+    ! ss -Hltnp | grep "pid=$process," | awk '{print $4}' | grep -v '127\.0\.0\.1' || fail "it listens on another address"
+done
+
+# suggested TEXT EXPECTED [FLAG]: runs the suggestion that has the text.
+tried=0
+suggested() {
+    local command said
+    command=$(grep -m 1 -- "^  .*$1" "$work/said") || fail "it does not suggest $1"
+    said=$(eval "$command ${3:-}" 2>&1) || fail "$command: $said"
+    printf '$%s\n%s\n' "$command" "$said"
+    grep -qE -- "$2" <<<"$said" || fail "that lacks $2"
+    tried=$((tried + 1))
+}
+suggested 'undo /config/ --endpoints' '3 keys deleted'
+suggested 'undo /config/ --before' '3 keys restored' --yes
+suggested 'tenant list' '│ ci .* ok'
+suggested 'top' '/jobs/nightly/status'
+suggested 'tenant restore' 'Restored [1-9][0-9]* keys' --yes
+suggested 'kill' '^$'
+await 'has stopped'
+# The member that is away makes the command fail, as with etcdctl.
+suggested 'endpoint status' '\| +true \|' '|| true'
+((tried == $(grep -c '^  ' "$work/said"))) || fail "a suggestion has not been tried"
+
+kill -INT -- -"$demo"
+wait "$demo" || true
+! pgrep -g "$demo" || fail "these processes are left"
+[[ -z $(ls -A "$work/tmp dir") ]] || fail "files are left: $(ls -A "$work/tmp dir")"
+((took <= ${1:-15})) || fail "it has served only after $took s"
+echo "the demo works, and has served after $took s"
