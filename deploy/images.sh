@@ -53,16 +53,19 @@ add_operator() {
     cp "$root/operator/src/main/jvm/jvm.options" "$app"
     find "$app" -exec touch -d "@$epoch" {} +
     KUBECONFIG=/nonexistent timeout 300 "$java" "@$app/jvm.options" -XX:TieredStopAtLevel=1 \
+        -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching \
         -XX:AOTCacheOutput="$app/metastore.aot" -Dkubernetes.master=http://127.0.0.1:1 \
         -Dkubernetes.auth.tryKubeConfig=false -Dkubernetes.auth.tryServiceAccount=false -Dquarkus.http.port=0 \
         -jar "$app/quarkus-run.jar" >"$log" 2>&1 || true
     [[ -f $app/metastore.aot ]] || fail "there is no class archive for the operator: $(tail -n 20 "$log")"
 }
 
-# A JVM that cannot use the archive starts without, and need not tell.
+# A JVM that cannot use the archive starts without, and need not tell. Machine code in it would crash older processors.
 use_class_archive() {
     cat >>"$1/jvm.options" <<'END'
 -XX:AOTCache=/app/metastore.aot
+-XX:+UnlockDiagnosticVMOptions
+-XX:-AOTAdapterCaching
 -Xlog:disable
 -Xlog:all=warning:stderr
 -Xlog:aot*=off:stderr

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Makes everything that users install: archives, the Debian package, images and charts, with lists of their dependencies
-# (CycloneDX) and SHA256SUMS. Needs Helm, and what package.sh needs.
+# (CycloneDX) and SHA256SUMS. Needs Helm, Python, and what package.sh needs.
 #
 # usage: deploy/release.sh [--output DIRECTORY] [--base IMAGE]
 #
@@ -36,9 +36,22 @@ echo "release.sh: making the images" >&2
 echo "release.sh: listing the dependencies" >&2
 (cd "$root" && ./mvnw -B -ntp -q package cyclonedx:makeBom -pl service,operator -am -Dmaven.main.skip -Dmaven.test.skip \
     -DskipUnitTests -Dquarkus.build.skip -Dspotless.check.skip)
+java=$(tar -xzOf "$output/metastore-$version-linux-$(uname -m).tar.gz" "metastore-$version/jre/release" |
+    sed -n 's/^JAVA_RUNTIME_VERSION="\(.*\)"/\1/p')
+image=${base[1]:-$(sed -n '/<id>own-java</,/<\/image.base>/s/.*<image.base>\(.*\)<.*/\1/p' "$root/pom.xml")}
+# Adds what Maven does not know: the bundled Java and the base image. A base from a file has only that file's name.
+list_dependencies() {
+    python3 -c 'import json, sys
+path, java, image = sys.argv[1:]
+bom = json.load(open(path))
+bom["components"] += [
+    {"type": "platform", "bom-ref": "java", "name": "openjdk", "version": java, "purl": "pkg:generic/openjdk@" + java.replace("+", "%2B")},
+    {"type": "container", "bom-ref": "base-image", "name": image.split("/")[-1] if image.startswith("tar:") else image}]
+json.dump(bom, sys.stdout, indent=2)' "$1" "$java" "$image"
+}
 for module in service operator; do
     mv "$root/$module/target/jib-image.tar" "$output/metastore-$module-$version-image.tar"
-    cp "$root/$module/target/bom.json" "$output/metastore-$module-$version.cdx.json"
+    list_dependencies "$root/$module/target/bom.json" >"$output/metastore-$module-$version.cdx.json"
 done
 helm package --destination "$output" "$root"/deploy/helm/* >/dev/null 2> >(grep -v 'symbolic link' >&2)
 

@@ -412,7 +412,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- The class archive of the JVM at hand, next to the program (docs/adr/0025). -->
+        <!-- The class path of the commands, and on request the class archive of the JVM at hand, next to the program (docs/adr/0025). -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
@@ -423,7 +423,6 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <skip>${archive.skip}</skip>
               <!-- It says what went wrong, and the program works without: only slower at its start. -->
               <successCodes>
                 <successCode>0</successCode>
@@ -431,6 +430,7 @@
               </successCodes>
               <executable>${java.home}/bin/java</executable>
               <arguments>
+                <argument>-Dio.metastore.archive.skip=${archive.skip}</argument>
                 <argument>-cp</argument>
                 <argument>${project.build.directory}/quarkus-app/quarkus-run.jar</argument>
                 <argument>io.metastore.cli.archive.ClassArchive</argument>

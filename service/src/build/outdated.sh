@@ -21,7 +21,6 @@ progress() {
             *' --- protobuf:'*) step='generating code' ;;
             *' --- compiler:'*':compile '*) step=compiling ;;
             *' --- quarkus:'*':build '*) step=packaging ;;
-            *' --- exec:'*'(class-archive)'*) step='creating the class archive' ;;
             *'Downloaded from '*)
                 files=$((files + 1))
                 [ $((files % 100)) -ne 0 ] || step="$files files downloaded"
@@ -51,7 +50,7 @@ await_turn() {
 # The input is for the command that follows.
 build() {
     say "building MetaStore; the first build downloads libraries and takes a few minutes"
-    (cd "$root" && { ./mvnw -B -Dstyle.color=never -Dmaven.test.skip -DskipUnitTests -Darchive.skip=false -pl service -am package 2>&1 ||
+    (cd "$root" && { ./mvnw -B -Dstyle.color=never -Dmaven.test.skip -DskipUnitTests -pl service -am package 2>&1 ||
         echo 'build failed'; } </dev/null) | progress &&
         touch "$root/service/target/built"
 }

@@ -23,7 +23,7 @@ version=$("$root/deploy/version.sh")
 "$root/deploy/version.sh" --check
 
 store_open
-# The first member of the archive without Java creates a class archive before it starts.
+# The first member of the archive without Java creates a class archive before it starts (members.py).
 store_ready_seconds=600
 # On a busy machine, a new JVM needs several attempts until it signs fast enough for a member's limit.
 export ETCDCTL_COMMAND_TIMEOUT=300s ETCDCTL_DIAL_TIMEOUT=300s
@@ -43,7 +43,7 @@ try_member() {
 check_pages() {
     local home=${store_launcher%/*} pages page
     pages=$({ cat "$home/README.md" && "$store_launcher" server --help && METASTORE_JAVA_OPTS='' "$store_launcher" bench --help; } |
-        grep -o 'docs/[a-z-]*\.md')
+        grep -o 'docs/[a-z/-]*\.md')
     for page in $pages; do
         [[ -f $home/$page ]] || store_fail "the archive lacks $page"
     done
@@ -109,6 +109,7 @@ try_archive() {
     try_member "$1"
     unset ETCDCTL_CACERT
     [[ ! -d ${store_launcher%/*}/jre ]] || METASTORE_JAVA_OPTS='' "$here/optimized.sh" "$store_launcher"
+    [[ ! -d ${store_launcher%/*}/jre || $(uname -m) != x86_64 ]] || "$here/old-processor.sh" "${store_launcher%/*}"
     rm -rf "$place"
     echo "$1 works"
 }

@@ -72,7 +72,8 @@ class Member:
         log = self.home / f"start{len(list(self.home.glob('*.log')))}.log"
         # It has no output of the caller, so that who reads the caller's output sees its end.
         with log.open("wb") as out:
-            process = subprocess.Popen((self.home / "command").read_text().splitlines(), env=environment,
+            # A class archive that is made beside a member would disturb it.
+            process = subprocess.Popen((self.home / "command").read_text().splitlines(), env={"METASTORE_CLASS_ARCHIVE": "first", **environment},
                                        stdin=subprocess.DEVNULL, stdout=out, stderr=out)
         (self.home / "started").write_text(process_state(process.pid)[19])
         (self.home / "pid").write_text(f"{process.pid}\n")

@@ -24,6 +24,9 @@ final class CompilerPriority {
 
     /** Does nothing but on Linux. Threads that the compiler starts later inherit the priority. */
     static void lower() {
+        if (NICENESS == 0) {
+            return;
+        }
         try (var threads = Files.newDirectoryStream(THREADS, CompilerPriority::isCompiler)) {
             for (Path thread : threads) {
                 int id = Integer.parseInt(thread.getFileName().toString());

@@ -41,6 +41,7 @@ class LauncherTest {
     private String said = "";
     private String program = "metastore";
     private Redirect input = Redirect.PIPE;
+    private String when = "first";
 
     @BeforeEach
     void distribution() throws IOException {
@@ -86,6 +87,7 @@ class LauncherTest {
         builder.redirectInput(input);
         builder.environment().put("JAVA_HOME", javaHome.toString());
         builder.environment().remove("METASTORE_JAVA_OPTS");
+        builder.environment().put("METASTORE_CLASS_ARCHIVE", when);
         Process process = builder.start();
         said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         process.waitFor();
@@ -124,6 +126,9 @@ class LauncherTest {
 
         assertThat(calls).hasSize(2).allMatch(call -> call.contains("TrimNativeHeap") == trims);
         assertThat(calls.get(0).contains("G1UsePreventiveGC")).isEqualTo(early);
+        assertThat(calls)
+                .allMatch(
+                        call -> call.contains("-XX:-AOTAdapterCaching") == build.startsWith("25"));
         assertThat(calls + Files.readString(Path.of("src/main/jvm/jvm.options")))
                 .doesNotContain("IgnoreUnrecognized");
     }
@@ -216,6 +221,39 @@ class LauncherTest {
                                         .contains("io.metastore.cli.archive.ClassArchive"),
                         member -> assertThat(member).doesNotContain("SharedArchiveFile"));
         assertThat(said).contains("creating a class archive for Java " + BUILD);
+    }
+
+    /**
+     * The pauses are shortened. The member ends once the archive has been begun, and so ends that.
+     */
+    @Test
+    void by_default_a_member_starts_at_once_and_has_its_archive_made_beside_it() throws Exception {
+        when = "";
+        Path launcher = root.resolve("metastore");
+        Files.writeString(
+                launcher, Files.readString(launcher).replace("sleep 1\n", "sleep 0.02\n"));
+        Files.writeString(
+                javaHome.resolve("bin/java"),
+                """
+        #!/bin/sh
+        cd '%s'
+        case $* in
+            *ClassArchive*) trap 'echo ended >>calls; exit' TERM; echo "nice $(nice)" >>calls; until false; do sleep 0.02; done ;;
+            *) echo member >>calls; until grep -q nice calls; do sleep 0.02; done ;;
+        esac
+        """
+                        .formatted(root));
+
+        assertThat(calls("server")).containsExactlyInAnyOrder("member", "nice 19", "ended");
+        assertThat(said).contains("in the background");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"never, 1, ''", "soon, 0, 'must be later, first or never'"})
+    void no_archive_is_made_otherwise(String given, int calls, String message) throws Exception {
+        when = given;
+        assertThat(calls("server")).hasSize(calls);
+        assertThat(said).contains(message).doesNotContain("creating");
     }
 
     /** The JVM compares the paths and would quietly do without. */

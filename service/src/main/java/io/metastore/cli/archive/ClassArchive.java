@@ -21,6 +21,9 @@ import java.util.List;
  * names another one for the archive.
  */
 public final class ClassArchive {
+    /** A quarter of the memory that a member and the training need together. */
+    private static final long HEAP_BYTES_MIN = 900L << 20;
+
     private ClassArchive() {}
 
     /** Exits with 0 if the archive exists or another process is creating it. */
@@ -39,7 +42,14 @@ public final class ClassArchive {
                 if (directory.equals(jar.getParent())) {
                     ToolLibraries.write(jar);
                 }
-                make(jar, directory, List.of(options));
+                if (Boolean.getBoolean("io.metastore.archive.beside")
+                        && Runtime.getRuntime().maxMemory() < HEAP_BYTES_MIN) {
+                    throw new TrainingFailure(
+                            "there is too little memory beside a member; start it once with METASTORE_CLASS_ARCHIVE=first");
+                }
+                if (!Boolean.getBoolean("io.metastore.archive.skip")) {
+                    make(jar, directory, List.of(options));
+                }
             }
         } catch (TrainingFailure e) {
             System.err.println("metastore: no class archive: " + e.getMessage());

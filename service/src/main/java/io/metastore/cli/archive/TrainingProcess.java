@@ -46,6 +46,10 @@ final class TrainingProcess {
     /** The first words of a command that runs the current Java and writes a class archive. */
     static List<String> recording(Path archive) {
         List<String> command = java();
+        if (AOT) {
+            // Machine code in the cache would crash an older processor (JDK-8350209).
+            command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching"));
+        }
         command.add((AOT ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=") + archive);
         return command;
     }
