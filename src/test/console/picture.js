@@ -6,7 +6,7 @@ import {startCluster} from './members.js';
 import {repository} from './repository.js';
 import {Store, base64} from './store.js';
 
-const SECONDS = 100;
+const SECONDS = 45;
 const KEYS = ['checkout', 'search', 'payments', 'profiles', 'images'].flatMap(service =>
   ['limits', 'flags', 'endpoints', 'release'].map(name => `/services/${service}/${name}`));
 
@@ -31,6 +31,10 @@ test('the picture of the overview', async t => {
   t.after(cluster.stop);
   const stores = cluster.members.map(member => new Store(member.url));
   for (const key of KEYS) await stores[0].put(key, 'x'.repeat(1_000_000), '&ttl=600');
+  for (const name of ['shop', 'billing', 'ci']) {
+    await stores[0].post('/api/v1/tenants', {name, overcommit: true});
+    await fetch(`${stores[0].url}/kv/greeting`, {method: 'PUT', body: name, headers: {'Metastore-Tenant': name}});
+  }
   const watches = await Promise.all(KEYS.map(key => fetch(`${stores[0].url}/api/v1/watch?key=${key}`)));
   t.after(() => Promise.all(watches.map(watch => watch.body.cancel())));
   const {page, open} = await openConsole(t, {url: cluster.members[0].url, width: 1280, height: 900});
