@@ -97,14 +97,6 @@ public final class Replay implements StateSource {
         onPause = visitor;
     }
 
-    /** Passes on the keys with a prefix, without making a data directory. */
-    public void visit(ByteString prefix, Consumer<KeyValue> visitor) throws IOException {
-        try (Engine engine = temporaryEngine()) {
-            load(engine, RestoreOptions.DEFAULT);
-            visit(new MvccStore(engine), prefix, visitor);
-        }
-    }
-
     /** Lets somebody read the keys, without making a data directory. */
     public int withKeys(ToIntFunction<MvccStore> use) throws IOException {
         try (Engine engine = temporaryEngine()) {

@@ -264,7 +264,7 @@ class ContinuousBackupTest {
                     List.of(
                             "compaction 11",
                             "undo k -wjson --backup=" + place(),
-                            "undo k -y --backup=%s --before=%s"
+                            "undo k -y --other-cluster --backup=%s --before=%s"
                                     .formatted(place(), START.plusSeconds(3)),
                             "get k"));
 
@@ -282,6 +282,10 @@ class ContinuousBackupTest {
                             "The plan lacks revisions",
                             "of another cluster")
                     .endsWith("1 key restored\nk\nat3\n");
+
+            assertThat(commands.run(List.of("undo", "k", "-y", "--rev=8", "--backup=" + place())))
+                    .isOne();
+            assertThat(out.toString(UTF_8)).endsWith("or add --other-cluster\n");
 
             Files.writeString(place().resolve(Location.segmentName(2)), "damaged");
             assertThat(commands.run(List.of("undo", "k", "--backup=" + place())))

@@ -1,6 +1,8 @@
 package io.metastore.cli.tool;
 
+import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.Flag;
+import java.nio.file.Path;
 import java.util.List;
 
 /**
@@ -39,4 +41,11 @@ public final class BackupFlags {
                     "The timeline of the backup, if several have the revision (see backup list).");
 
     private BackupFlags() {}
+
+    /** Obeys {@link #WORK_DIR}. */
+    public static Path workDirectory(Arguments arguments) {
+        String variable = System.getenv().getOrDefault("TMPDIR", "");
+        String usual = variable.isEmpty() ? System.getProperty("java.io.tmpdir") : variable;
+        return Path.of(arguments.isGiven("work-dir") ? arguments.text("work-dir") : usual);
+    }
 }

@@ -3,11 +3,13 @@ package io.metastore.cli.etcdctl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.api.etcdserverpb.ResponseHeader;
+import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.etcdserverpb.TxnResponse;
 import io.metastore.api.mvccpb.KeyValue;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class RestoreKeysTest {
@@ -32,6 +35,7 @@ class RestoreKeysTest {
                     5L, List.of("/b", "/c", "/d"));
 
     private final List<String> changes = new CopyOnWriteArrayList<>();
+    private volatile boolean losesResponse;
     private final CannedServer server = new CannedServer(new Keys());
     private final EtcdctlRun etcdctl = new EtcdctlRun(server.endpoint()).forPeople();
 
@@ -58,8 +62,40 @@ class RestoreKeysTest {
                 String action = request.getSuccess(i).hasRequestPut() ? "put " : "del ";
                 changes.add(action + request.getCompare(i).getKey().toStringUtf8());
             }
-            to.onNext(TxnResponse.newBuilder().setSucceeded(true).build());
+            if (losesResponse && changes.size() == 1) {
+                to.onError(Status.UNAVAILABLE.asRuntimeException());
+                return;
+            }
+            var response = TxnResponse.newBuilder().setSucceeded(!losesResponse);
+            response.addResponsesBuilder().getResponseRangeBuilder().addKvsBuilder();
+            to.onNext(response.build());
             to.onCompleted();
+        }
+    }
+
+    @BeforeEach
+    void haveNoQuota() {
+        server.reply("Maintenance/Status", StatusResponse.getDefaultInstance());
+    }
+
+    @Test
+    void a_write_whose_response_is_lost_is_repeated_and_counts() {
+        losesResponse = true;
+
+        assertThat(restore("", "--rev 3")).isZero();
+
+        assertThat(changes).containsExactly("put /a", "put /a");
+        assertThat(etcdctl.err()).isEqualTo("1 key restored\n");
+    }
+
+    @Test
+    void a_user_without_the_status_is_told_that_the_room_is_unknown() {
+        try (var silent = new CannedServer(new Keys())) {
+            var script = new EtcdctlRun(silent.endpoint()).asMetastore();
+
+            assertThat(script.run("restore-keys", "/", "--rev=3")).isZero();
+
+            assertThat(script.err()).contains("cannot check that the keys fit", "1 key restored");
         }
     }
 

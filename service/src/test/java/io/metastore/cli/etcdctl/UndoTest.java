@@ -5,23 +5,36 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.metastore.Eventually;
 import io.metastore.grpc.SoloServer;
+import io.metastore.node.SoloMember;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The way back, with a real member. */
 @Tag("slow")
 final class UndoTest {
+    private static final String MARKED =
+            "{\"metadata\":{\"deletionTimestamp\":\"2020-01-05T09:41:03Z\"}}";
+
+    private SoloMember member;
     private SoloServer server;
     private EtcdctlRun script;
 
     @BeforeEach
     void start() throws Exception {
-        server = new SoloServer();
+        member = new SoloMember();
+        server = new SoloServer(member);
         script = new EtcdctlRun(server.endpoint()).asMetastore();
         ok("put /config/a 1");
         ok("put /config/b 2");
@@ -103,7 +116,7 @@ final class UndoTest {
     }
 
     @Test
-    void a_lease_that_exists_is_kept_and_one_that_has_ended_is_named() {
+    void a_lease_that_exists_is_kept_and_a_key_whose_lease_has_ended_needs_a_flag() {
         String kept = ok("lease grant 600").split(" ", -1)[1];
         String ended = ok("lease grant 600").split(" ", -1)[1];
         ok("put /config/kept 1 --lease " + kept);
@@ -115,9 +128,200 @@ final class UndoTest {
 
         assertThat(script.err())
                 .isEqualTo(
-                        "the lease of \"/config/ended\" has ended, so the key will stay until it is deleted\n4 keys restored\n");
+                        "\"/config/ended\" is left out, because its lease has ended; --ended-leases brings it back\n3 keys restored\n");
+        assertThat(ok("undo /config/ --before 6 -y --ended-leases")).isEqualTo("+ /config/ended\n");
         assertThat(run("lease revoke " + ended + " " + kept)).isOne();
         assertThat(ok("ls /config/")).isEqualTo("a\nb\nended\n");
+    }
+
+    @Test
+    void a_key_leaves_a_lease_that_it_did_not_have_and_a_lock_keeps_its_new_owner() {
+        String ended = ok("lease grant 600").split(" ", -1)[1];
+        String lease = ok("lease grant 600").split(" ", -1)[1];
+        ok("put /config/lock dead --lease " + ended);
+        ok("lease revoke " + ended);
+        ok("put /config/lock alive --lease " + lease);
+        ok("put /config/a 1 --lease " + lease);
+
+        assertThat(ok("diff /config/ --rev 4")).isEqualTo("~ /config/lock\n");
+        assertThat(ok("undo /config/ --rev 4 -y")).isEqualTo("~ /config/a\n");
+
+        ok("lease revoke " + lease);
+        assertThat(ok("ls /config/")).isEqualTo("a\nb\n");
+    }
+
+    /** A person who does something before saying yes. */
+    private static InputStream yesAfter(Runnable meanwhile) {
+        return new ByteArrayInputStream("y\n".getBytes(StandardCharsets.UTF_8)) {
+            @Override
+            public synchronized int read() {
+                if (pos == 0) {
+                    meanwhile.run();
+                }
+                return super.read();
+            }
+        };
+    }
+
+    /** Returns the revision of the deletion. */
+    private int deleteLargeFolder() {
+        IntStream.range(0, 250).forEach(i -> ok("put /large/%d %s".formatted(i, "x".repeat(4000))));
+        ok("del --prefix /large/");
+        return 254;
+    }
+
+    private void quota(long bytes) {
+        member.node().tenant().guards().setQuotaBytes(bytes);
+    }
+
+    @Test
+    void a_compaction_takes_nothing_from_a_plan_whose_file_has_no_name(@TempDir Path work) {
+        int deletion = deleteLargeFolder();
+        var person = new EtcdctlRun(server.endpoint()).forPeople();
+        InputStream answer =
+                yesAfter(
+                        () -> {
+                            ok("compaction --physical " + deletion);
+                            assertThat(work).isEmptyDirectory();
+                        });
+
+        assertThat(
+                        person.run(
+                                answer,
+                                List.of(
+                                        "undo",
+                                        "/large/",
+                                        "--before=" + deletion,
+                                        "--work-dir=" + work)))
+                .as(person::err)
+                .isZero();
+
+        assertThat(run("get /large/1 --rev 253")).isOne();
+        assertThat(ok("get --prefix /large/ --print-value-only").lines())
+                .hasSize(250)
+                .containsOnly("x".repeat(4000));
+    }
+
+    @Test
+    void it_does_not_begin_without_room_and_names_a_quota_that_is_enough() {
+        String undo = "undo /large/ -y --before " + deleteLargeFolder();
+        quota(1_800_000);
+
+        assertThat(run(undo)).isOne();
+
+        assertThat(script.err())
+                .contains("nothing was changed", "a quota of about 2.5 MB", "Do not compact");
+        assertThat(ok("get --prefix /large/") + ok("alarm list")).isEmpty();
+        quota(2_550_000);
+        assertThat(ok(undo).lines()).hasSize(250);
+    }
+
+    @Test
+    void a_full_quota_leads_to_no_compaction_and_a_person_can_go_on() {
+        String undo = "undo /large/ -y --force --before " + deleteLargeFolder();
+        quota(1_800_000);
+
+        assertThat(run(undo)).isOne();
+        assertThat(script.err())
+                .contains("100 keys restored", "space exceeded", "Do not compact")
+                .doesNotContain("compaction REVISION");
+
+        var person = new EtcdctlRun(server.endpoint()).forPeople();
+        InputStream answer =
+                yesAfter(
+                        () -> {
+                            quota(5_000_000);
+                            ok("alarm disarm");
+                        });
+        assertThat(person.run(answer, List.of(undo.split(" ", -1)))).as(person::err).isZero();
+        assertThat(person.err()).contains("Try again?", "150 keys restored");
+    }
+
+    /** As Kubernetes does it. The mark has the revision 13, and the last step 20. */
+    private void deleteNamespace() {
+        List<String> own =
+                List.of(
+                        "namespaces/shop",
+                        "secrets/shop/card",
+                        "services/specs/shop/web",
+                        "a.io/widgets/shop/one");
+        List<String> others =
+                List.of(
+                        "namespaces/shop2",
+                        "secrets/shop2/shop",
+                        "a.io/shop/one",
+                        "a.io/widgets/shop",
+                        "clusterroles/shop");
+        Stream.concat(own.stream(), others.stream())
+                .forEach(key -> ok("put /registry/" + key + " {}"));
+        ok("put /registry/namespaces/shop " + MARKED);
+        own.subList(1, 4).forEach(key -> ok("del /registry/" + key));
+        ok("put /registry/namespaces/shop " + MARKED);
+        ok("del /registry/namespaces/shop2 /registry/z");
+        ok("del /registry/a /registry/d");
+        ok("del /registry/namespaces/shop");
+    }
+
+    @Test
+    void a_namespace_comes_back_last_and_alone() {
+        deleteNamespace();
+
+        assertThat(ok("undo --namespace shop -y").lines())
+                .containsExactly(
+                        "+ /registry/a.io/widgets/shop/one",
+                        "+ /registry/namespaces/shop",
+                        "+ /registry/secrets/shop/card",
+                        "+ /registry/services/specs/shop/web");
+
+        assertThat(script.err()).contains("began at revision 13");
+        assertThat(ok("get /registry/namespaces/shop --print-value-only")).isEqualTo("{}\n");
+        assertThat(ok("undo /registry/ -wjson"))
+                .contains("\"revision\":21,\"keys\":4,\"key\":\"/registry/secrets/shop/card\"");
+        assertThat(ok("undo --namespace shop -y")).isEmpty();
+    }
+
+    @Test
+    void the_hint_and_the_plan_lead_to_the_beginning_of_a_deletion() {
+        deleteNamespace();
+
+        ok("undo /registry/");
+        assertThat(script.err()).contains("add: --before 13", "undo /registry/ --namespace shop");
+        ok("undo /registry/ --before 20 --only-deleted --dry-run");
+        assertThat(script.err())
+                .contains("already deleting \"/registry/namespaces/shop\"", "use --before 13");
+    }
+
+    @Test
+    void a_namespace_that_would_not_stay_is_refused() {
+        deleteNamespace();
+        Map.of(
+                        "--namespace shop --before 20", "use --before 13",
+                        "--namespace shop --before 4", "did not exist then",
+                        "--namespace shop2", "cannot find when",
+                        "--namespace= --before 13", "did not exist then",
+                        "/other --namespace shop", "\"/other/namespaces/shop\"")
+                .forEach(
+                        (flags, reason) -> {
+                            assertThat(run("undo -y " + flags)).as(flags).isOne();
+                            assertThat(script.err()).contains(reason);
+                        });
+
+        ok("undo --namespace shop -y");
+        ok("put /registry/namespaces/shop " + MARKED);
+        assertThat(run("undo --namespace shop -y")).isOne();
+        assertThat(script.err()).contains("still deleting");
+        assertThat(ok("undo --namespace shop -y --force"))
+                .isEqualTo("~ /registry/namespaces/shop\n");
+    }
+
+    @Test
+    void a_compaction_in_the_middle_of_a_deletion_leads_to_the_backup() {
+        deleteNamespace();
+        ok("compaction 14");
+
+        assertThat(run("undo --namespace shop -y")).isOne();
+
+        assertThat(script.err()).contains("may also be compacted", "--backup");
     }
 
     @Test

@@ -1,11 +1,8 @@
 package io.metastore.cli.etcdctl.undo;
 
 import com.google.protobuf.ByteString;
-import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.Point;
-import java.util.Iterator;
-import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
 /**
@@ -16,10 +13,6 @@ public interface Backups {
     /** Adds the changes up to a revision, the newest first, until the list is full. */
     void readLatest(Invocation call, ByteString prefix, long upTo, LatestChanges list);
 
-    /** Lets a command use the keys of a point, any number of times, and returns its exit code. */
-    int withKeys(
-            Invocation call,
-            ByteString prefix,
-            Point point,
-            ToIntFunction<Supplier<Iterator<KeyValue>>> use);
+    /** Lets a command use the keys of a point, and returns its exit code. */
+    int withKeys(Invocation call, Point point, ToIntFunction<Past> use);
 }

@@ -1,5 +1,7 @@
 package io.metastore.cli.etcdctl.undo;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
@@ -12,26 +14,89 @@ import io.metastore.cli.etcdctl.kv.KeyPages;
 import io.metastore.cli.etcdctl.kv.KeyRange;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
 import io.metastore.cli.etcdctl.kv.WatchStream;
-import java.util.Iterator;
+import io.metastore.cli.output.GoQuote;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/** What a cluster still knows about the past of a prefix. */
+/** What a cluster still knows about the past of a prefix, and its backup about the time before. */
 final class History {
     /** The first stretch that is read. Each further one is four times as long. */
     private static final long FIRST_REVISIONS = 5_000;
 
     private final Invocation call;
     private final KeyRange range;
+    private final @Nullable Backups backups;
 
-    History(Invocation call, ByteString prefix) {
+    History(Invocation call, ByteString prefix, @Nullable Backups backups) {
         this.call = call;
         this.range = KeyRange.prefix(prefix);
+        this.backups = backups;
     }
 
-    Iterator<KeyValue> keys(long revision) {
-        return new KeyPages(call.client(), range, revision, false);
+    /** With 0, the present. */
+    Past at(long revision) {
+        return prefix -> new KeyPages(call.client(), KeyRange.prefix(prefix), revision, false);
+    }
+
+    /** When Kubernetes last began to delete an object, up to a revision; 0 if that is not known. */
+    long deletionBegan(ByteString key, long upTo) {
+        var list = new LatestChanges(LatestChanges.LIMIT_MAX);
+        long compacted = new History(call, key, null).readLatest(list);
+        long began = list.lastBeginning(key, upTo);
+        if (compacted == 0
+                || (began > 0 && at(began - 1).get(key).filter(Namespace::isMarked).isEmpty())) {
+            return began;
+        }
+        if (backups == null) {
+            return 0;
+        }
+        backups.readLatest(call, key, compacted, list);
+        return list.lastBeginning(key, upTo);
+    }
+
+    String explainMark(KeyValue object) {
+        long began = deletionBegan(object.getKey(), object.getModRevision());
+        return "Kubernetes was already deleting %s then, and would delete it again. %s"
+                .formatted(
+                        GoQuote.of(object.getKey()),
+                        began > 0
+                                ? "To keep it, use --before " + began
+                                : "It began before the oldest known change. " + backupAdvice());
+    }
+
+    /** Names the backups whose agents report to the cluster. */
+    String backupAdvice() {
+        if (backups != null) {
+            return "A higher --limit reads more of the backup.";
+        }
+        var advice = new StringBuilder("If there is a continuous backup, add --backup LOCATION.");
+        for (JsonNode report : reports()) {
+            String location = report.path("location").asText();
+            advice.append(
+                    "\nFrom %s to %s, the changes are in: %s"
+                            .formatted(
+                                    report.path("oldest").asText("its start"),
+                                    report.path("newest").asText("its end"),
+                                    location.isEmpty()
+                                            ? "the backup of the cluster's administrator"
+                                            : "--backup " + location));
+        }
+        return advice.toString();
+    }
+
+    private Iterable<JsonNode> reports() {
+        for (String endpoint : call.endpoints()) {
+            try {
+                String page = call.page(endpoint, "/api/v1/recent/backups");
+                return new ObjectMapper().readTree(page).at("/data/items");
+            } catch (IOException untold) {
+                // It is etcd or down, or the user may not know.
+            }
+        }
+        return List.of();
     }
 
     /** Why a revision cannot be read; empty if it can. */

@@ -15,10 +15,14 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** The latest deletions and writes below a prefix. They may be added in any order. One thread. */
 public final class LatestChanges {
+    static final int LIMIT_MAX = 10_000;
+
     /** So many revisions with deletions are kept, to find where a series of them begins. */
     private static final int DELETIONS_MAX = 50_000;
 
@@ -48,6 +52,9 @@ public final class LatestChanges {
     private final NavigableMap<Long, Row> deletions = new TreeMap<>();
     private final NavigableMap<Long, Row> writes = new TreeMap<>();
 
+    /** The writes of objects that Kubernetes was deleting. */
+    private final NavigableMap<Long, Row> marks = new TreeMap<>();
+
     LatestChanges(int limit) {
         this.limit = limit;
     }
@@ -59,12 +66,33 @@ public final class LatestChanges {
      */
     public void add(Event event, long second) {
         boolean deletion = event.getType() == Event.EventType.DELETE;
-        NavigableMap<Long, Row> rows = deletion ? deletions : writes;
-        long revision = event.getKv().getModRevision();
-        rows.merge(revision, new Row(revision, second, event.getKv().getKey(), 1), Row::plus);
-        if (rows.size() > (deletion ? DELETIONS_MAX : limit + 1)) {
+        var row = new Row(event.getKv().getModRevision(), second, event.getKv().getKey(), 1);
+        keep(row, deletion ? deletions : writes, deletion ? DELETIONS_MAX : limit + 1);
+        if (!deletion && Namespace.isMarked(event.getKv())) {
+            keep(row, marks, DELETIONS_MAX);
+        }
+    }
+
+    private static void keep(Row row, NavigableMap<Long, Row> rows, int rowsMax) {
+        rows.merge(row.revision, row, Row::plus);
+        if (rows.size() > rowsMax) {
             rows.pollFirstEntry();
         }
+    }
+
+    /** The revision at which Kubernetes last began to delete an object; 0 if it has not. */
+    long lastBeginning(ByteString key, long upTo) {
+        return beginning(key, revisions(marks.headMap(upTo, true), key).max().orElse(0));
+    }
+
+    /** The first step of a deletion that has a step at this revision. */
+    private long beginning(ByteString key, long step) {
+        long earlier = revisions(deletions.headMap(step, false), key).max().orElse(0);
+        return revisions(marks.subMap(earlier, false, step, true), key).min().orElse(step);
+    }
+
+    private static LongStream revisions(Map<Long, Row> rows, ByteString key) {
+        return rows.values().stream().filter(row -> row.key.equals(key)).mapToLong(Row::revision);
     }
 
     /**
@@ -118,11 +146,21 @@ public final class LatestChanges {
         if (isFull() || written.size() > limit) {
             call.note("There are older changes; --limit shows more.");
         }
+        Row latest = (deleted.isEmpty() ? written : deleted).get(0);
         call.note(
                 "To undo the latest %s and all changes since, add: --before %d"
                         .formatted(
                                 deleted.isEmpty() ? "write" : "deletion",
-                                (deleted.isEmpty() ? written : deleted).get(0).revision));
+                                beginning(latest.key, latest.revision)));
+        marks.descendingMap().values().stream()
+                .map(row -> Namespace.KEY.matcher(row.key.toStringUtf8()))
+                .filter(Matcher::matches)
+                .findFirst()
+                .ifPresent(
+                        key ->
+                                call.note(
+                                        "To bring back only the deleted namespace, run: undo %s --namespace %s"
+                                                .formatted(key.group(1), key.group(2))));
     }
 
     private static void print(Invocation call, Row row, boolean deletion) {

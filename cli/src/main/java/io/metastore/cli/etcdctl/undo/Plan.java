@@ -1,107 +1,190 @@
 package io.metastore.cli.etcdctl.undo;
 
-import com.google.common.collect.Iterators;
 import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
-import io.metastore.api.EtcdError;
-import io.metastore.api.etcdserverpb.Compare;
 import io.metastore.api.etcdserverpb.LeaseGrpc;
 import io.metastore.api.etcdserverpb.LeaseTimeToLiveRequest;
-import io.metastore.api.etcdserverpb.TxnRequest;
+import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.command.Invocation;
-import io.metastore.cli.etcdctl.kv.KeyPages;
-import io.metastore.cli.etcdctl.kv.KeyRange;
-import io.metastore.cli.etcdctl.undo.Differences.Difference;
+import io.metastore.cli.command.RpcErrors;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.Flag;
 import io.metastore.cli.output.GoQuote;
+import io.metastore.cli.tool.BackupFlags;
+import io.metastore.text.ByteSize;
+import io.metastore.text.Reasons;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What brings a prefix back to the keys of the past. It is counted, shown and carried out against
- * one revision of the cluster, so nothing changes that the user has not seen. Used once.
+ * What brings a prefix back to the keys of the past. It is read once, against one revision of the
+ * cluster, and then shown and carried out from a file. So nothing changes that the user has not
+ * seen. Used once.
  */
 final class Plan {
-    /** Below the default limits of a transaction. */
-    private static final int BATCH_KEYS = 100;
+    static final List<Flag> FLAGS =
+            List.of(
+                    Flag.bool("dry-run", "Only show the plan."),
+                    Flag.bool(
+                            "ended-leases",
+                            "Also bring back keys whose lease has ended. They then never expire."),
+                    Flag.bool(
+                            "force",
+                            "Begin although the quota seems too small, or the namespace is still being deleted."),
+                    BackupFlags.WORK_DIR);
 
-    private static final int BATCH_BYTES = 512 * 1024;
-
-    private static final Set<String> TOO_LARGE =
-            Set.of(EtcdError.TOO_MANY_OPS.message(), EtcdError.REQUEST_TOO_LARGE.message());
+    /** A change in the file. Those with a lower turn are written first. */
+    private record Step(long place, long turn) {}
 
     private final Invocation call;
-    private final KeyRange range;
-    private final ByteString prefix;
-    private final Supplier<Iterator<KeyValue>> past;
-    private final boolean onlyDeleted;
+    private final History history;
+    private final Predicate<Difference> chosen;
+    private final List<Step> steps = new ArrayList<>();
     private final Map<Long, Boolean> leases = new HashMap<>();
-    private long seen;
-    private RestoreCount done = RestoreCount.NONE;
-    private int code = ExitCodes.OK;
+    private RestoreCount count = RestoreCount.NONE;
+    private long bytes;
 
-    /**
-     * @param onlyDeleted whether the keys that exist stay as they are
-     */
-    Plan(
-            Invocation call,
-            ByteString prefix,
-            Supplier<Iterator<KeyValue>> past,
-            boolean onlyDeleted) {
+    /** The oldest object that comes back although Kubernetes was deleting it. */
+    private @Nullable KeyValue marked;
+
+    Plan(Invocation call, History history, Predicate<Difference> chosen) {
         call.output().requireOneOf("simple", "json");
         this.call = call;
-        this.prefix = prefix;
-        this.range = KeyRange.prefix(prefix);
-        this.past = past;
-        this.onlyDeleted = onlyDeleted;
+        this.history = history;
+        this.chosen = chosen;
     }
 
     /**
-     * Obeys {@code --dry-run} and {@code --yes}, and returns the exit code.
+     * Obeys the {@link #FLAGS} and {@code --yes}, and returns the exit code.
      *
      * @param asks whether such a plan needs the user's consent
      */
-    int run(Predicate<RestoreCount> asks) {
-        RestoreCount count = RestoreCount.NONE;
-        for (Iterator<Difference> all = differences(); all.hasNext(); ) {
-            count = count.plus(all.next());
+    int run(ByteString prefix, Past past, Predicate<RestoreCount> asks) {
+        try (var file = new PlanFile(BackupFlags.workDirectory(call.arguments()))) {
+            // The current revision comes first, so that it is not older than the other one.
+            Iterator<KeyValue> now = history.at(0).keys(prefix);
+            Iterator<KeyValue> then = past.keys(prefix);
+            if (!now.hasNext() && !then.hasNext()) {
+                call.note(
+                        "no key begins with %s, neither now nor then; a prefix is no pattern, and a leading / counts"
+                                .formatted(GoQuote.of(prefix)));
+            }
+            for (Difference pair : Difference.pairs(then, now)) {
+                consider(pair, file);
+            }
+            show(file);
+            requireRoom();
+            boolean dry = call.arguments().isOn("dry-run");
+            if (dry || steps.isEmpty()) {
+                call.note(count.summary(dry));
+                return ExitCodes.OK;
+            }
+            if (!call.arguments().isOn("yes") && asks.test(count)) {
+                requireConsent();
+            }
+            return write(file);
+        } catch (IOException e) {
+            throw new CommandFailure("cannot keep the plan in --work-dir: " + Reasons.of(e));
         }
+    }
+
+    private void consider(Difference pair, PlanFile file) throws IOException {
+        if (pair.isNone() || !chosen.test(pair)) {
+            return;
+        }
+        KeyValue old = pair.before().orElse(KeyValue.getDefaultInstance());
+        if (old.getLease() == 0 || leases.computeIfAbsent(old.getLease(), this::exists)) {
+            add(pair, file);
+        } else if (!pair.hasOneValue() && call.arguments().isOn("ended-leases")) {
+            long present = pair.after().map(KeyValue::getLease).orElse(0L);
+            add(
+                    new Difference(
+                            Optional.of(old.toBuilder().setLease(present).build()), pair.after()),
+                    file);
+        } else if (!pair.hasOneValue()) {
+            call.note(
+                    "%s is left out, because its lease has ended; --ended-leases brings it back"
+                            .formatted(GoQuote.of(pair.key())));
+        }
+    }
+
+    private boolean exists(long lease) {
+        var request = LeaseTimeToLiveRequest.newBuilder().setID(lease).build();
+        return call.client().stub(LeaseGrpc::newBlockingStub).leaseTimeToLive(request).getTTL()
+                >= 0;
+    }
+
+    /**
+     * Keys come back in the order of their creation, because Kubernetes deletes an object whose
+     * owner is missing. A namespace comes last, because until then no controller can create
+     * anything in it.
+     */
+    private void add(Difference change, PlanFile file) throws IOException {
+        long turn = Long.MAX_VALUE;
+        if (change.before().isPresent()) {
+            KeyValue old = change.before().get();
+            long created = old.getCreateRevision();
+            turn = Namespace.KEY.matcher(old.getKey().toStringUtf8()).matches() ? turn : created;
+            // Rather too much: copies of the key, RocksDB's of small values, and the gaps in etcd's
+            // pages.
+            long value = old.getValue().size();
+            bytes +=
+                    460
+                            + 5L * old.getKey().size()
+                            + value
+                            + Math.max(Math.min(value, 1024), value / 4);
+            if ((marked == null || created < marked.getCreateRevision())
+                    && Namespace.isMarked(old)) {
+                marked = old;
+            }
+        }
+        steps.add(new Step(file.add(change), turn));
+        count = count.plus(change);
+    }
+
+    private void show(PlanFile file) throws IOException {
         if (count.deleted() > 0) {
             String deleted = RestoreCount.keys(count.deleted());
             call.terminal().alert("This deletes %s that did not exist then.".formatted(deleted));
         }
-        differences().forEachRemaining(this::show);
-        boolean dry = call.arguments().isOn("dry-run");
-        if (count.equals(RestoreCount.NONE)
-                && !new KeyPages(call.client(), range, seen, false).hasNext()) {
-            call.note(
-                    "no key begins with %s, neither now nor then; a prefix is no pattern, and a leading / counts"
-                            .formatted(GoQuote.of(prefix)));
+        for (Step step : steps) {
+            call.print(file.read(step.place()).line(true));
         }
-        if (dry || count.equals(RestoreCount.NONE)) {
-            call.note(count.summary(dry));
-            return ExitCodes.OK;
+        if (marked != null) {
+            call.terminal().alert(history.explainMark(marked));
         }
-        if (!call.arguments().isOn("yes") && asks.test(count)) {
-            requireConsent(count);
-        }
-        try {
-            writeAll();
-        } finally {
-            call.note(done.summary(false));
-        }
-        return code;
     }
 
-    private void requireConsent(RestoreCount count) {
+    private void requireRoom() {
+        if (bytes == 0 || call.arguments().isOn("force")) {
+            return;
+        }
+        try {
+            StatusResponse status = call.client().status();
+            long needed = status.getDbSizeInUse() + bytes;
+            if (status.getDbSizeQuota() > 0 && needed > status.getDbSizeQuota()) {
+                throw new CommandFailure(
+                        "nothing was changed: this needs a quota of about %s, and there are %s. Raise --quota-backend-bytes, or a tenant's --quota. Do not compact: the history may have the only copy of these keys. To try anyway, add --force"
+                                .formatted(
+                                        ByteSize.text(needed),
+                                        ByteSize.text(status.getDbSizeQuota())));
+            }
+        } catch (StatusRuntimeException e) {
+            call.note("cannot check that the keys fit into the quota: " + RpcErrors.message(e));
+        }
+    }
+
+    private void requireConsent() {
         if (!call.terminal().interaction().answers()) {
             throw new CommandFailure(
                     "nothing was changed; without a terminal, add --yes (%s)"
@@ -112,102 +195,17 @@ final class Plan {
         }
     }
 
-    private Iterator<Difference> differences() {
-        // The current revision comes first, so that it is not older than the other one.
-        var now = new KeyPages(call.client(), range, seen, false);
-        seen = now.revision();
-        return Iterators.filter(
-                new Differences(past.get(), now),
-                difference -> !onlyDeleted || difference.after().isEmpty());
-    }
-
-    private void show(Difference difference) {
-        call.print(difference.line(true));
-        if (difference.before().filter(old -> old.getLease() != 0).isPresent()
-                && lease(difference) == 0) {
-            call.note(
-                    "the lease of %s has ended, so the key will stay until it is deleted"
-                            .formatted(GoQuote.of(difference.key())));
-        }
-    }
-
-    /** A key that had a lease gets that one, or else keeps its present one. */
-    private long lease(Difference difference) {
-        long old = difference.before().map(KeyValue::getLease).orElse(0L);
-        return old == 0 || leases.computeIfAbsent(old, this::exists)
-                ? old
-                : difference.after().map(KeyValue::getLease).orElse(0L);
-    }
-
-    private boolean exists(long lease) {
-        var request = LeaseTimeToLiveRequest.newBuilder().setID(lease).build();
-        return call.client().stub(LeaseGrpc::newBlockingStub).leaseTimeToLive(request).getTTL()
-                >= 0;
-    }
-
-    private void writeAll() {
-        List<Difference> batch = new ArrayList<>();
-        long bytes = 0;
-        for (Iterator<Difference> all = differences(); all.hasNext(); ) {
-            Difference next = all.next();
-            long size =
-                    2L * next.key().size()
-                            + next.before().map(old -> old.getValue().size()).orElse(0);
-            if (!batch.isEmpty() && (batch.size() == BATCH_KEYS || bytes + size > BATCH_BYTES)) {
-                write(batch);
-                batch.clear();
-                bytes = 0;
-                call.terminal().prompt(done.summary(false) + "\r");
-            }
-            batch.add(next);
-            bytes += size;
-        }
-        write(batch);
-    }
-
-    /** Halves a batch that fails, so that a key that has changed holds up no other. */
-    private void write(List<Difference> batch) {
-        if (commit(batch)) {
-            batch.forEach(difference -> done = done.plus(difference));
-        } else if (batch.size() > 1) {
-            write(batch.subList(0, batch.size() / 2));
-            write(batch.subList(batch.size() / 2, batch.size()));
-        } else {
-            code = ExitCodes.ERROR;
-            call.note(GoQuote.of(batch.get(0).key()) + " has just changed again");
-        }
-    }
-
-    /** Returns whether the keys and their leases were still as they had been read. */
-    private boolean commit(List<Difference> batch) {
-        TxnRequest.Builder txn = TxnRequest.newBuilder();
-        for (Difference difference : batch) {
-            ByteString key = difference.key();
-            txn.addCompareBuilder()
-                    .setKey(key)
-                    .setTarget(Compare.CompareTarget.MOD)
-                    .setModRevision(difference.after().map(KeyValue::getModRevision).orElse(0L));
-            var operation = txn.addSuccessBuilder();
-            if (difference.before().isPresent()) {
-                ByteString value = difference.before().get().getValue();
-                operation
-                        .getRequestPutBuilder()
-                        .setKey(key)
-                        .setValue(value)
-                        .setLease(lease(difference));
-            } else {
-                operation.getRequestDeleteRangeBuilder().setKey(key);
-            }
-        }
+    private int write(PlanFile file) throws IOException {
+        steps.sort(Comparator.comparingLong(Step::turn));
+        var writer = new PlanWriter(call);
         try {
-            return call.kv().txn(txn.build()).getSucceeded();
-        } catch (StatusRuntimeException e) {
-            String reason = String.valueOf(e.getStatus().getDescription());
-            if (reason.equals(EtcdError.LEASE_NOT_FOUND.message())
-                    || (batch.size() > 1 && TOO_LARGE.contains(reason))) {
-                return false;
+            for (Step step : steps) {
+                writer.add(file.read(step.place()));
             }
-            throw e;
+            writer.flush();
+        } finally {
+            call.note(writer.done.summary(false));
         }
+        return writer.done.equals(count) ? ExitCodes.OK : ExitCodes.ERROR;
     }
 }

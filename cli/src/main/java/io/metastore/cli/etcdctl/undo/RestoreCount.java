@@ -1,7 +1,5 @@
 package io.metastore.cli.etcdctl.undo;
 
-import io.metastore.cli.etcdctl.undo.Differences.Difference;
-
 /** How many keys get an earlier value, and how many are deleted because they had none. */
 record RestoreCount(long restored, long deleted) {
     static final RestoreCount NONE = new RestoreCount(0, 0);

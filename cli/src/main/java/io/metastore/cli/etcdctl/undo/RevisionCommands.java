@@ -3,8 +3,6 @@ package io.metastore.cli.etcdctl.undo;
 import com.google.protobuf.ByteString;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
-import io.metastore.cli.etcdctl.kv.KeyPages;
-import io.metastore.cli.etcdctl.kv.KeyRange;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCodes;
@@ -46,26 +44,28 @@ public final class RevisionCommands {
                         Flag.integer("rev", 0, "The revision to return to."),
                         TimeFlags.flag(TimeFlags.AT, "Instead of --rev, the time to return to"),
                         TimeFlags.BEFORE,
-                        Flag.bool("dry-run", "Only show what would change."),
                         Flag.bool("yes", "Delete newer keys without a question.").or('y'))
+                .with(Plan.FLAGS)
                 .examples(
                         "restore-keys /config/ --rev 100 --dry-run",
                         "restore-keys /config/ --before 09:41:07");
     }
 
     private static int compare(Invocation call) {
-        KeyRange range = KeyRange.prefix(call.arguments().prefix("diff needs one prefix"));
+        ByteString prefix = call.arguments().prefix("diff needs one prefix");
         List<Long> revisions = TimeFlags.revisions(call, false);
         if (revisions.isEmpty() || revisions.size() > 2) {
             throw CommandFailure.arguments(
                     "diff needs one or two revisions in --rev, or times in --at");
         }
+        var history = new History(call, prefix, null);
         // The current revision comes first, so that it is not older than the other one.
-        var after =
-                new KeyPages(
-                        call.client(), range, revisions.size() == 2 ? revisions.get(1) : 0, false);
-        new Differences(new KeyPages(call.client(), range, revisions.get(0), false), after)
-                .forEachRemaining(difference -> call.print(difference.line(false)));
+        var after = history.at(revisions.size() == 2 ? revisions.get(1) : 0).keys(prefix);
+        for (var pair : Difference.pairs(history.at(revisions.get(0)).keys(prefix), after)) {
+            if (!pair.hasOneValue()) {
+                call.print(pair.line(false));
+            }
+        }
         return ExitCodes.OK;
     }
 
@@ -76,9 +76,10 @@ public final class RevisionCommands {
         if (revision <= 0) {
             throw CommandFailure.arguments(usage);
         }
-        var history = new History(call, prefix);
+        var history = new History(call, prefix, null);
         history.noteDeletionsInSecond(revision);
-        var plan = new Plan(call, prefix, () -> history.keys(revision), false);
-        return plan.run(count -> count.deleted() > 0 && call.terminal().interaction().answers());
+        boolean person = call.terminal().interaction().answers();
+        return new Plan(call, history, change -> true)
+                .run(prefix, history.at(revision), count -> person && count.deleted() > 0);
     }
 }

@@ -1,6 +1,7 @@
 package io.metastore.cli.etcdctl.undo;
 
 import com.google.protobuf.ByteString;
+import io.grpc.StatusRuntimeException;
 import io.metastore.api.admin.RevisionAtResponse;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.command.Command;
@@ -10,10 +11,11 @@ import io.metastore.cli.etcdctl.kv.TimeFlags;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.flags.Flag;
+import io.metastore.cli.output.GoQuote;
 import io.metastore.cli.tool.BackupFlags;
 import java.time.Instant;
-import java.util.Iterator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,25 +23,33 @@ import org.jspecify.annotations.Nullable;
 public final class UndoCommand {
     public static final String NAME = "undo";
 
-    private static final int LIMIT_MAX = 10_000;
-
     private static final String DETAILS =
 """
 Without a time or a revision, it lists the latest changes, deletions first, and changes nothing.
 With one, it shows what would bring all keys below the prefix back to that moment, and asks:
 + comes back, ~ gets its old value, - is deleted because it did not exist then.
-Keys get their leases back if these still exist. A key that somebody changes meanwhile stays as it is.""";
+Keys get their leases back if these still exist. A key that somebody changes meanwhile stays as it is.
+--namespace needs no time: it goes back to just before Kubernetes began to delete that namespace.""";
 
     private final Invocation call;
     private final ByteString prefix;
     private final History history;
     private final @Nullable Backups backups;
+    private final @Nullable Namespace namespace;
 
     private UndoCommand(Invocation call, Supplier<Backups> backups) {
         this.call = call;
-        this.prefix = call.arguments().prefix("undo needs a prefix, as in: undo /config/");
-        this.history = new History(call, prefix);
+        if (call.arguments().isGiven("namespace")) {
+            String given = call.arguments().prefix().toStringUtf8();
+            String folder = given.isEmpty() ? "/registry/" : given.replaceFirst("/?$", "/");
+            namespace = new Namespace(folder, call.arguments().text("namespace"));
+            prefix = ByteString.copyFromUtf8(folder);
+        } else {
+            namespace = null;
+            prefix = call.arguments().prefix("undo needs a prefix, as in: undo /config/");
+        }
         this.backups = call.arguments().isGiven("backup") ? backups.get() : null;
+        this.history = new History(call, prefix, this.backups);
     }
 
     public static Command command(Supplier<Backups> backups) {
@@ -56,35 +66,56 @@ Keys get their leases back if these still exist. A key that somebody changes mea
                         Flag.bool(
                                 "only-deleted",
                                 "Only bring back deleted keys; change and delete none."),
-                        Flag.bool("dry-run", "Only show the plan."),
+                        Flag.text(
+                                "namespace",
+                                "Only this namespace of Kubernetes. The prefix is then /registry/ by default."),
                         Flag.bool("yes", "Do not ask. Needed without a terminal.").or('y'),
                         Flag.integer("limit", 10, "How many deletions and writes are listed."),
                         Flag.PREFIX,
                         Flag.text(
                                 "backup",
                                 "A continuous backup for what is compacted: a directory or s3://bucket/prefix."),
-                        BackupFlags.TIMELINE,
-                        BackupFlags.WORK_DIR)
+                        Flag.bool(
+                                "other-cluster",
+                                "Use the backup although it is not of this cluster or tenant."),
+                        BackupFlags.TIMELINE)
+                .with(Plan.FLAGS)
                 .with(BackupFlags.LOCATION)
                 .examples(
                         "undo /config/",
                         "undo /config/ --before 14:02:11",
                         "undo /config/ --before 1042 --only-deleted",
+                        "undo --namespace shop",
                         "undo /config/ --before 'yesterday 14:02' --backup s3://backups/prod");
     }
 
     private int run() {
         List<Point> points = TimeFlags.points(call);
         if (points.isEmpty()) {
-            return list();
+            return namespace == null ? list() : undo(beforeDeletion(namespace));
         }
         Point point = points.get(0);
         if (points.size() > 1 || (point.second() == null && point.revision() <= 0)) {
             throw CommandFailure.arguments("undo needs one time, or one revision above 0");
         }
+        return undo(point);
+    }
+
+    private Point beforeDeletion(Namespace wanted) {
+        long began = history.deletionBegan(wanted.key(), Long.MAX_VALUE);
+        if (began == 0) {
+            throw new CommandFailure(
+                    "cannot find when Kubernetes began to delete %s. If the API server has another --etcd-prefix, give that as the prefix. If it encrypts namespaces, give --before.\nThe deletion may also be compacted. %s"
+                            .formatted(GoQuote.of(wanted.key()), history.backupAdvice()));
+        }
+        call.note("The deletion of the namespace began at revision %d.".formatted(began));
+        return Point.of(began - 1);
+    }
+
+    private int undo(Point point) {
         long revision = inHistory(point);
         if (revision == 0 && backups != null) {
-            return backups.withKeys(call, prefix, point, this::undo);
+            return backups.withKeys(call, point, this::undo);
         }
         if (backups != null) {
             call.note(
@@ -92,7 +123,41 @@ Keys get their leases back if these still exist. A key that somebody changes mea
                             .formatted(revision));
         }
         history.noteDeletionsInSecond(revision);
-        return undo(() -> history.keys(revision));
+        try {
+            return undo(history.at(revision));
+        } catch (StatusRuntimeException e) {
+            // Only reading the plan can fail like this, so nothing has been written.
+            if (history.obstacle(revision).isEmpty()) {
+                throw e;
+            }
+            return undo(Point.of(revision));
+        }
+    }
+
+    private int undo(Past past) {
+        if (namespace != null) {
+            requireItStays(namespace.key(), past);
+        }
+        boolean all = !call.arguments().isOn("only-deleted");
+        Predicate<Difference> chosen =
+                change ->
+                        (all || change.after().isEmpty())
+                                && (namespace == null || namespace.has(change.key()));
+        return new Plan(call, history, chosen).run(prefix, past, count -> true);
+    }
+
+    private void requireItStays(ByteString key, Past past) {
+        String missing =
+                GoQuote.of(key) + " did not exist then; check the name, the prefix and the time";
+        KeyValue then = past.get(key).orElseThrow(() -> new CommandFailure(missing));
+        if (Namespace.isMarked(then)) {
+            throw new CommandFailure(history.explainMark(then));
+        }
+        if (!call.arguments().isOn("force")
+                && history.at(0).get(key).filter(Namespace::isMarked).isPresent()) {
+            throw new CommandFailure(
+                    "Kubernetes is still deleting the namespace, and would delete its objects again. Wait until it is gone, or stop kube-controller-manager and add --force");
+        }
     }
 
     /** Returns 0 if the backup has to do. */
@@ -115,22 +180,18 @@ Keys get their leases back if these still exist. A key that somebody changes mea
     private long lacking(String reason) {
         if (backups == null) {
             throw new CommandFailure(
-                    reason
-                            + "\nIf there is a continuous backup, add --backup LOCATION. Without a time, undo lists the revisions that it can take back.");
+                    "%s. Without a time, undo lists the revisions that it can take back.\n%s"
+                            .formatted(reason, history.backupAdvice()));
         }
         call.note("using the backup, because " + reason);
         return 0;
     }
 
-    private int undo(Supplier<Iterator<KeyValue>> past) {
-        return new Plan(call, prefix, past, call.arguments().isOn("only-deleted"))
-                .run(count -> true);
-    }
-
     private int list() {
         long limit = call.arguments().number("limit");
-        if (limit < 1 || limit > LIMIT_MAX) {
-            throw CommandFailure.arguments("--limit must be between 1 and " + LIMIT_MAX);
+        if (limit < 1 || limit > LatestChanges.LIMIT_MAX) {
+            throw CommandFailure.arguments(
+                    "--limit must be between 1 and " + LatestChanges.LIMIT_MAX);
         }
         if (call.arguments().isOn("yes")) {
             throw CommandFailure.arguments("--yes needs --before with a time or a revision");
@@ -138,12 +199,12 @@ Keys get their leases back if these still exist. A key that somebody changes mea
         call.output().requireOneOf("simple", "json");
         var list = new LatestChanges((int) limit);
         long compacted = history.readLatest(list);
-        if (compacted > 0 && backups != null) {
+        if (backups != null) {
             backups.readLatest(call, prefix, compacted, list);
         } else if (compacted > 0) {
             call.note(
-                    "The changes up to revision %d are compacted. If there is a continuous backup, add --backup LOCATION."
-                            .formatted(compacted));
+                    "The changes up to revision %d are compacted. %s"
+                            .formatted(compacted, history.backupAdvice()));
         }
         list.print(call);
         return ExitCodes.OK;

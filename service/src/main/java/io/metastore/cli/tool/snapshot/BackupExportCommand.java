@@ -1,5 +1,7 @@
 package io.metastore.cli.tool.snapshot;
 
+import com.google.protobuf.ByteString;
+import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.transfer.FileCommands;
@@ -7,36 +9,28 @@ import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Numbers;
 import io.metastore.cli.tool.BackupFlags;
+import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.continuous.Catalog;
-import io.metastore.continuous.Replay;
 import io.metastore.continuous.RestorePoint;
-import io.metastore.continuous.WorkDirectory;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.ArrayDeque;
+import java.util.Iterator;
 import java.util.Objects;
 
 /** {@code backup export}, or {@code export} with {@code --backup}. It needs no cluster. */
 public final class BackupExportCommand {
-    private final ToolContext context;
-    private final Arguments flags;
-    private long count;
-
-    private BackupExportCommand(Invocation call) {
-        context = call.context();
-        flags = call.arguments();
-    }
+    private BackupExportCommand() {}
 
     public static Command command() {
         return Command.of(
                         "export",
                         "[location] [prefix]",
                         "Prints the keys with a prefix from a continuous backup, as lines of JSON.",
-                        call -> new BackupExportCommand(call).run())
+                        BackupExportCommand::run)
                 .explained(
                         LocationOptions.DESCRIPTION
                                 + " Without a prefix, all keys are printed. To bring keys back, see metastore undo --help.")
@@ -53,7 +47,8 @@ public final class BackupExportCommand {
                         "backup export s3://backups/prod /config/ --before 09:41:07");
     }
 
-    private int run() {
+    private static int run(Invocation call) {
+        Arguments flags = call.arguments();
         var rest = new ArrayDeque<>(flags.words());
         String location =
                 flags.text("backup").isEmpty()
@@ -67,33 +62,30 @@ public final class BackupExportCommand {
             throw new ToolUsageException("expected a location, and at most one prefix");
         }
         var options = new LocationOptions(flags);
-        options.noteOtherTenants(location, context.console());
-        long revision =
-                options.use(
-                        location,
-                        (shelf, key) -> export(Catalog.read(options.open(shelf, key)), prefix));
-        if (context.console().out().checkError()) {
-            throw new ToolFailure("cannot write to standard output");
-        }
+        options.noteOtherTenants(location, call.console());
+        return options.read(location, catalog -> export(call, catalog, Numbers.bytes(prefix)));
+    }
+
+    private static int export(Invocation call, Catalog catalog, ByteString prefix)
+            throws IOException {
+        Console console = call.console();
+        RestorePoint found = new PointOptions(call.arguments()).find(catalog, console);
+        int count =
+                UndoBackups.withKeys(
+                        call, catalog, found, past -> print(past.keys(prefix), console));
         String plural = count == 1 ? "" : "s";
-        PrintWriter err = context.console().err();
-        err.printf("%d key%s of revision %d%n", count, plural, revision).flush();
+        console.err().printf("%d key%s of revision %d%n", count, plural, found.revision()).flush();
         return ExitCode.OK;
     }
 
-    private long export(Catalog catalog, String prefix) throws IOException {
-        RestorePoint found = new PointOptions(flags).find(catalog, context.console());
-        try (WorkDirectory room = WorkOption.open(flags);
-                var shown = new ReplayProgress(context)) {
-            new Replay(catalog, found, room.path(), shown.watchers())
-                    .visit(
-                            Numbers.bytes(prefix),
-                            key -> {
-                                shown.clear();
-                                context.console().out().print(FileCommands.line(key));
-                                count++;
-                            });
+    private static int print(Iterator<KeyValue> keys, Console console) {
+        int count = 0;
+        for (; keys.hasNext(); count++) {
+            console.out().print(FileCommands.line(keys.next()));
         }
-        return found.revision();
+        if (console.out().checkError()) {
+            throw new ToolFailure("cannot write to standard output");
+        }
+        return count;
     }
 }

@@ -83,8 +83,7 @@ public final class BackupListCommand {
     private static int run(Invocation call) {
         var options = new LocationOptions(call.arguments());
         String place = call.arguments().word(0);
-        Catalog catalog =
-                options.use(place, (shelf, key) -> Catalog.read(options.open(shelf, key)));
+        Catalog catalog = options.read(place, read -> read);
         SortedMap<String, TenantLocations.State> tenants = options.otherTenants(place);
         List<Span> spans = spans(catalog.chapters());
         call.console()

@@ -44,20 +44,20 @@ public final class BackupPruneCommand {
     private static int run(Invocation call) {
         var options = new LocationOptions(call.arguments());
         long millis = FlagDuration.of(call.arguments(), "keep").toMillis();
-        return options.use(
-                call.arguments().word(0),
-                (shelf, key) -> run(call, options, options.open(shelf, key), millis));
+        return options.read(
+                call.arguments().word(0), catalog -> run(call, options, catalog, millis));
     }
 
-    private static int run(Invocation call, LocationOptions options, Location opened, long millis)
+    private static int run(Invocation call, LocationOptions options, Catalog catalog, long millis)
             throws IOException {
+        Location opened = catalog.location();
         boolean dryRun = call.arguments().isOn("dry-run");
-        call.console().print(prune(opened, millis, dryRun));
+        call.console().print(prune(catalog, millis, dryRun));
         int exitCode = ExitCode.OK;
         for (String tenant : options.otherTenants(Catalog.read(opened)).keySet()) {
             try {
                 if (TenantLocations.has(opened.shelf(), tenant)) {
-                    String result = prune(opened.ofTenant(tenant), millis, dryRun);
+                    String result = prune(Catalog.read(opened.ofTenant(tenant)), millis, dryRun);
                     call.console().print("tenant %s: %s".formatted(tenant, result));
                 }
             } catch (IOException | UncheckedIOException | ExplainedFailure e) {
@@ -68,10 +68,8 @@ public final class BackupPruneCommand {
         return exitCode;
     }
 
-    private static String prune(Location opened, long keepMillis, boolean dryRun)
+    private static String prune(Catalog catalog, long keepMillis, boolean dryRun)
             throws IOException {
-
-        Catalog catalog = Catalog.read(opened);
         Optional<Base> oldest = catalog.oldestNeeded(keepMillis);
         if (oldest.isEmpty()) {
             return catalog.explainedDamage().isEmpty()
@@ -79,7 +77,7 @@ public final class BackupPruneCommand {
                     : "Nothing is old enough. To give up what is damaged, use a --keep that begins after it; see backup list.\n";
         }
         if (!dryRun) {
-            opened.keepFrom(oldest.get());
+            catalog.location().keepFrom(oldest.get());
         }
         Instant second = RestorePoint.secondOf(oldest.get().getTimeMillis());
         String time = Times.show(second, ZoneId.systemDefault());

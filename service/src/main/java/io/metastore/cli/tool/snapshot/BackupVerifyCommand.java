@@ -90,9 +90,7 @@ public final class BackupVerifyCommand {
 
     private int run() {
         var options = new LocationOptions(flags);
-        return options.use(
-                flags.word(0),
-                (shelf, key) -> run(Catalog.read(options.open(shelf, key)), options));
+        return options.read(flags.word(0), catalog -> run(catalog, options));
     }
 
     private int run(Catalog catalog, LocationOptions options) throws IOException {

@@ -5,7 +5,6 @@ import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.ClusterPoint;
-import io.metastore.continuous.Location;
 import io.metastore.continuous.RestorePoint;
 import io.metastore.copy.SystemHost;
 import io.metastore.datadir.RestoredDirectory;
@@ -45,9 +44,9 @@ final class ContinuousRestore {
     }
 
     RestoredState run(
-            Location location, RestoredDirectory fresh, boolean disableAuth, List<String> withheld)
+            Catalog catalog, RestoredDirectory fresh, boolean disableAuth, List<String> withheld)
             throws IOException {
-        Catalog catalog = Catalog.read(location);
+
         RestorePoint point = wanted.find(catalog, context.console());
 
         point.lackOfUsers().ifPresent(lack -> wanted.warn(lack, context.console()));

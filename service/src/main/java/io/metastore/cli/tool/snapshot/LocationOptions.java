@@ -111,6 +111,16 @@ public final class LocationOptions {
         }
     }
 
+    /** The work of a command that only reads a location. */
+    @FunctionalInterface
+    public interface Reading<T> {
+        T of(Catalog catalog) throws IOException;
+    }
+
+    public <T> T read(String location, Reading<T> reading) {
+        return use(location, (shelf, key) -> reading.of(Catalog.read(open(shelf, key))));
+    }
+
     /** Opens the location of the tenant, if this one is that of its cluster. */
     public Location open(Shelf shelf, @Nullable BackupKey key) throws IOException {
         boolean other = !tenant.isEmpty() && !tenant.equals(TenantNames.DEFAULT);

@@ -191,10 +191,7 @@ From a continuous backup (see backup run), it restores any time or revision, wit
         boolean noAuth = flags.isOn("disable-auth");
         List<String> withheld = flags.list("without-data", name -> name);
         try (var interrupted = new ExitHook(fresh::abandon)) {
-            return location.use(
-                    place,
-                    (shelf, key) ->
-                            restore.run(location.open(shelf, key), fresh, noAuth, withheld));
+            return location.read(place, catalog -> restore.run(catalog, fresh, noAuth, withheld));
         }
     }
 

@@ -31,12 +31,10 @@ import io.metastore.cli.tool.agent.Members;
 import io.metastore.cli.tool.connection.TenantCalls;
 import io.metastore.cli.tool.tenant.TenantCommands;
 import io.metastore.cli.tool.tenant.TenantText;
-import io.metastore.continuous.BackupKey;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.Replay;
 import io.metastore.continuous.RestorePoint;
 import io.metastore.continuous.Rolls;
-import io.metastore.continuous.Shelf;
 import io.metastore.continuous.WorkDirectory;
 import io.metastore.copy.Site;
 import io.metastore.copy.follower.FirstCopy;
@@ -222,11 +220,10 @@ public final class TenantRestoreCommand {
     }
 
     private BaseSteps replayed(Path room) {
-        return location.use(place, (shelf, key) -> replayed(shelf, key, room));
+        return location.read(place, catalog -> replayed(catalog, room));
     }
 
-    private BaseSteps replayed(Shelf shelf, @Nullable BackupKey key, Path room) throws IOException {
-        Catalog catalog = Catalog.read(location.open(shelf, key));
+    private BaseSteps replayed(Catalog catalog, Path room) throws IOException {
         RestorePoint found = point.find(catalog, call.console());
         refuseDefault(own -> own.getClusterId() == found.chapter().getPosition().getClusterId());
         refuseEmpty(found);

@@ -5,15 +5,14 @@ import com.google.protobuf.ByteString;
 import io.metastore.api.etcdserverpb.ClusterGrpc;
 import io.metastore.api.etcdserverpb.MemberListRequest;
 import io.metastore.api.mvccpb.Event;
-import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.Point;
 import io.metastore.cli.etcdctl.undo.Backups;
 import io.metastore.cli.etcdctl.undo.LatestChanges;
+import io.metastore.cli.etcdctl.undo.Past;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.flags.Terminal;
-import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.LocationException;
@@ -28,9 +27,7 @@ import io.metastore.text.Times;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.Iterator;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
 /** The continuous backup of {@code undo}. */
@@ -38,18 +35,17 @@ public final class UndoBackups implements Backups {
     /** With the default limit and interval, about three hours. */
     private static final int SEGMENTS_PER_ROW = 200;
 
-    @FunctionalInterface
-    private interface Use {
-        int of(Catalog catalog) throws IOException;
-    }
+    private boolean noted;
 
-    private static int use(Invocation call, Use use) {
+    private <T> T use(Invocation call, LocationOptions.Reading<T> use) {
         var options = new LocationOptions(call.arguments());
         String place = call.arguments().text("backup");
         try {
-            options.noteOtherTenants(place, call.console());
-            return options.use(
-                    place, (shelf, key) -> use.of(Catalog.read(options.open(shelf, key))));
+            if (!noted) {
+                options.noteOtherTenants(place, call.console());
+                noted = true;
+            }
+            return options.read(place, use);
         } catch (ToolFailure e) {
             throw new CommandFailure(ExitCodes.ERROR, String.valueOf(e.getMessage()));
         }
@@ -57,20 +53,14 @@ public final class UndoBackups implements Backups {
 
     @Override
     public void readLatest(Invocation call, ByteString prefix, long upTo, LatestChanges list) {
-        var unused =
-                use(
-                        call,
-                        catalog -> {
-                            Predicate<Event> wanted =
-                                    event ->
-                                            event.getKv().getModRevision() <= upTo
-                                                    && event.getKv().getKey().startsWith(prefix);
-                            read(call, catalog, upTo, wanted, list);
-                            return ExitCodes.OK;
-                        });
+        Predicate<Event> wanted =
+                event ->
+                        event.getKv().getModRevision() <= upTo
+                                && event.getKv().getKey().startsWith(prefix);
+        var unused = use(call, catalog -> upTo > 0 && read(call, catalog, upTo, wanted, list));
     }
 
-    private static void read(
+    private static boolean read(
             Invocation call,
             Catalog catalog,
             long upTo,
@@ -115,6 +105,7 @@ public final class UndoBackups implements Backups {
                                             Instant.ofEpochSecond(second), ZoneId.systemDefault()),
                                     left == 0 ? "and a higher --limit reads further" : reason));
         }
+        return true;
     }
 
     /**
@@ -141,46 +132,57 @@ public final class UndoBackups implements Backups {
     }
 
     @Override
-    public int withKeys(
-            Invocation call,
-            ByteString prefix,
-            Point point,
-            ToIntFunction<Supplier<Iterator<KeyValue>>> use) {
+    public int withKeys(Invocation call, Point point, ToIntFunction<Past> use) {
+        return use(call, catalog -> replay(call, catalog, point, use));
+    }
+
+    private static int replay(
+            Invocation call, Catalog catalog, Point point, ToIntFunction<Past> use)
+            throws IOException {
         var wanted = new PointOptions(point, call.arguments().number("timeline"));
-        ToolContext context = call.context();
-        return use(
-                call,
-                catalog -> {
-                    RestorePoint found = wanted.find(catalog, context.console());
-                    if (found.next() != null && found.next().getRevision() > found.revision()) {
-                        call.terminal()
-                                .alert(
-                                        "A backup knows times only to about a second. The plan lacks revisions %d to %d, which may be from just before that time. A revision is exact: undo without a time lists them."
-                                                .formatted(
-                                                        found.revision() + 1,
-                                                        found.next().getRevision()));
-                    }
-                    long cluster =
-                            call.client()
-                                    .stub(ClusterGrpc::newBlockingStub)
-                                    .memberList(MemberListRequest.getDefaultInstance())
-                                    .getHeader()
-                                    .getClusterId();
-                    if (cluster != found.chapter().getPosition().getClusterId()) {
-                        call.terminal()
-                                .alert(
-                                        "The backup is of another cluster, or of this one before it was restored.");
-                    }
-                    try (WorkDirectory room = WorkOption.open(call.arguments());
-                            var shown = new ReplayProgress(context)) {
-                        return new Replay(catalog, found, room.path(), shown.watchers())
-                                .withKeys(
-                                        keys -> {
-                                            shown.clear();
-                                            return use.applyAsInt(
-                                                    () -> Replay.iterator(keys, prefix));
-                                        });
-                    }
-                });
+        RestorePoint found = wanted.find(catalog, call.console());
+        if (found.next() != null && found.next().getRevision() > found.revision()) {
+            String doubt =
+                    "A backup knows times only to about a second. The plan lacks revisions %d to %d, which may be from just before that time. A revision is exact: undo without a time lists them.";
+            call.terminal()
+                    .alert(doubt.formatted(found.revision() + 1, found.next().getRevision()));
+        }
+        requireOwn(call, catalog, found);
+        return withKeys(call, catalog, found, use);
+    }
+
+    /** A restored cluster has a new ID, but its agent goes on in the same location. */
+    private static void requireOwn(Invocation call, Catalog catalog, RestorePoint point) {
+        var cluster = call.client().stub(ClusterGrpc::newBlockingStub);
+        long id =
+                cluster.memberList(MemberListRequest.getDefaultInstance())
+                        .getHeader()
+                        .getClusterId();
+        Predicate<SegmentHeader> own = chapter -> chapter.getPosition().getClusterId() == id;
+        if (!own.test(point.chapter())) {
+            call.terminal()
+                    .alert(
+                            "The backup is of another cluster or tenant, or of this one before it was restored.");
+        }
+        boolean meant = call.arguments().isOn("other-cluster") || call.arguments().isOn("dry-run");
+        if (!meant && catalog.chapters().stream().noneMatch(own)) {
+            throw new CommandFailure(
+                    "nothing was changed; check --backup, --endpoints and --tenant, or add --other-cluster");
+        }
+    }
+
+    /** Unpacks a point into {@code --work-dir}, for as long as a command uses it. */
+    static int withKeys(
+            Invocation call, Catalog catalog, RestorePoint point, ToIntFunction<Past> use)
+            throws IOException {
+        try (WorkDirectory room = WorkOption.open(call.arguments());
+                var shown = new ReplayProgress(call.context())) {
+            var replay = new Replay(catalog, point, room.path(), shown.watchers());
+            return replay.withKeys(
+                    keys -> {
+                        shown.clear();
+                        return use.applyAsInt(prefix -> Replay.iterator(keys, prefix));
+                    });
+        }
     }
 }

@@ -1,0 +1,58 @@
+package io.metastore.cli.etcdctl.undo;
+
+import com.google.common.collect.Iterators;
+import com.google.common.collect.PeekingIterator;
+import com.google.protobuf.ByteString;
+import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.cli.output.LineAnswer;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A key at two revisions. It is empty at the one at which it does not exist. */
+record Difference(Optional<KeyValue> before, Optional<KeyValue> after) {
+    /** Each key of two sorted lists, also if it is the same in both. It can be read once. */
+    static Iterable<Difference> pairs(Iterator<KeyValue> before, Iterator<KeyValue> after) {
+        PeekingIterator<KeyValue> left = Iterators.peekingIterator(before);
+        PeekingIterator<KeyValue> right = Iterators.peekingIterator(after);
+        return Stream.generate(() -> next(left, right))
+                        .takeWhile(pair -> pair.before.isPresent() || pair.after.isPresent())
+                ::iterator;
+    }
+
+    private static Difference next(
+            PeekingIterator<KeyValue> left, PeekingIterator<KeyValue> right) {
+        var keys = ByteString.unsignedLexicographicalComparator();
+        boolean both = left.hasNext() && right.hasNext();
+        int order = both ? keys.compare(left.peek().getKey(), right.peek().getKey()) : 0;
+        return new Difference(
+                Optional.ofNullable(order <= 0 ? Iterators.getNext(left, null) : null),
+                Optional.ofNullable(order >= 0 ? Iterators.getNext(right, null) : null));
+    }
+
+    ByteString key() {
+        return before.or(() -> after).orElseThrow().getKey();
+    }
+
+    boolean hasOneValue() {
+        return before.map(KeyValue::getValue).equals(after.map(KeyValue::getValue));
+    }
+
+    boolean isNone() {
+        return hasOneValue()
+                && before.map(KeyValue::getLease).equals(after.map(KeyValue::getLease));
+    }
+
+    /** Its line in a list of what has happened, or else of what takes that back. */
+    LineAnswer line(boolean backwards) {
+        boolean added = backwards ? after.isEmpty() : before.isEmpty();
+        boolean changed = before.isPresent() && after.isPresent();
+        String type = added ? "added" : "deleted";
+        String sign = added ? "+ " : "- ";
+        return new LineAnswer(
+                changed ? "~ " : sign,
+                key(),
+                Map.of("key", key(), "type", changed ? "changed" : type));
+    }
+}

@@ -1,0 +1,135 @@
+package io.metastore.cli.etcdctl.undo;
+
+import com.google.protobuf.ByteString;
+import io.grpc.StatusRuntimeException;
+import io.metastore.api.EtcdError;
+import io.metastore.api.etcdserverpb.Compare;
+import io.metastore.api.etcdserverpb.TxnRequest;
+import io.metastore.api.etcdserverpb.TxnResponse;
+import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.command.RpcErrors;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.output.GoQuote;
+import io.metastore.client.grpc.Failover;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Writes the changes of a plan in transactions, each only if its key is still as it was read. Used
+ * once.
+ */
+final class PlanWriter {
+    /** Below the default limits of a transaction. */
+    private static final int BATCH_KEYS = 100;
+
+    private static final int BATCH_BYTES = 512 * 1024;
+    private static final int PATIENCE_SECONDS = 60;
+
+    private static final Set<String> TOO_LARGE =
+            Set.of(EtcdError.TOO_MANY_OPS.message(), EtcdError.REQUEST_TOO_LARGE.message());
+
+    private static final String UNFINISHED =
+"""
+%s
+Some keys are not back yet. Do not compact: the history may have their only copy.
+If the quota is full, raise it and run metastore alarm disarm.""";
+
+    private final Invocation call;
+    private final List<Difference> waiting = new ArrayList<>();
+    private long waitingBytes;
+    RestoreCount done = RestoreCount.NONE;
+
+    PlanWriter(Invocation call) {
+        this.call = call;
+    }
+
+    void add(Difference next) {
+        long size =
+                3L * next.key().size() + next.before().map(old -> old.getValue().size()).orElse(0);
+        if (!waiting.isEmpty()
+                && (waiting.size() == BATCH_KEYS || waitingBytes + size > BATCH_BYTES)) {
+            flush();
+            call.terminal().prompt(done.summary(false) + "\r");
+        }
+        waiting.add(next);
+        waitingBytes += size;
+    }
+
+    void flush() {
+        write(waiting);
+        waiting.clear();
+        waitingBytes = 0;
+    }
+
+    /** Halves a batch that fails, so that a key that has changed holds up no other. */
+    private void write(List<Difference> batch) {
+        if (commit(batch)) {
+            batch.forEach(difference -> done = done.plus(difference));
+        } else if (batch.size() > 1) {
+            write(batch.subList(0, batch.size() / 2));
+            write(batch.subList(batch.size() / 2, batch.size()));
+        } else {
+            call.note(GoQuote.of(batch.get(0).key()) + " has just changed again");
+        }
+    }
+
+    /**
+     * Returns whether the keys are now as planned. An attempt without a response may have done
+     * that.
+     */
+    private boolean commit(List<Difference> batch) {
+        Instant end = Instant.now().plusSeconds(PATIENCE_SECONDS);
+        while (true) {
+            try {
+                TxnResponse response = call.kv().txn(txn(batch));
+                if (response.getSucceeded() || batch.size() > 1) {
+                    return response.getSucceeded();
+                }
+                List<KeyValue> now = response.getResponses(0).getResponseRange().getKvsList();
+                return new Difference(batch.get(0).before(), now.stream().findAny()).isNone();
+            } catch (StatusRuntimeException e) {
+                String reason = String.valueOf(e.getStatus().getDescription());
+                if (reason.equals(EtcdError.LEASE_NOT_FOUND.message())
+                        || (batch.size() > 1 && TOO_LARGE.contains(reason))) {
+                    return false;
+                }
+                if (Failover.isOfMember(e.getStatus()) && Instant.now().isBefore(end)) {
+                    call.reconnectAfter(e);
+                } else {
+                    askAgain(UNFINISHED.formatted(RpcErrors.message(e)));
+                }
+            }
+        }
+    }
+
+    private void askAgain(String problem) {
+        String question = problem + " The plan is kept while this command waits. Try again?";
+        if (!call.terminal().interaction().answers() || !call.terminal().confirm(question)) {
+            // Without a cause, for which the usual remedy would be a compaction.
+            throw new CommandFailure(problem + " Then run this command again.");
+        }
+    }
+
+    private static TxnRequest txn(List<Difference> batch) {
+        TxnRequest.Builder txn = TxnRequest.newBuilder();
+        for (Difference difference : batch) {
+            ByteString key = difference.key();
+            txn.addCompareBuilder()
+                    .setKey(key)
+                    .setTarget(Compare.CompareTarget.MOD)
+                    .setModRevision(difference.after().map(KeyValue::getModRevision).orElse(0L));
+            if (difference.before().isPresent()) {
+                KeyValue old = difference.before().get();
+                var put = txn.addSuccessBuilder().getRequestPutBuilder();
+                put.setKey(key).setValue(old.getValue()).setLease(old.getLease());
+            } else {
+                txn.addSuccessBuilder().getRequestDeleteRangeBuilder().setKey(key);
+            }
+        }
+        txn.addFailureBuilder().getRequestRangeBuilder().setKey(batch.get(0).key());
+        return txn.build();
+    }
+}
