@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import {readFile} from 'node:fs/promises';
-import {openConsole, test} from './harness.js';
+import {answer, checkAccessibility, envelope, openConsole, test} from './harness.js';
 
 const rows = (page, text) => page.locator('.change', {hasText: text});
 
@@ -35,6 +35,28 @@ test('changes that compaction has removed are reported', async t => {
   await store.compact(revision + 1);
   await open('changes', null, `?from=${revision}`);
   await page.getByText('This revision has been removed by compaction.').waitFor();
+});
+
+test('after a compaction, the page names the backup that has the changes', async t => {
+  const {page, store, open} = await openConsole(t);
+  const revision = await store.put('/lost/a', '1');
+  await store.del('/lost/a');
+  await store.compact(revision + 1);
+  const report = {oldest: '2026-01-01T00:00:00Z', gaps: 0, ready: true, readiness: 'ok', ageSeconds: 3, stale: false};
+  await answer(page, /recent\/backups/, 200,
+    envelope({missing: [], items: [{...report, location: 's3://b/prod'}, {...report, location: ''}]}));
+  const command = page.locator('.in-backup pre', {hasText: 'undo --backup=s3://b/prod --prefix /lost/'});
+  for (const query of ['since=15m', `from=${revision}`]) {
+    await open('changes', null, `?prefix64=${Buffer.from('/lost/').toString('base64url')}&${query}`);
+    await command.waitFor();
+    await page.getByText('Its administrator can take them back.').waitFor();
+    assert.equal(await page.getByText('Nothing has changed since then').count(), 0);
+    await checkAccessibility(page);
+  }
+  await open('keys', '/lost/');
+  await page.getByRole('button', {name: 'Put back to a time'}).click();
+  await page.getByRole('dialog').getByLabel('Revision or time').fill(String(revision));
+  await command.waitFor();
 });
 
 test('a hidden page needs no connection, and has missed nothing when it is back', async t => {

@@ -1,6 +1,7 @@
 import {html, useState} from '../lib.js';
 import {t} from '../i18n/text.js';
 import {AsCommand} from '../parts/command.js';
+import {InBackup} from '../parts/continuous-backup.js';
 import {Button, Heading, Notice} from '../parts/controls.js';
 import {save} from '../parts/download.js';
 import {nameText} from '../parts/key-name.js';
@@ -41,6 +42,7 @@ function Log({range, from, since, cut}) {
   const write = () => save(
     changes.map(({revision, event}) => `${JSON.stringify({revision, ...event})}\n`).join(''), 'changes.jsonl');
   const compactedBefore = log.compactedBefore || (cut && from);
+  const inBackup = html`<${InBackup} prefix=${argument(range.key ?? range.prefix)} />`;
   return html`
     <${Heading} title=${t('page.changes')}>
       <${Button} icon=${log.paused ? 'play' : 'pause'} onClick=${() => log.pause(!log.paused)}>
@@ -50,7 +52,7 @@ function Log({range, from, since, cut}) {
     <//>
     <${RangeForm} range=${range} from=${from} since=${since} />
     <${Periods} range=${range} since=${since} />
-    ${compactedBefore > 0 && html`<${Notice} title=${t('changes.cut', {revision: compactedBefore})} />`}
+    ${compactedBefore > 0 && html`<${Notice} title=${t('changes.cut', {revision: compactedBefore})}>${inBackup}<//>`}
     ${log.droppedUpTo > 0 && html`<${Notice} tone="warn"
       title=${t('changes.dropped', {count: rows.length, revision: log.droppedUpTo})}><p>${t('changes.droppedHint')}</p><//>`}
     <div class="list-status">
@@ -61,14 +63,17 @@ function Log({range, from, since, cut}) {
     </div>
     ${log.problem && html`<${ProblemNotice} problem=${log.problem}
       revisionLink=${revision => link('changes', {...range, from: revision})} />`}
+    ${log.problem?.code === 'COMPACTED' && !compactedBefore && inBackup}
     ${total > 0 && html`<${ChangeList} rows=${rows} first=${log.first} />`}
-    ${total === 0 && !log.problem && !log.reading && html`<${Nothing} range=${range} from=${from} filtered=${log.filtered} />`}`;
+    ${total === 0 && !log.problem && !log.reading && html`<${Nothing} range=${range} from=${from} filtered=${log.filtered}
+      cut=${compactedBefore > 0} />`}`;
 }
 
-function Nothing({range, from, filtered}) {
+function Nothing({range, from, filtered, cut}) {
   if (filtered) return html`<${Empty} title=${t('changes.noMatch')} />`;
   const [name] = Object.values(range);
-  return html`<${Empty} title=${t(from > 0 ? 'changes.noneSince' : 'changes.waiting')}>
+  const title = from > 0 ? 'changes.noneSince' : 'changes.waiting';
+  return html`<${Empty} title=${t(cut ? 'changes.noneLeft' : title)}>
     <p class="quiet">${name.length ? t('changes.hint', {name: nameText(name)}) : t('changes.hintAll')}</p>
   <//>`;
 }

@@ -88,9 +88,16 @@ function Commands({title, commands, onClose}) {
   const tabs = names.map(id => ({id, title: id}));
   return html`<${Dialog} title=${title} onClose=${onClose} wide>
     <${Tabs} label=${t('parts.asCommand')} tabs=${tabs} value=${name} onChange=${setName} />
-    ${text === null
-      ? html`<p class="quiet">${t('parts.noCommand')}</p>`
-      : html`<div class="command"><pre tabindex="0">${text.split(' ').map((word, at) =>
-          html`${at > 0 && ' '}<span>${word}</span>`)}</pre><${Copy} text=${text} /></div>`}
+    ${shown(text)}
   <//>`;
+}
+
+/** A command of metastore, for what the console cannot do itself. */
+export const CommandLine = ({args}) => shown(tool('metastore', args, {}));
+
+function shown(text) {
+  return text === null
+    ? html`<p class="quiet">${t('parts.noCommand')}</p>`
+    : html`<div class="command"><pre tabindex="0">${text.split(' ').map((word, at) =>
+        html`${at > 0 && ' '}<span>${word}</span>`)}</pre><${Copy} text=${text} /></div>`;
 }

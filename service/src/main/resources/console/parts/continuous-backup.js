@@ -1,6 +1,7 @@
 import {html} from '../lib.js';
 import {get} from '../api/client.js';
 import {duration, language, t} from '../i18n/text.js';
+import {CommandLine} from './command.js';
 import {Badge, Time} from './controls.js';
 import {Facts} from './facts.js';
 import {useRefresh} from './refresh.js';
@@ -52,4 +53,20 @@ export function ContinuousBackup({children}) {
     <h2>${t('continuous.title')}</h2>
     <${State} of=${state}>${content}<//>
   </section>`;
+}
+
+/**
+ * Leads to the backups that have what a compaction has removed. It is empty for users who may not know them.
+ *
+ * @param {{prefix: string|Uint8Array}} props the prefix as an argument of a command
+ */
+export function InBackup({prefix}) {
+  const state = useResource(signal => get('api/v1/recent/backups', {}, {signal}));
+  /** @type {Report[]} */
+  const reports = state.data?.items ?? [];
+  return reports.map(({location, oldest, newest}) => html`<div class="in-backup">
+    <p>${t(location ? 'continuous.undo' : 'continuous.undoByAdministrator')}</p>
+    <${Facts} rows=${[[t('continuous.oldest'), point(oldest)], [t('continuous.newest'), point(newest)]]} />
+    ${location && html`<${CommandLine} args=${['undo', `--backup=${location}`, '--prefix', prefix]} />`}
+  </div>`);
 }

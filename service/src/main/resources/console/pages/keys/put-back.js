@@ -3,6 +3,7 @@ import {get, Problem} from '../../api/client.js';
 import {canWrite, session} from '../../api/session.js';
 import {sentences, t} from '../../i18n/text.js';
 import {AsCommand} from '../../parts/command.js';
+import {InBackup} from '../../parts/continuous-backup.js';
 import {Button, Field, Notice} from '../../parts/controls.js';
 import {Confirm} from '../../parts/dialog.js';
 import {KeyName, nameText} from '../../parts/key-name.js';
@@ -88,6 +89,8 @@ export function PutBack({place, onClose, onDone}) {
       autofocus hint=${sentences(t('keys.timeHint'), t('keys.restoreHint'))} />
     ${looking && html`<p class="quiet" role="status">${t('keys.restoreLook')}</p>`}
     ${problem && html`<${ProblemNotice} problem=${problem} />`}
+    ${(problem?.code === 'COMPACTED' || String(problem).includes('has been compacted'))
+      && html`<${InBackup} prefix=${argument(prefix)} />`}
     ${plan?.deletion && html`<${Notice} tone="warn" title=${t('undo.sameSecond', {revision: plan.deletion})}>
       <${Button} onClick=${() => setText(String(plan.deletion - 1))}>${t('undo.before')}<//><//>`}
     ${plan && html`<${RevisionTime} revision=${plan.revision} /><${Plan} plan=${plan} />`}
