@@ -10,7 +10,7 @@ import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolContext;
-import io.metastore.cli.tool.snapshot.UndoBackups;
+import io.metastore.cli.tool.backup.UndoBackups;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import java.io.PrintWriter;

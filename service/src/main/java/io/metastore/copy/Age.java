@@ -12,7 +12,7 @@ public final class Age {
     /** Those of a day, at four in a second. */
     private static final int WAITING_MAX = 350_000;
 
-    private final Host host;
+    private final Platform platform;
 
     /** The steady time of the moments that are on their way to the copy, the oldest first. */
     private final Map<Long, Long> waiting = new LinkedHashMap<>();
@@ -20,15 +20,15 @@ public final class Age {
     private long momentMillis;
     private long seenSteadyMillis;
 
-    public Age(Host host) {
-        this.host = host;
-        this.seenSteadyMillis = host.steadyMillis();
+    public Age(Platform platform) {
+        this.platform = platform;
+        this.seenSteadyMillis = platform.steadyMillis();
     }
 
     /** This process sees a moment now, which the copy will reach later. */
     public synchronized void expect(long wallMillis) {
         if (waiting.size() < WAITING_MAX) {
-            waiting.putIfAbsent(wallMillis, host.steadyMillis());
+            waiting.putIfAbsent(wallMillis, platform.steadyMillis());
         }
     }
 
@@ -39,7 +39,7 @@ public final class Age {
      */
     public synchronized void reached(long wallMillis) {
         if (wallMillis != momentMillis && wallMillis != 0) {
-            seenSteadyMillis = waiting.getOrDefault(wallMillis, host.steadyMillis());
+            seenSteadyMillis = waiting.getOrDefault(wallMillis, platform.steadyMillis());
             for (Iterator<Long> oldest = waiting.keySet().iterator();
                     waiting.containsKey(wallMillis);
                     oldest.remove()) {
@@ -51,13 +51,13 @@ public final class Age {
 
     public synchronized long millis() {
         return Math.max(
-                host.steadyMillis() - seenSteadyMillis,
-                momentMillis == 0 ? 0 : Math.abs(host.wallMillis() - momentMillis));
+                platform.steadyMillis() - seenSteadyMillis,
+                momentMillis == 0 ? 0 : Math.abs(platform.wallMillis() - momentMillis));
     }
 
     /** Such as "3 s old". */
     public synchronized String text(String old) {
-        long ahead = (momentMillis - host.wallMillis()) / 1000;
+        long ahead = (momentMillis - platform.wallMillis()) / 1000;
         return ahead > 0
                 ? "%d s in the future; a clock is wrong or was set back".formatted(ahead)
                 : "%d s %s".formatted(millis() / 1000, old);

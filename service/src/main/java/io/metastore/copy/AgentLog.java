@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class AgentLog {
     private static final long REPEAT_MILLIS = 60_000;
 
-    private final Host host;
+    private final Platform platform;
     private final Consumer<String> lines;
     private final AtomicLong failures = new AtomicLong();
     private final Set<String> logged = new HashSet<>();
@@ -27,19 +27,19 @@ public final class AgentLog {
     /** The times of the first and the last failure since there was progress; null without one. */
     private @Nullable Range<Long> failing;
 
-    public AgentLog(Host host, Consumer<String> lines) {
-        this.host = host;
+    public AgentLog(Platform platform, Consumer<String> lines) {
+        this.platform = platform;
         this.lines = lines;
-        this.loggedSinceMillis = host.steadyMillis();
+        this.loggedSinceMillis = platform.steadyMillis();
     }
 
     /** The log of the work for one tenant. */
     AgentLog ofTenant(String name) {
-        return new AgentLog(host, line -> lines.accept(line + " tenant=" + name));
+        return new AgentLog(platform, line -> lines.accept(line + " tenant=" + name));
     }
 
     public void log(String message) {
-        Instant now = Instant.ofEpochSecond(host.wallMillis() / 1000);
+        Instant now = Instant.ofEpochSecond(platform.wallMillis() / 1000);
         lines.accept(now + " " + ControlCharacters.escaped(message));
     }
 
@@ -53,12 +53,12 @@ public final class AgentLog {
             throw cancelled;
         }
         failures.incrementAndGet();
-        Range<Long> now = Range.singleton(host.steadyMillis());
+        Range<Long> now = Range.singleton(platform.steadyMillis());
         failing = failing == null ? now : failing.span(now);
         String message = "cannot %s: %s".formatted(doing, reason(failure));
-        if (host.steadyMillis() - loggedSinceMillis > REPEAT_MILLIS) {
+        if (platform.steadyMillis() - loggedSinceMillis > REPEAT_MILLIS) {
             logged.clear();
-            loggedSinceMillis = host.steadyMillis();
+            loggedSinceMillis = platform.steadyMillis();
         }
         if (logged.add(message)) {
             log(message);

@@ -74,7 +74,7 @@ public final class EachTenant implements Health, AutoCloseable {
         boolean listed(TenantRoll roll) throws IOException;
 
         /** Begins the job of the tenant that is read at this site. */
-        Job begin(String name, Site tenant, AgentLog log);
+        Job begin(String name, ClusterClient tenant, AgentLog log);
     }
 
     /** Guarded by the enclosing object. */
@@ -99,8 +99,8 @@ public final class EachTenant implements Health, AutoCloseable {
 
     private record Visit(Slot slot, TenantInfo tenant, boolean changed, boolean mayTakeLong) {}
 
-    private final Site cluster;
-    private final Host host;
+    private final ClusterClient cluster;
+    private final Platform platform;
     private final Health own;
     private final AgentLog log;
     private final String metricPrefix;
@@ -122,13 +122,13 @@ public final class EachTenant implements Health, AutoCloseable {
     /**
      * @param own the status of the work for "default"
      */
-    public EachTenant(Site cluster, Health own, AgentLog log, String metricPrefix) {
+    public EachTenant(ClusterClient cluster, Health own, AgentLog log, String metricPrefix) {
         this.cluster = cluster.sharing();
-        this.host = cluster.host();
+        this.platform = cluster.platform();
         this.own = own;
         this.log = log;
         this.metricPrefix = metricPrefix;
-        this.signal = new Signal(host);
+        this.signal = new Signal(platform);
     }
 
     /**
@@ -140,7 +140,7 @@ public final class EachTenant implements Health, AutoCloseable {
     }
 
     public void start(Work work) {
-        threads.add(host.start("tenants", () -> listOften(work)));
+        threads.add(platform.start("tenants", () -> listOften(work)));
     }
 
     private boolean listOften(Work work) {
@@ -156,7 +156,9 @@ public final class EachTenant implements Health, AutoCloseable {
                     log.failed("keep track of the tenants", e);
                 }
             }
-            host.sleep(ROUND_MILLIS - Math.floorMod(host.wallMillis() + LEAD_MILLIS, ROUND_MILLIS));
+            platform.sleep(
+                    ROUND_MILLIS
+                            - Math.floorMod(platform.wallMillis() + LEAD_MILLIS, ROUND_MILLIS));
         }
     }
 
@@ -167,15 +169,15 @@ public final class EachTenant implements Health, AutoCloseable {
         if (visiting) {
             plan(now, work);
         }
-        listedMillis = host.steadyMillis();
+        listedMillis = platform.steadyMillis();
         while (threads.size() <= Math.min(WORKERS, visiting ? 2 * now.getTenantsCount() : 0)) {
-            threads.add(host.start("tenant", this::visitOften));
+            threads.add(platform.start("tenant", this::visitOften));
         }
         signal.raise();
     }
 
     private TenantRoll list() {
-        var now = TenantRoll.newBuilder().setListedMillis(host.wallMillis());
+        var now = TenantRoll.newBuilder().setListedMillis(platform.wallMillis());
         ListTenantsResponse brief = cluster.repeat(this::listCurrent);
         if (brief.getChangedIndex() != settings.getChangedIndex()
                 || (brief.getChangedIndex() == 0 && brief.getTenantsCount() > 0)) {
@@ -189,7 +191,7 @@ public final class EachTenant implements Health, AutoCloseable {
         now.getFormerHostsBuilder().addAllValues(settings.getFormerHostsList());
         for (TenantInfo whole : settings.getTenantsList()) {
             TenantInfo tenant = briefs.getOrDefault(whole.getName(), whole);
-            if (Site.isResident(tenant)) {
+            if (ClusterClient.isResident(tenant)) {
                 now.addTenants(tenant.toBuilder().setSettings(whole.getSettings()));
             } else {
                 now.getFormerHostsBuilder()
@@ -202,7 +204,8 @@ public final class EachTenant implements Health, AutoCloseable {
     /** A member without a leader lists what it last knew, so a read has to succeed there first. */
     private ListTenantsResponse listCurrent() {
         if (settings.getTenantsCount() > 0) {
-            var unused = cluster.acceptingStandby().ask(KVGrpc.getRangeMethod(), Site.CURRENT);
+            var unused =
+                    cluster.acceptingStandby().ask(KVGrpc.getRangeMethod(), ClusterClient.CURRENT);
         }
         return cluster.askTenants(true);
     }
@@ -214,7 +217,7 @@ public final class EachTenant implements Health, AutoCloseable {
             gone.remove(tenant.getName());
             Slot slot = slots.computeIfAbsent(tenant.getName(), name -> begin(name, work));
             slot.listed = tenant;
-            if (slot.busy || host.steadyMillis() < slot.retryMillis) {
+            if (slot.busy || platform.steadyMillis() < slot.retryMillis) {
                 continue;
             }
             // An older member does not tell whether leases, users or indexes have changed.
@@ -256,7 +259,7 @@ public final class EachTenant implements Health, AutoCloseable {
 
     private boolean visitOften() {
         while (true) {
-            var unused = signal.await(this::hasVisit, Host.FOREVER);
+            var unused = signal.await(this::hasVisit, Platform.FOREVER);
             Visit visit = nextVisit();
             if (visit != null) {
                 carryOut(visit);
@@ -311,7 +314,7 @@ public final class EachTenant implements Health, AutoCloseable {
         slot.failure = failure;
         slot.failures = failure.isEmpty() ? 0 : slot.failures + 1;
         if (!failure.isEmpty()) {
-            slot.retryMillis = host.steadyMillis() + RETRY_MILLIS;
+            slot.retryMillis = platform.steadyMillis() + RETRY_MILLIS;
         } else if (!visit.mayTakeLong() && slot.job.hasLongWork()) {
             dueLong.add(slot);
         }
@@ -351,7 +354,7 @@ public final class EachTenant implements Health, AutoCloseable {
         boolean unknown =
                 !threads.isEmpty()
                         && (listedMillis == 0
-                                || host.steadyMillis() - listedMillis > UNLISTED_MILLIS_MAX
+                                || platform.steadyMillis() - listedMillis > UNLISTED_MILLIS_MAX
                                 || threads.stream().anyMatch(CompletableFuture::isDone));
         return unknown ? "behind: the tenants cannot be listed\n" : "";
     }

@@ -34,9 +34,9 @@ public final class Responses<Q, A> implements AutoCloseable {
      * @param ahead how many responses may wait in memory
      * @param discard receives those that nobody has taken
      */
-    public Responses(Host host, ClientCall<Q, A> call, int ahead, Consumer<A> discard) {
+    public Responses(Platform platform, ClientCall<Q, A> call, int ahead, Consumer<A> discard) {
         this.call = call;
-        this.signal = new Signal(host);
+        this.signal = new Signal(platform);
         this.discard = discard;
         call.start(new Arrivals(), new Metadata());
         call.request(ahead);

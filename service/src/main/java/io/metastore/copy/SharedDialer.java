@@ -88,11 +88,11 @@ final class SharedDialer implements Dialer {
     }
 
     /** One at a time: by default, a member sends two snapshots at once for all tenants. */
-    void inTurn(Host host, Runnable work) {
+    void inTurn(Platform platform, Runnable work) {
         var own = new CompletableFuture<Boolean>();
         CompletableFuture<Boolean> before = Objects.requireNonNull(lastTurn.getAndSet(own));
         try {
-            var unused = host.await(before, Host.FOREVER);
+            var unused = platform.await(before, Platform.FOREVER);
             work.run();
         } finally {
             var unused = before.thenAccept(own::complete);

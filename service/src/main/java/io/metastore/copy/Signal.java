@@ -7,12 +7,12 @@ import java.util.function.BooleanSupplier;
 
 /** Lets threads wait for a condition that others change. Any thread. */
 public final class Signal {
-    private final Host host;
+    private final Platform platform;
     private final AtomicReference<CompletableFuture<Boolean>> next =
             new AtomicReference<>(new CompletableFuture<>());
 
-    public Signal(Host host) {
-        this.host = host;
+    public Signal(Platform platform) {
+        this.platform = platform;
     }
 
     /** A condition may have changed. */
@@ -22,16 +22,16 @@ public final class Signal {
 
     /** Returns whether the condition has become true in time. */
     public boolean await(BooleanSupplier condition, long millis) {
-        for (long end = host.steadyMillis() + millis; ; ) {
+        for (long end = platform.steadyMillis() + millis; ; ) {
             CompletableFuture<Boolean> raised = Objects.requireNonNull(next.get());
             if (condition.getAsBoolean()) {
                 return true;
             }
-            long rest = end - host.steadyMillis();
+            long rest = end - platform.steadyMillis();
             if (rest <= 0) {
                 return false;
             }
-            var unused = host.await(raised, rest);
+            var unused = platform.await(raised, rest);
         }
     }
 }

@@ -41,7 +41,7 @@ public final class Spool<T> implements AutoCloseable {
         }
     }
 
-    private final Host host;
+    private final Platform platform;
     private final Path directory;
     private final long bytesMax;
     private final AtomicLong gauge;
@@ -54,12 +54,12 @@ public final class Spool<T> implements AutoCloseable {
     /**
      * @param gauge shows its size
      */
-    public Spool(Host host, Path work, long bytesMax, AtomicLong gauge) throws IOException {
-        this.host = host;
+    public Spool(Platform platform, Path work, long bytesMax, AtomicLong gauge) throws IOException {
+        this.platform = platform;
         this.directory = Files.createTempDirectory(work, "spool");
         this.bytesMax = bytesMax;
         this.gauge = gauge;
-        this.signal = new Signal(host);
+        this.signal = new Signal(platform);
     }
 
     public void add(T label, ByteString content) {
@@ -89,7 +89,7 @@ public final class Spool<T> implements AutoCloseable {
 
         public void write(ByteString part) {
             try {
-                out = out == null ? host.create(file) : out;
+                out = out == null ? platform.create(file) : out;
                 part.writeTo(out);
                 size += part.size();
             } catch (IOException e) {

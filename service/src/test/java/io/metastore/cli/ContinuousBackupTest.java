@@ -11,7 +11,7 @@ import io.metastore.backup.RevisionBump;
 import io.metastore.cli.etcdctl.Etcdctl;
 import io.metastore.cli.flags.Interaction;
 import io.metastore.cli.flags.Terminal;
-import io.metastore.cli.tool.snapshot.UndoBackups;
+import io.metastore.cli.tool.backup.UndoBackups;
 import io.metastore.continuous.BackupKey;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.DirectoryShelf;

@@ -3,7 +3,7 @@ package io.metastore.copy.agent;
 import io.metastore.copy.Age;
 import io.metastore.copy.AgentLog;
 import io.metastore.copy.Health;
-import io.metastore.copy.Host;
+import io.metastore.copy.Platform;
 import io.metastore.feed.Base;
 import io.metastore.feed.SegmentHeader;
 import io.metastore.text.ByteSize;
@@ -30,7 +30,7 @@ public final class AgentStatus implements Health {
     final AtomicLong timelines = new AtomicLong();
     final Age age;
     final AgentLog log;
-    final Host host;
+    final Platform platform;
     final AgentSettings settings;
     volatile boolean writing;
     volatile boolean standsBy;
@@ -45,11 +45,11 @@ public final class AgentStatus implements Health {
     private volatile @Nullable Finding finding;
     private volatile long respondedMillis;
 
-    public AgentStatus(Host host, AgentLog log, AgentSettings settings) {
-        this.host = host;
+    public AgentStatus(Platform platform, AgentLog log, AgentSettings settings) {
+        this.platform = platform;
         this.log = log;
         this.settings = settings;
-        this.age = new Age(host);
+        this.age = new Age(platform);
     }
 
     /** The location has this segment. */
@@ -95,7 +95,7 @@ public final class AgentStatus implements Health {
 
     /** An audit makes progress. */
     void responded() {
-        respondedMillis = host.steadyMillis();
+        respondedMillis = platform.steadyMillis();
     }
 
     boolean isDamaged(Base base) {
@@ -118,7 +118,7 @@ public final class AgentStatus implements Health {
         if (!last.failure().isEmpty()) {
             return "the location cannot be read: " + last.failure();
         }
-        long silentMillis = host.steadyMillis() - respondedMillis;
+        long silentMillis = platform.steadyMillis() - respondedMillis;
         return silentMillis > 3 * settings.auditMillisMax() + READY_MARGIN_MILLIS
                 ? "the location has not responded for %d s".formatted(silentMillis / 1000)
                 : "";

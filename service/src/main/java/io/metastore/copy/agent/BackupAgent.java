@@ -8,9 +8,9 @@ import io.metastore.continuous.Rolls;
 import io.metastore.continuous.Segment;
 import io.metastore.continuous.SegmentWriter;
 import io.metastore.copy.AgentLog;
-import io.metastore.copy.Host;
+import io.metastore.copy.ClusterClient;
+import io.metastore.copy.Platform;
 import io.metastore.copy.Signal;
-import io.metastore.copy.Site;
 import io.metastore.copy.feed.Feed;
 import io.metastore.copy.feed.FeedBreak;
 import io.metastore.feed.Base;
@@ -41,8 +41,8 @@ public final class BackupAgent {
 
     private static final long AUDIT_RETRY_MILLIS = 5000;
 
-    private final Host host;
-    private final Site cluster;
+    private final Platform platform;
+    private final ClusterClient cluster;
     private final Location location;
     private final AgentSettings settings;
     private final AgentStatus status;
@@ -59,12 +59,12 @@ public final class BackupAgent {
      * @param work a private directory for snapshots and waiting segments
      */
     public BackupAgent(
-            Site cluster,
+            ClusterClient cluster,
             Location location,
             AgentSettings settings,
             AgentStatus status,
             Path work) {
-        this.host = cluster.host();
+        this.platform = cluster.platform();
         this.cluster = cluster;
         this.location = location;
         this.settings = settings;
@@ -72,7 +72,7 @@ public final class BackupAgent {
         this.log = status.log;
         this.work = work;
         this.audit = new Audit(location);
-        this.stored = new Signal(host);
+        this.stored = new Signal(platform);
     }
 
     /** Lets the marks say which tenants the cluster has. Call it before {@link #run}. */
@@ -86,7 +86,7 @@ public final class BackupAgent {
      * @throws ExplainedFailure if trying again cannot help
      */
     public void run() {
-        auditor = host.start("backup-audit", this::auditOften);
+        auditor = platform.start("backup-audit", this::auditOften);
         try {
             do {
                 try {
@@ -96,7 +96,7 @@ public final class BackupAgent {
                 } catch (IOException | UncheckedIOException | ExplainedFailure e) {
                     log.failed("use the location", e);
                 }
-                Host.check(auditor);
+                Platform.check(auditor);
             } while (pause());
         } finally {
             auditor.cancel(true);
@@ -109,7 +109,7 @@ public final class BackupAgent {
 
     /** Returns false if the agent is stopped. */
     private boolean pause() {
-        return !host.await(stopped, settings.periodMillis());
+        return !platform.await(stopped, settings.periodMillis());
     }
 
     private void takeTurn() throws IOException {
@@ -120,7 +120,12 @@ public final class BackupAgent {
         }
         try (var uploader =
                         new Uploader(
-                                host, location, status, work, settings.spoolBytes(), this::seen);
+                                platform,
+                                location,
+                                status,
+                                work,
+                                settings.spoolBytes(),
+                                this::seen);
                 var turn = new Turn(catalog, uploader)) {
             turn.run();
         }
@@ -167,7 +172,7 @@ public final class BackupAgent {
     /** Looks at the files of the newest point from time to time, and at those of each new base. */
     private boolean auditOften() {
         Base last = Base.getDefaultInstance();
-        for (long pause = Host.FOREVER; ; ) {
+        for (long pause = Platform.FOREVER; ; ) {
             Base audited = last;
             var unused = stored.await(() -> !status.newest().getBase().equals(audited), pause);
             SegmentHeader newest = status.newest();
@@ -193,10 +198,10 @@ public final class BackupAgent {
     /** Gives the newest segment of the same base, as often as an audit is due. */
     private Supplier<Optional<SegmentHeader>> whenDue(SegmentHeader audited) {
         Base base = audited.getBase();
-        var lastMillis = new AtomicLong(host.steadyMillis());
+        var lastMillis = new AtomicLong(platform.steadyMillis());
         return () -> {
             SegmentHeader newest = status.newest();
-            long now = host.steadyMillis();
+            long now = platform.steadyMillis();
             if (!newest.getBase().equals(base)
                     || now - lastMillis.get()
                             < settings.auditMillis(newest.getNumber() - base.getFirstSegment())) {
@@ -211,9 +216,9 @@ public final class BackupAgent {
     private void standBy() throws IOException {
         log.log("another agent writes to the location; standing by");
         SegmentHeader last = Catalog.read(location).head().header();
-        long seenMillis = host.steadyMillis();
-        while (host.steadyMillis() - seenMillis < 3 * last.getIntervalMillis() + 1000) {
-            Host.check(auditor);
+        long seenMillis = platform.steadyMillis();
+        while (platform.steadyMillis() - seenMillis < 3 * last.getIntervalMillis() + 1000) {
+            Platform.check(auditor);
             Segment next = location.find(last.getNumber() + 1);
             if (next != null) {
                 last = next.header();
@@ -224,7 +229,7 @@ public final class BackupAgent {
                             "use the location",
                             new ExplainedFailure("another cluster is backed up there"));
                 }
-                seenMillis = host.steadyMillis();
+                seenMillis = platform.steadyMillis();
             } else if (!pause()) {
                 return;
             }
@@ -237,11 +242,11 @@ public final class BackupAgent {
         private final Uploader uploader;
         private final SegmentWriter writer;
         private final Feed feed = new Feed(cluster, settings.periodMillis(), work, this);
-        private final Retention retention = new Retention(host, location, settings, log);
+        private final Retention retention = new Retention(platform, location, settings, log);
         private boolean reading;
         private @Nullable TenantRoll recorded;
         private Base timedBase = Base.getDefaultInstance();
-        private long baseDueMillis = host.steadyMillis();
+        private long baseDueMillis = platform.steadyMillis();
 
         Turn(Catalog catalog, Uploader uploader) {
             this.uploader = uploader;
@@ -279,7 +284,7 @@ public final class BackupAgent {
         }
 
         private boolean goesOn() {
-            Host.check(auditor);
+            Platform.check(auditor);
             if (status.writing || uploader.isFailing()) {
                 retention.advance(uploader.isFailing(), uploader.waitingMillis());
             }
@@ -349,11 +354,12 @@ public final class BackupAgent {
         private boolean isBaseDue(Base base) {
             if (!base.equals(timedBase)) {
                 timedBase = base;
-                long age = host.wallMillis() - base.getTimeMillis();
+                long age = platform.wallMillis() - base.getTimeMillis();
                 baseDueMillis =
-                        host.steadyMillis() + (age < 0 ? 0 : settings.baseEvery().toMillis() - age);
+                        platform.steadyMillis()
+                                + (age < 0 ? 0 : settings.baseEvery().toMillis() - age);
             }
-            return host.steadyMillis() >= baseDueMillis || status.isDamaged(base);
+            return platform.steadyMillis() >= baseDueMillis || status.isDamaged(base);
         }
 
         @Override

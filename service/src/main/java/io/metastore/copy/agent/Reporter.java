@@ -7,9 +7,9 @@ import io.metastore.api.admin.BackupReport;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.Location;
 import io.metastore.continuous.RestorePoint;
+import io.metastore.copy.ClusterClient;
 import io.metastore.copy.EachTenant;
-import io.metastore.copy.Host;
-import io.metastore.copy.Site;
+import io.metastore.copy.Platform;
 import io.metastore.feed.SegmentHeader;
 import io.metastore.text.ExplainedFailure;
 import java.io.IOException;
@@ -31,8 +31,8 @@ public final class Reporter implements AutoCloseable {
     /** Others may delete old files. Listing them all is too dear for each report. */
     private static final long CATALOG_MILLIS_MAX = 30 * 60_000;
 
-    private final Host host;
-    private final Site cluster;
+    private final Platform platform;
+    private final ClusterClient cluster;
     private final Location location;
     private final String name;
     private final AgentStatus status;
@@ -48,20 +48,24 @@ public final class Reporter implements AutoCloseable {
      * @param name that of the location, for users
      */
     public Reporter(
-            Site cluster, Location location, String name, AgentStatus status, EachTenant tenants) {
+            ClusterClient cluster,
+            Location location,
+            String name,
+            AgentStatus status,
+            EachTenant tenants) {
         this.tenants = tenants;
-        this.host = cluster.host();
+        this.platform = cluster.platform();
         this.cluster = cluster.another();
         this.location = location;
         this.name = name;
         this.status = status;
-        this.thread = host.start("backup-report", this::run);
+        this.thread = platform.start("backup-report", this::run);
     }
 
     private boolean run() {
         try (cluster) {
             for (long pause = FIRST_PAUSE_MILLIS; ; pause = Math.min(2 * pause, PAUSE_MILLIS)) {
-                host.sleep(pause);
+                platform.sleep(pause);
                 if (status.standsBy) {
                     continue;
                 }
@@ -76,7 +80,7 @@ public final class Reporter implements AutoCloseable {
                 }
                 if (!heard) {
                     cluster.close();
-                    host.sleep(UNKNOWN_PAUSE_MILLIS);
+                    platform.sleep(UNKNOWN_PAUSE_MILLIS);
                 }
             }
         }
@@ -100,13 +104,13 @@ public final class Reporter implements AutoCloseable {
         if (!chapters.isEmpty()
                 && newest.getChapter() == catalogued.getChapter()
                 && newest.getOldestSegment() == catalogued.getOldestSegment()
-                && host.steadyMillis() - cataloguedMillis < CATALOG_MILLIS_MAX) {
+                && platform.steadyMillis() - cataloguedMillis < CATALOG_MILLIS_MAX) {
             return;
         }
         try {
             chapters = Catalog.read(location).chapters();
             catalogued = newest;
-            cataloguedMillis = host.steadyMillis();
+            cataloguedMillis = platform.steadyMillis();
         } catch (IOException | UncheckedIOException | ExplainedFailure e) {
             chapters = List.of();
             status.log.failed("find the oldest point", e);

@@ -3,7 +3,7 @@ package io.metastore.copy.agent;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.Location;
 import io.metastore.copy.AgentLog;
-import io.metastore.copy.Host;
+import io.metastore.copy.Platform;
 import io.metastore.feed.Base;
 import java.io.IOException;
 import java.util.Optional;
@@ -18,7 +18,7 @@ final class Retention implements AutoCloseable {
     /** While the location takes no segments. */
     private static final long URGENT_MILLIS = 10_000;
 
-    private final Host host;
+    private final Platform platform;
     private final Location location;
     private final AgentSettings settings;
     private final AgentLog log;
@@ -26,8 +26,8 @@ final class Retention implements AutoCloseable {
     private @Nullable CompletableFuture<?> running;
     private long startedMillis;
 
-    Retention(Host host, Location location, AgentSettings settings, AgentLog log) {
-        this.host = host;
+    Retention(Platform platform, Location location, AgentSettings settings, AgentLog log) {
+        this.platform = platform;
         this.location = location;
         this.settings = settings;
         this.log = log;
@@ -47,9 +47,10 @@ final class Retention implements AutoCloseable {
         long pause =
                 Math.min(
                         urgent ? URGENT_MILLIS : PAUSE_MILLIS_MAX, settings.baseEvery().toMillis());
-        if (running == null || (running.isDone() && host.steadyMillis() - startedMillis >= pause)) {
-            startedMillis = host.steadyMillis();
-            running = host.start("backup-retention", () -> prune(waitingMillis));
+        if (running == null
+                || (running.isDone() && platform.steadyMillis() - startedMillis >= pause)) {
+            startedMillis = platform.steadyMillis();
+            running = platform.start("backup-retention", () -> prune(waitingMillis));
         }
     }
 

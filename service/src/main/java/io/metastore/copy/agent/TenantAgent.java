@@ -11,9 +11,9 @@ import io.metastore.continuous.Rolls;
 import io.metastore.continuous.SegmentWriter;
 import io.metastore.continuous.TenantLocations;
 import io.metastore.copy.AgentLog;
+import io.metastore.copy.ClusterClient;
 import io.metastore.copy.EachTenant;
-import io.metastore.copy.Host;
-import io.metastore.copy.Site;
+import io.metastore.copy.Platform;
 import io.metastore.copy.Spool;
 import io.metastore.copy.feed.Feed;
 import io.metastore.copy.feed.FeedBreak;
@@ -43,7 +43,7 @@ final class TenantAgent implements EachTenant.Job, Feed.Receiver {
 
     private final TenantBackups all;
     private final String name;
-    private final Host host;
+    private final Platform platform;
     private final AgentStatus status;
     private final Feed feed;
 
@@ -65,11 +65,11 @@ final class TenantAgent implements EachTenant.Job, Feed.Receiver {
     private Base audited = Base.getDefaultInstance();
     private long auditDueMillis;
 
-    TenantAgent(TenantBackups all, String name, Site site, AgentLog log) {
+    TenantAgent(TenantBackups all, String name, ClusterClient site, AgentLog log) {
         this.all = all;
         this.name = name;
-        this.host = site.host();
-        this.status = new AgentStatus(host, log, all.settings);
+        this.platform = site.platform();
+        this.status = new AgentStatus(platform, log, all.settings);
         this.feed = new Feed(site, all.settings.periodMillis(), all.work, this);
     }
 
@@ -93,7 +93,7 @@ final class TenantAgent implements EachTenant.Job, Feed.Receiver {
             }
             var spool =
                     new Spool<SegmentHeader>(
-                            host, all.work, all.settings.spoolBytes(), status.spoolBytes);
+                            platform, all.work, all.settings.spoolBytes(), status.spoolBytes);
             SegmentWriter.Target target =
                     (header, file) -> spool.add(header, UnsafeByteOperations.unsafeWrap(file));
             var writer = new SegmentWriter(location, catalog, all.settings.interval(), target);
@@ -186,7 +186,7 @@ final class TenantAgent implements EachTenant.Job, Feed.Receiver {
                         .clearEndedLeases()
                         .clearAccess()
                         .clearTimeMillis();
-        clockOffsetMillis = host.wallMillis() - host.steadyMillis();
+        clockOffsetMillis = platform.wallMillis() - platform.steadyMillis();
         if (moment.base() != null) {
             writer.useBase(moment.base());
         }
@@ -224,7 +224,7 @@ final class TenantAgent implements EachTenant.Job, Feed.Receiver {
      */
     private boolean isBaseDue(SegmentHeaderOrBuilder state) {
         Base base = state.getBase();
-        long age = host.wallMillis() - base.getTimeMillis();
+        long age = platform.wallMillis() - base.getTimeMillis();
         long every = all.settings.baseEvery().toMillis();
         return !state.hasBase()
                 || status.isDamaged(base)
@@ -244,7 +244,7 @@ final class TenantAgent implements EachTenant.Job, Feed.Receiver {
     private boolean isAuditDue() {
         return status.newest().hasBase()
                 && (!status.newest().getBase().equals(audited)
-                        || host.steadyMillis() >= auditDueMillis);
+                        || platform.steadyMillis() >= auditDueMillis);
     }
 
     private void audit() throws IOException {
@@ -261,7 +261,7 @@ final class TenantAgent implements EachTenant.Job, Feed.Receiver {
             throw e;
         }
         audited = newest.getBase();
-        auditDueMillis = host.steadyMillis() + all.auditMillis();
+        auditDueMillis = platform.steadyMillis() + all.auditMillis();
     }
 
     @Override
@@ -271,7 +271,8 @@ final class TenantAgent implements EachTenant.Job, Feed.Receiver {
 
     @Override
     public boolean idle(long wallMillis) {
-        if (Math.abs(wallMillis - host.steadyMillis() - clockOffsetMillis) <= DRIFT_MILLIS_MAX) {
+        if (Math.abs(wallMillis - platform.steadyMillis() - clockOffsetMillis)
+                <= DRIFT_MILLIS_MAX) {
             idle.setTimeMillis(wallMillis);
         }
         status.idle(wallMillis);

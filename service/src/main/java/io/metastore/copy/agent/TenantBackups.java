@@ -5,9 +5,9 @@ import io.metastore.continuous.Location;
 import io.metastore.continuous.Rolls;
 import io.metastore.continuous.TenantLocations;
 import io.metastore.copy.AgentLog;
+import io.metastore.copy.ClusterClient;
 import io.metastore.copy.EachTenant;
-import io.metastore.copy.Host;
-import io.metastore.copy.Site;
+import io.metastore.copy.Platform;
 import io.metastore.feed.TenantRoll;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ public final class TenantBackups implements EachTenant.Work {
     final AgentSettings settings;
     final Path work;
 
-    private final Host host;
+    private final Platform platform;
     private final AgentStatus own;
     private final boolean included;
     private volatile @Nullable Set<String> noted;
@@ -39,7 +39,7 @@ public final class TenantBackups implements EachTenant.Work {
     public TenantBackups(Location location, AgentStatus own, Path work, boolean included) {
         this.location = location;
         this.own = own;
-        this.host = own.host;
+        this.platform = own.platform;
         this.settings = own.settings;
         this.work = work;
         this.included = included;
@@ -52,7 +52,7 @@ public final class TenantBackups implements EachTenant.Work {
             return false;
         }
         boolean changed = !names.equals(noted);
-        if (changed || (!names.isEmpty() && host.steadyMillis() - notedMillis > NOTE_MILLIS)) {
+        if (changed || (!names.isEmpty() && platform.steadyMillis() - notedMillis > NOTE_MILLIS)) {
             if (changed && !included && !names.isEmpty()) {
                 own.log.log(
                         "warning: the cluster has tenants besides default, and this backup has none of them: "
@@ -63,13 +63,13 @@ public final class TenantBackups implements EachTenant.Work {
                     names,
                     included ? TenantLocations.State.KEPT : TenantLocations.State.OMITTED);
             noted = names;
-            notedMillis = host.steadyMillis();
+            notedMillis = platform.steadyMillis();
         }
         return included;
     }
 
     @Override
-    public EachTenant.Job begin(String name, Site tenant, AgentLog log) {
+    public EachTenant.Job begin(String name, ClusterClient tenant, AgentLog log) {
         return new TenantAgent(this, name, tenant, log);
     }
 
@@ -80,6 +80,6 @@ public final class TenantBackups implements EachTenant.Work {
     }
 
     Retention retention(Location tenant, AgentLog log) {
-        return new Retention(host, tenant, settings, log);
+        return new Retention(platform, tenant, settings, log);
     }
 }

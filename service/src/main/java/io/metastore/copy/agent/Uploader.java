@@ -3,7 +3,7 @@ package io.metastore.copy.agent;
 import com.google.protobuf.UnsafeByteOperations;
 import io.metastore.continuous.Location;
 import io.metastore.continuous.SegmentWriter;
-import io.metastore.copy.Host;
+import io.metastore.copy.Platform;
 import io.metastore.copy.Spool;
 import io.metastore.feed.SegmentHeader;
 import java.io.IOException;
@@ -23,7 +23,7 @@ final class Uploader implements SegmentWriter.Target, AutoCloseable {
      */
     private record Sealed(SegmentHeader header, long steadyMillis) {}
 
-    private final Host host;
+    private final Platform platform;
     private final Location location;
     private final AgentStatus status;
     private final Consumer<SegmentHeader> onStored;
@@ -37,24 +37,24 @@ final class Uploader implements SegmentWriter.Target, AutoCloseable {
      * @param onStored receives each segment that the location has taken
      */
     Uploader(
-            Host host,
+            Platform platform,
             Location location,
             AgentStatus status,
             Path work,
             long bytesMax,
             Consumer<SegmentHeader> onStored)
             throws IOException {
-        this.host = host;
+        this.platform = platform;
         this.location = location;
         this.status = status;
         this.onStored = onStored;
-        this.spool = new Spool<>(host, work, bytesMax, status.spoolBytes);
-        this.thread = host.start("backup-uploader", this::run);
+        this.spool = new Spool<>(platform, work, bytesMax, status.spoolBytes);
+        this.thread = platform.start("backup-uploader", this::run);
     }
 
     @Override
     public void accept(SegmentHeader header, byte[] file) {
-        long now = host.steadyMillis();
+        long now = platform.steadyMillis();
         status.age.expect(header.getLastMark().getTimeMillis());
         spool.add(new Sealed(header, now), UnsafeByteOperations.unsafeWrap(file));
         sealedMillis = now;
@@ -82,13 +82,13 @@ final class Uploader implements SegmentWriter.Target, AutoCloseable {
 
     /** Whether another agent has taken the number of a segment. Nothing is stored after that. */
     boolean isOvertaken() {
-        Host.check(thread);
+        Platform.check(thread);
         return thread.isDone();
     }
 
     private boolean run() throws IOException {
         while (true) {
-            Spool.Item<Sealed> next = Objects.requireNonNull(spool.first(Host.FOREVER));
+            Spool.Item<Sealed> next = Objects.requireNonNull(spool.first(Platform.FOREVER));
             byte[] file;
             try (InputStream in = next.open()) {
                 file = in.readAllBytes();
@@ -116,7 +116,7 @@ final class Uploader implements SegmentWriter.Target, AutoCloseable {
             } catch (IOException | RuntimeException e) {
                 status.log.failed("store the changes", e);
                 failing = true;
-                host.sleep(RETRY_MILLIS);
+                platform.sleep(RETRY_MILLIS);
             }
         }
     }

@@ -7,8 +7,8 @@ import io.metastore.api.etcdserverpb.AuthUserListRequest;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.api.etcdserverpb.StatusResponse;
-import io.metastore.copy.Host;
-import io.metastore.copy.Site;
+import io.metastore.copy.ClusterClient;
+import io.metastore.copy.Platform;
 import io.metastore.feed.AccessVersion;
 import io.metastore.feed.Base;
 import io.metastore.feed.Changes;
@@ -63,13 +63,13 @@ public final class Feed implements AutoCloseable {
     public static final class Unsupported extends ExplainedFailure {
         private static final long serialVersionUID = 1L;
 
-        Unsupported(Site site, String what) {
+        Unsupported(ClusterClient site, String what) {
             super("%s %s; the source must be MetaStore or etcd 3.5 to 3.7".formatted(site, what));
         }
     }
 
-    private final Site site;
-    private final Host host;
+    private final ClusterClient site;
+    private final Platform platform;
     private final long periodMillis;
     private final Path work;
     private final Receiver receiver;
@@ -90,17 +90,17 @@ public final class Feed implements AutoCloseable {
      * @param periodMillis the time between marks
      * @param work a private directory for snapshots
      */
-    public Feed(Site site, long periodMillis, Path work, Receiver receiver) {
+    public Feed(ClusterClient site, long periodMillis, Path work, Receiver receiver) {
         this.site = site;
-        this.host = site.host();
+        this.platform = site.platform();
         this.periodMillis = periodMillis;
         this.work = work;
         this.receiver = receiver;
-        this.jobDueMillis = host.steadyMillis();
+        this.jobDueMillis = platform.steadyMillis();
     }
 
     /** Throws unless the cluster can be read, by this user. */
-    public static void requireReadable(Site site) {
+    public static void requireReadable(ClusterClient site) {
         var unused = release(site, site.memberStatus());
         site.repeat(
                 () -> {
@@ -116,7 +116,7 @@ public final class Feed implements AutoCloseable {
     }
 
     /** Such as 5,016 for 3.5.16. */
-    private static int release(Site site, StatusResponse status) {
+    private static int release(ClusterClient site, StatusResponse status) {
         Matcher version = VERSION.matcher(status.getVersion());
         if (!version.matches()) {
             return Integer.MAX_VALUE;
@@ -129,7 +129,7 @@ public final class Feed implements AutoCloseable {
     }
 
     /** A proxy without a member gives the same code, with another text. */
-    private static void requireKnown(Site site, StatusRuntimeException failure) {
+    private static void requireKnown(ClusterClient site, StatusRuntimeException failure) {
         String reason = String.valueOf(failure.getStatus().getDescription());
         if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED
                 && reason.startsWith("unknown ")) {
@@ -190,7 +190,7 @@ public final class Feed implements AutoCloseable {
     public void readOn() throws FeedBreak, IOException {
         do {
             if (job != null) {
-                var unused = host.await(job.result, periodMillis);
+                var unused = platform.await(job.result, periodMillis);
             }
             reader().hurry();
             for (long before = marks;
@@ -226,7 +226,7 @@ public final class Feed implements AutoCloseable {
     /** Reads the next mark as soon as possible, with the present leases and users. */
     public void hurry() {
         reader().hurry();
-        jobDueMillis = host.steadyMillis();
+        jobDueMillis = platform.steadyMillis();
     }
 
     /** Whether a mark has been read, and waits for its events. */
@@ -242,7 +242,7 @@ public final class Feed implements AutoCloseable {
     public void takeSnapshot(@Nullable Keeper keeper) {
         FeedReader.Sight now = Objects.requireNonNull(last);
         if (job == null
-                && host.steadyMillis() >= jobDueMillis
+                && platform.steadyMillis() >= jobDueMillis
                 && (keeper != null || !Objects.equals(now.users(), users))) {
             job = new SnapshotJob(site.another(), now, work, keeper);
         }
@@ -252,7 +252,7 @@ public final class Feed implements AutoCloseable {
     private SnapshotJob.@Nullable Result finish(SnapshotJob running, FeedReader.Sight now) {
         try {
             SnapshotJob.Result result =
-                    running.result.isDone() ? Host.result(running.result) : null;
+                    running.result.isDone() ? Platform.result(running.result) : null;
             if (result == null || result.doneMillis() > now.askedMillis()) {
                 return null;
             }
@@ -268,7 +268,7 @@ public final class Feed implements AutoCloseable {
         } catch (RuntimeException e) {
             job = null;
             jobPauseMillis = Math.min(SNAPSHOT_PAUSE_MILLIS_MAX, 2 * jobPauseMillis + 1000);
-            jobDueMillis = host.steadyMillis() + jobPauseMillis;
+            jobDueMillis = platform.steadyMillis() + jobPauseMillis;
             receiver.snapshotFailed(e);
             return null;
         }
@@ -318,7 +318,7 @@ public final class Feed implements AutoCloseable {
             job.result.cancel(true);
             job = null;
         }
-        jobDueMillis = host.steadyMillis();
+        jobDueMillis = platform.steadyMillis();
     }
 
     private void closeReader() {

@@ -15,9 +15,9 @@ import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.ResponseHeader;
 import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.api.mvccpb.Event;
-import io.metastore.copy.Host;
+import io.metastore.copy.ClusterClient;
+import io.metastore.copy.Platform;
 import io.metastore.copy.Responses;
-import io.metastore.copy.Site;
 import io.metastore.feed.AccessVersion;
 import io.metastore.feed.Changes;
 import io.metastore.feed.Position;
@@ -72,10 +72,10 @@ final class FeedReader implements AutoCloseable {
      *
      * @param keepsDeletions whether the compact revision still has all its events
      */
-    record Source(Site site, Watch.Form form, boolean keepsDeletions, boolean isEtcd) {}
+    record Source(ClusterClient site, Watch.Form form, boolean keepsDeletions, boolean isEtcd) {}
 
-    private final Site site;
-    private final Host host;
+    private final ClusterClient site;
+    private final Platform platform;
     private final long periodMillis;
     private final Receiver receiver;
     private final LeaseFeed leases;
@@ -104,12 +104,12 @@ final class FeedReader implements AutoCloseable {
     FeedReader(Source source, Position from, long periodMillis, Receiver receiver)
             throws FeedBreak {
         this.site = source.site();
-        this.host = site.host();
+        this.platform = site.platform();
         this.periodMillis = periodMillis;
         this.receiver = receiver;
         this.leases = new LeaseFeed(site);
         this.asksForIndexes = !source.isEtcd();
-        this.markDueMillis = host.steadyMillis();
+        this.markDueMillis = platform.steadyMillis();
         ResponseHeader now = current();
         position = from;
         if (from.getRevision() == 0) {
@@ -123,7 +123,7 @@ final class FeedReader implements AutoCloseable {
         }
         long last = position.getRevision();
         checking = last > 1 && (last > compactRevision || source.keepsDeletions());
-        watch = new Watch(site, Site.ALL, last + (checking ? 0 : 1), source.form());
+        watch = new Watch(site, ClusterClient.ALL, last + (checking ? 0 : 1), source.form());
     }
 
     private void checkContinues(ResponseHeader now) throws FeedBreak {
@@ -155,7 +155,7 @@ final class FeedReader implements AutoCloseable {
 
     /** Reads the next mark as soon as possible, with the present leases. */
     void hurry() {
-        markDueMillis = host.steadyMillis();
+        markDueMillis = platform.steadyMillis();
         leases.listNext();
     }
 
@@ -181,13 +181,13 @@ final class FeedReader implements AutoCloseable {
     void watchAgain(Watch.Form form) {
         watch.close();
         checking = false;
-        watch = new Watch(site, Site.ALL, position.getRevision() + 1, form);
+        watch = new Watch(site, ClusterClient.ALL, position.getRevision() + 1, form);
     }
 
     /** Passes on what arrives next. Waits at most for the time between two marks. */
     void poll() throws FeedBreak, IOException {
         boolean awaited = sight != null || open != null;
-        long wait = awaited ? periodMillis : markDueMillis - host.steadyMillis();
+        long wait = awaited ? periodMillis : markDueMillis - platform.steadyMillis();
         if (wait <= 0) {
             readMark();
             return;
@@ -197,7 +197,7 @@ final class FeedReader implements AutoCloseable {
         if (silentMillis > SILENCE_MILLIS_MAX) {
             throw Responses.failure(STALLED);
         }
-        if (!awaited && host.steadyMillis() - markDueMillis > RESPONSE_MILLIS_MAX) {
+        if (!awaited && platform.steadyMillis() - markDueMillis > RESPONSE_MILLIS_MAX) {
             // This process was paused, and the response may be much later than the last mark.
             readMark();
         }
@@ -309,11 +309,11 @@ final class FeedReader implements AutoCloseable {
 
     /** The time is read last, so that the mark contains nothing that happened after it. */
     private Sight look() {
-        long askedMillis = host.steadyMillis();
+        long askedMillis = platform.steadyMillis();
         Changes.Builder next = Changes.newBuilder();
         leases.list(next);
         for (int tries = 1; ; tries++) {
-            long start = host.steadyMillis();
+            long start = platform.steadyMillis();
             var asked =
                     site.send(
                             AuthGrpc.getAuthStatusMethod(), AuthStatusRequest.getDefaultInstance());
@@ -332,8 +332,8 @@ final class FeedReader implements AutoCloseable {
                     || now.getRevision() < position.getRevision()) {
                 throw Responses.failure("another cluster responds");
             }
-            long time = host.wallMillis();
-            long end = host.steadyMillis();
+            long time = platform.wallMillis();
+            long end = platform.steadyMillis();
             if (end - start <= RESPONSE_MILLIS_MAX || tries == 3) {
                 long lead = Math.min(LEAD_MILLIS, periodMillis / 2);
                 markDueMillis = end + periodMillis - Math.floorMod(time + lead, periodMillis);
@@ -368,7 +368,8 @@ final class FeedReader implements AutoCloseable {
         while (true) {
             long oldest = Math.max(1, compactRevision);
             try {
-                RangeRequest request = Site.CURRENT.toBuilder().setRevision(oldest).build();
+                RangeRequest request =
+                        ClusterClient.CURRENT.toBuilder().setRevision(oldest).build();
                 return site.ask(KVGrpc.getRangeMethod(), request).getHeader();
             } catch (StatusRuntimeException e) {
                 if (!EtcdError.COMPACTED.message().equals(e.getStatus().getDescription())) {

@@ -7,7 +7,7 @@ import io.metastore.api.etcdserverpb.LeaseLeasesRequest;
 import io.metastore.api.etcdserverpb.LeaseStatus;
 import io.metastore.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.metastore.api.etcdserverpb.LeaseTimeToLiveResponse;
-import io.metastore.copy.Site;
+import io.metastore.copy.ClusterClient;
 import io.metastore.feed.Changes;
 import io.metastore.feed.GrantedLease;
 import java.util.HashMap;
@@ -27,7 +27,7 @@ final class LeaseFeed {
     private static final long LIST_MILLIS = 10_000;
     private static final int ASKED_AT_ONCE = 100;
 
-    private final Site site;
+    private final ClusterClient site;
 
     /** The TTLs of the leases that the feed has named, or is about to. */
     private final Map<Long, Long> ttls = new HashMap<>();
@@ -37,7 +37,7 @@ final class LeaseFeed {
     private boolean listWanted;
     private long listedMillis;
 
-    LeaseFeed(Site site) {
+    LeaseFeed(ClusterClient site) {
         this.site = site;
     }
 
@@ -96,14 +96,14 @@ final class LeaseFeed {
         if (!allWanted
                 && !listWanted
                 && ttls.size() > FEW
-                && site.host().steadyMillis() - listedMillis < LIST_MILLIS) {
+                && site.platform().steadyMillis() - listedMillis < LIST_MILLIS) {
             return;
         }
         List<LeaseStatus> leases =
                 site.ask(LeaseGrpc.getLeaseLeasesMethod(), LeaseLeasesRequest.getDefaultInstance())
                         .getLeasesList();
         Set<Long> listed = leases.stream().map(LeaseStatus::getID).collect(Collectors.toSet());
-        listedMillis = site.host().steadyMillis();
+        listedMillis = site.platform().steadyMillis();
         listWanted = false;
         ttls.keySet().stream().filter(id -> !listed.contains(id)).forEach(mark::addEndedLeases);
         // One that was gone, and is listed, has been granted again.

@@ -4,8 +4,8 @@ import io.grpc.StatusRuntimeException;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.api.mvccpb.Event;
+import io.metastore.copy.ClusterClient;
 import io.metastore.copy.Responses;
-import io.metastore.copy.Site;
 import io.metastore.copy.feed.Watch.Form;
 import io.metastore.feed.Position;
 import io.metastore.text.ExplainedFailure;
@@ -18,9 +18,11 @@ public final class PastEvents {
     private PastEvents() {}
 
     /** Passes on the events of some revisions. Returns false if they have been compacted. */
-    public static boolean read(Site site, long first, long last, Consumer<Event> receiver) {
+    public static boolean read(
+            ClusterClient site, long first, long last, Consumer<Event> receiver) {
         boolean etcd = site.statusUnlessEtcd() == null;
-        try (var watch = new Watch(site, Site.ALL, first, etcd ? Form.UNLIMITED : Form.FRAGMENTS)) {
+        try (var watch =
+                new Watch(site, ClusterClient.ALL, first, etcd ? Form.UNLIMITED : Form.FRAGMENTS)) {
             long quietMillis = 0;
             for (long reached = first - 1; reached < last; ) {
                 WatchResponse response = watch.next(QUIET_MILLIS);
@@ -62,7 +64,7 @@ public final class PastEvents {
     }
 
     /** Where the feed of a standby goes on, with the events that the source must have had there. */
-    public static Position position(Site standby, StandbyStatusResponse status) {
+    public static Position position(ClusterClient standby, StandbyStatusResponse status) {
         long revision = status.getRevision();
         var digest = new EventDigest();
         if (revision > 1 && !read(standby, revision, revision, digest::add)) {

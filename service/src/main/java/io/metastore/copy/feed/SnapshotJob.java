@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.backup.BackupReader;
-import io.metastore.copy.Site;
+import io.metastore.copy.ClusterClient;
 import io.metastore.feed.Access;
 import io.metastore.feed.Base;
 import io.metastore.text.ExplainedFailure;
@@ -45,21 +45,22 @@ final class SnapshotJob {
      * @param site closed by the job
      * @param keeper null if only the users are wanted
      */
-    SnapshotJob(Site site, FeedReader.Sight after, Path work, Feed.@Nullable Keeper keeper) {
+    SnapshotJob(
+            ClusterClient site, FeedReader.Sight after, Path work, Feed.@Nullable Keeper keeper) {
         this.after = after;
         Path file = work.resolve(UUID.randomUUID() + ".db");
-        this.result = site.host().start("snapshot", () -> take(site, after, file, keeper));
+        this.result = site.platform().start("snapshot", () -> take(site, after, file, keeper));
     }
 
     private static Result take(
-            Site site, FeedReader.Sight after, Path file, Feed.@Nullable Keeper keeper)
+            ClusterClient site, FeedReader.Sight after, Path file, Feed.@Nullable Keeper keeper)
             throws IOException {
         try {
             try {
                 site.inTurn(
                         () -> {
                             // A member that responds has caught up.
-                            var unused = site.ask(KVGrpc.getRangeMethod(), Site.CURRENT);
+                            var unused = site.ask(KVGrpc.getRangeMethod(), ClusterClient.CURRENT);
                             Snapshots.save(site, file);
                         });
             } catch (StatusRuntimeException e) {
@@ -83,7 +84,7 @@ final class SnapshotJob {
                 throw new ExplainedFailure("it has come from a member that lags");
             }
             Base base = keeper == null ? null : keeper.keep(file, revision);
-            return new Result(revision, users.build(), base, site.host().steadyMillis());
+            return new Result(revision, users.build(), base, site.platform().steadyMillis());
         } finally {
             Files.deleteIfExists(file);
         }

@@ -4,8 +4,8 @@ import io.grpc.StatusRuntimeException;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.etcdserverpb.SnapshotRequest;
 import io.metastore.api.etcdserverpb.SnapshotResponse;
+import io.metastore.copy.ClusterClient;
 import io.metastore.copy.Responses;
-import io.metastore.copy.Site;
 import io.metastore.copy.Spool;
 import io.metastore.disk.BackupDigest;
 import io.metastore.text.ExplainedFailure;
@@ -26,12 +26,12 @@ public final class Snapshots {
     private Snapshots() {}
 
     /** Throws an {@link ExplainedFailure} unless all of it has arrived. */
-    public static void save(Site site, Path file) {
+    public static void save(ClusterClient site, Path file) {
         var digest = new BackupDigest();
-        try (OutputStream out = site.host().create(file)) {
+        try (OutputStream out = site.platform().create(file)) {
             try (var parts =
                     new Responses<>(
-                            site.host(),
+                            site.platform(),
                             site.stream(MaintenanceGrpc.getSnapshotMethod(), Integer.MAX_VALUE),
                             PARTS_AHEAD,
                             part -> {})) {

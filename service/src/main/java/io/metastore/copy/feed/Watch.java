@@ -6,8 +6,8 @@ import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.api.etcdserverpb.WatchProgressRequest;
 import io.metastore.api.etcdserverpb.WatchRequest;
 import io.metastore.api.etcdserverpb.WatchResponse;
+import io.metastore.copy.ClusterClient;
 import io.metastore.copy.Responses;
-import io.metastore.copy.Site;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,13 +42,13 @@ final class Watch implements AutoCloseable {
     private @Nullable WatchMessage message;
 
     /** Watches from the first key up to {@code end}. */
-    Watch(Site site, ByteString end, long revision, Form form) {
+    Watch(ClusterClient site, ByteString end, long revision, Form form) {
         ClientCall<WatchRequest, WatchMessage> call =
                 site.stream(WatchMessage.METHOD, form.bytesMax);
-        responses = new Responses<>(site.host(), call, 1, WatchMessage::close);
+        responses = new Responses<>(site.platform(), call, 1, WatchMessage::close);
         var watcher =
                 WatchCreateRequest.newBuilder()
-                        .setKey(Site.ALL)
+                        .setKey(ClusterClient.ALL)
                         .setRangeEnd(end)
                         .setStartRevision(revision)
                         .setFragment(form.fragments);

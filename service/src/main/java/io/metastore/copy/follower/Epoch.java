@@ -11,10 +11,10 @@ import io.metastore.api.admin.FollowedTenants;
 import io.metastore.api.admin.ImportRequest;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.client.grpc.Failover;
-import io.metastore.copy.Host;
+import io.metastore.copy.ClusterClient;
+import io.metastore.copy.Platform;
 import io.metastore.copy.Responses;
 import io.metastore.copy.Signal;
-import io.metastore.copy.Site;
 import io.metastore.feed.Changes;
 import io.metastore.feed.ImportStep;
 import io.metastore.text.ExplainedFailure;
@@ -60,7 +60,7 @@ public final class Epoch implements AutoCloseable {
         }
     }
 
-    private final Host host;
+    private final Platform platform;
     private final Signal signal;
     private final ImportSender sender;
     private final CompletableFuture<?> thread;
@@ -68,25 +68,25 @@ public final class Epoch implements AutoCloseable {
     private boolean lacksIndexes;
 
     /** Takes over the standby, unless it has changed since it had the status of the claim. */
-    public Epoch(Site target, ChangeModeRequest.Builder claim, Observer observer) {
+    public Epoch(ClusterClient target, ChangeModeRequest.Builder claim, Observer observer) {
         this(target, target.changeMode(claim), observer);
     }
 
     /** Goes on with an epoch that has just been claimed, or has been {@linkplain #pause paused}. */
-    Epoch(Site target, StandbyStatusResponse begun, Observer observer) {
-        host = target.host();
-        signal = new Signal(host);
-        Site own = target.another();
+    Epoch(ClusterClient target, StandbyStatusResponse begun, Observer observer) {
+        platform = target.platform();
+        signal = new Signal(platform);
+        ClusterClient own = target.another();
         channel = own.channel();
         sender = new ImportSender(begun, this::call, signal::raise);
-        thread = host.start("standby-imports", () -> keep(own, observer));
+        thread = platform.start("standby-imports", () -> keep(own, observer));
         var unused = thread.whenComplete((result, failure) -> signal.raise());
     }
 
     /** The request that begins an epoch. */
     public static ChangeModeRequest.Builder claim(
-            Site source, long sourceId, StandbyStatusResponse seen) {
-        return Site.change(Action.FOLLOW, seen)
+            ClusterClient source, long sourceId, StandbyStatusResponse seen) {
+        return ClusterClient.change(Action.FOLLOW, seen)
                 .setPrimary(source.toString())
                 .setPrimaryClusterId(sourceId);
     }
@@ -95,7 +95,7 @@ public final class Epoch implements AutoCloseable {
         return Responses.of(channel, AdminGrpc.getImportChangesMethod(), request);
     }
 
-    private boolean keep(Site target, Observer observer) {
+    private boolean keep(ClusterClient target, Observer observer) {
         try (target) {
             for (int failures = 0; ; ) {
                 long before = status().getState().getSequence();
@@ -110,7 +110,7 @@ public final class Epoch implements AutoCloseable {
                 // The end of the first copy replaces the users, so the other one is tried first.
                 if (failures > 2 || !Failover.isWrongUser(call.getStatus())) {
                     observer.failed(explained);
-                    host.sleep(RETRY_MILLIS * Math.min(failures, PATIENCE_MAX));
+                    platform.sleep(RETRY_MILLIS * Math.min(failures, PATIENCE_MAX));
                 }
                 channel = target.channel();
                 sender.repeat();
@@ -126,15 +126,16 @@ public final class Epoch implements AutoCloseable {
             sender.beat();
             if (awaited == 0 || awaited != sender.awaited()) {
                 awaited = sender.awaited();
-                sinceMillis = host.steadyMillis();
-            } else if (host.steadyMillis() - sinceMillis >= timeoutMillis) {
+                sinceMillis = platform.steadyMillis();
+            } else if (platform.steadyMillis() - sinceMillis >= timeoutMillis) {
                 sender.fail(Status.DEADLINE_EXCEEDED.asRuntimeException());
             }
         }
         return Objects.requireNonNull(sender.failure());
     }
 
-    private static ExplainedFailure explained(Site target, StatusRuntimeException failure) {
+    private static ExplainedFailure explained(
+            ClusterClient target, StatusRuntimeException failure) {
         String reason = String.valueOf(failure.getStatus().getDescription());
         if (failure.getStatus().getCode() == Status.Code.FAILED_PRECONDITION
                 && !EtcdError.NOT_SUPPORTED_FOR_LEARNER.message().equals(reason)) {
@@ -175,7 +176,7 @@ public final class Epoch implements AutoCloseable {
 
     /** Throws what has ended the epoch, if anything has. */
     void check() {
-        Host.check(thread);
+        Platform.check(thread);
     }
 
     /** Passes a step to the standby, and waits until there is room for more. */
@@ -215,7 +216,8 @@ public final class Epoch implements AutoCloseable {
     }
 
     private void await(BooleanSupplier condition) {
-        var unused = signal.await(() -> thread.isDone() || condition.getAsBoolean(), Host.FOREVER);
+        var unused =
+                signal.await(() -> thread.isDone() || condition.getAsBoolean(), Platform.FOREVER);
         check();
     }
 

@@ -6,7 +6,7 @@ import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.backup.BaseSteps;
 import io.metastore.backup.CorruptBackupException;
 import io.metastore.copy.AgentLog;
-import io.metastore.copy.Site;
+import io.metastore.copy.ClusterClient;
 import io.metastore.copy.feed.FeedBreak;
 import io.metastore.copy.feed.Snapshots;
 import io.metastore.feed.BaseStart;
@@ -59,8 +59,8 @@ public final class FirstCopy {
      * @param progress learns how many bytes have been sent
      */
     public static void load(
-            Site target, BaseSteps base, Epoch.Observer observer, LongConsumer progress) {
-        var claim = Site.change(Action.FOLLOW, target.status()).setPrimary("a backup");
+            ClusterClient target, BaseSteps base, Epoch.Observer observer, LongConsumer progress) {
+        var claim = ClusterClient.change(Action.FOLLOW, target.status()).setPrimary("a backup");
         try (var epoch = new Epoch(target, claim, observer)) {
             clear(epoch, base.start());
             long[] bytes = {0};
@@ -90,13 +90,13 @@ public final class FirstCopy {
      * Makes an empty primary of a cluster that loads: it finishes the copy with its own empty
      * state, and is promoted. That can be repeated after a failure.
      */
-    public static void cancel(Site target, StandbyStatusResponse seen, Path work) {
+    public static void cancel(ClusterClient target, StandbyStatusResponse seen, Path work) {
         var claim =
-                Site.change(Action.FOLLOW, seen)
+                ClusterClient.change(Action.FOLLOW, seen)
                         .setPrimary(seen.getState().getPrimary())
                         .setPrimaryClusterId(seen.getState().getPrimaryClusterId());
         try (var epoch = new Epoch(target, claim, Epoch.Observer.IMPATIENT);
-                Site own = target.acceptingStandby()) {
+                ClusterClient own = target.acceptingStandby()) {
             if (epoch.status().getState().getMode() == Mode.LOADING) {
                 clear(
                         epoch,
@@ -113,8 +113,9 @@ public final class FirstCopy {
                 throw new ExplainedFailure(target + " has finished its first copy meanwhile");
             }
             // It takes the place of no cluster.
-            var alone = Site.change(Action.FOLLOW, emptied).setPrimary("a cancelled copy");
-            target.changeMode(Site.change(Action.PROMOTE, target.changeMode(alone)).setRevision(1));
+            var alone = ClusterClient.change(Action.FOLLOW, emptied).setPrimary("a cancelled copy");
+            target.changeMode(
+                    ClusterClient.change(Action.PROMOTE, target.changeMode(alone)).setRevision(1));
         }
     }
 }

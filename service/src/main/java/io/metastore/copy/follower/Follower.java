@@ -5,8 +5,8 @@ import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.continuous.Location;
 import io.metastore.copy.AgentLog;
-import io.metastore.copy.Host;
-import io.metastore.copy.Site;
+import io.metastore.copy.ClusterClient;
+import io.metastore.copy.Platform;
 import io.metastore.copy.feed.Feed;
 import io.metastore.copy.feed.FeedBreak;
 import io.metastore.copy.feed.PastEvents;
@@ -54,9 +54,9 @@ public final class Follower {
 
     private static final int LONG_FAILURES_MAX = 20;
 
-    private final Site source;
-    private final Site target;
-    private final Host host;
+    private final ClusterClient source;
+    private final ClusterClient target;
+    private final Platform platform;
     private final Backup backup;
     private final Path work;
     private final FollowerStatus status;
@@ -83,10 +83,15 @@ public final class Follower {
     /**
      * @param work a private directory for the snapshot and the spool
      */
-    public Follower(Site source, Site target, Backup backup, Path work, FollowerStatus status) {
+    public Follower(
+            ClusterClient source,
+            ClusterClient target,
+            Backup backup,
+            Path work,
+            FollowerStatus status) {
         this.source = source;
         this.target = target;
-        this.host = source.host();
+        this.platform = source.platform();
         this.backup = backup;
         this.work = work;
         this.status = status;
@@ -107,7 +112,7 @@ public final class Follower {
     public boolean run() {
         End end = attempt();
         for (; end == End.NOT_YET; end = attempt()) {
-            host.sleep(RETRY_MILLIS);
+            platform.sleep(RETRY_MILLIS);
         }
         return end == End.PROMOTED;
     }
@@ -194,9 +199,9 @@ public final class Follower {
                 log.log("another follower or a switch imports; standing by");
             }
             other = state;
-            otherMillis = host.steadyMillis();
+            otherMillis = platform.steadyMillis();
         }
-        return host.steadyMillis() - otherMillis > TAKE_OVER_MILLIS;
+        return platform.steadyMillis() - otherMillis > TAKE_OVER_MILLIS;
     }
 
     /** Runs one epoch. Returns false if no further one can succeed. */

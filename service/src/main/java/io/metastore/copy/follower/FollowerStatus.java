@@ -7,7 +7,7 @@ import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.copy.Age;
 import io.metastore.copy.AgentLog;
 import io.metastore.copy.Health;
-import io.metastore.copy.Host;
+import io.metastore.copy.Platform;
 import io.metastore.text.ByteSize;
 import io.metastore.text.ControlCharacters;
 import io.metastore.text.ExplainedFailure;
@@ -38,19 +38,19 @@ public final class FollowerStatus implements Health, Epoch.Observer {
     /** What the standby has not been told of its other tenants yet. */
     final AtomicReference<@Nullable FollowedTenants> tenants = new AtomicReference<>();
 
-    private final Host host;
+    private final Platform platform;
     private volatile StandbyStatusResponse standby = StandbyStatusResponse.getDefaultInstance();
     private volatile long progressMillis;
 
     /** The most that the standby has had, in bytes of its first copy and in revisions. */
     private final LongAccumulator reached = new LongAccumulator(Math::max, 0);
 
-    public FollowerStatus(Host host, AgentLog log, long spoolBytesMax) {
-        this.host = host;
+    public FollowerStatus(Platform platform, AgentLog log, long spoolBytesMax) {
+        this.platform = platform;
         this.log = log;
         this.spoolBytesMax = spoolBytesMax;
-        this.lag = new Age(host);
-        this.progressMillis = host.steadyMillis();
+        this.lag = new Age(platform);
+        this.progressMillis = platform.steadyMillis();
     }
 
     /** How far the first copy has come. */
@@ -100,8 +100,8 @@ public final class FollowerStatus implements Health, Epoch.Observer {
     public void confirmed(StandbyStatusResponse status) {
         seen(status);
         if (status.getState().getMode() == Mode.LOADING
-                && host.steadyMillis() - progressMillis > PROGRESS_MILLIS) {
-            progressMillis = host.steadyMillis();
+                && platform.steadyMillis() - progressMillis > PROGRESS_MILLIS) {
+            progressMillis = platform.steadyMillis();
             log.log(loaded(status.getState()));
         }
     }

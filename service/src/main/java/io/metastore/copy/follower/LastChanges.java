@@ -5,7 +5,7 @@ import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.api.tenant.ListRepeatableWritesResponse;
 import io.metastore.api.tenant.RepeatableWrite;
 import io.metastore.copy.AgentLog;
-import io.metastore.copy.Site;
+import io.metastore.copy.ClusterClient;
 import io.metastore.copy.feed.Feed;
 import io.metastore.copy.feed.FeedBreak;
 import io.metastore.copy.feed.PastEvents;
@@ -19,15 +19,16 @@ import java.nio.file.Path;
 
 /** Copies what a standby lacks at the end of a switch. Any failure ends it. Used by one thread. */
 public final class LastChanges implements AutoCloseable {
-    private final Site source;
-    private final Site target;
+    private final ClusterClient source;
+    private final ClusterClient target;
     private final Epoch epoch;
     private final Feed feed;
     private long marks;
     private boolean hasUsers;
 
     /** Takes over from the follower, unless the standby has changed since it had this status. */
-    public LastChanges(Site source, Site target, StandbyStatusResponse seen, Path work) {
+    public LastChanges(
+            ClusterClient source, ClusterClient target, StandbyStatusResponse seen, Path work) {
         // The copies below begin with the member that responds to this.
         var unused = source.alarms();
         this.source = source.acceptingStandby();

@@ -3,7 +3,7 @@ package io.metastore.copy.follower;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
-import io.metastore.copy.Site;
+import io.metastore.copy.ClusterClient;
 import io.metastore.copy.feed.Feed;
 import io.metastore.text.ExplainedFailure;
 
@@ -23,7 +23,7 @@ final class Pairing {
     private Pairing() {}
 
     /** The status of a cluster that can be a standby. */
-    static StandbyStatusResponse standbyAt(Site target) {
+    static StandbyStatusResponse standbyAt(ClusterClient target) {
         StandbyStatusResponse seen = target.statusUnlessEtcd();
         if (seen == null) {
             throw new Mismatch(target + " is etcd, which cannot be a standby. " + FLAGS);
@@ -37,7 +37,7 @@ final class Pairing {
     }
 
     /** Returns the ID of the source, if it is a primary that the target may follow. */
-    static long primaryOf(Site source, Site target, StandbyStatusResponse seen) {
+    static long primaryOf(ClusterClient source, ClusterClient target, StandbyStatusResponse seen) {
         StandbyState state = seen.getState();
         if (state.getMode() == Mode.PRIMARY && (state.getEpoch() != 0 || seen.getRevision() > 1)) {
             throw used(source, target, seen);
@@ -71,7 +71,8 @@ final class Pairing {
     }
 
     /** Only a former primary is to be emptied. Any other one may be in production. */
-    private static Mismatch used(Site source, Site target, StandbyStatusResponse seen) {
+    private static Mismatch used(
+            ClusterClient source, ClusterClient target, StandbyStatusResponse seen) {
         String remedy = "Are the flags swapped? " + FLAGS;
         try {
             StandbyState theirs = source.state();

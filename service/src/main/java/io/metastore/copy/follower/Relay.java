@@ -4,8 +4,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.ExtensionRegistryLite;
 import io.metastore.api.admin.StandbyStatusResponse;
-import io.metastore.copy.Host;
-import io.metastore.copy.Site;
+import io.metastore.copy.ClusterClient;
+import io.metastore.copy.Platform;
 import io.metastore.copy.Spool;
 import io.metastore.copy.feed.Feed;
 import io.metastore.copy.feed.FeedBreak;
@@ -35,8 +35,8 @@ final class Relay implements AutoCloseable {
     private static final int BATCH_BYTES = 1 << 20;
     private static final int LARGE_BYTES = 4 << 20;
 
-    private final Site source;
-    private final Host host;
+    private final ClusterClient source;
+    private final Platform platform;
     private final FollowerStatus status;
     private final Path snapshot;
     private final Spool<Place> spool;
@@ -51,7 +51,7 @@ final class Relay implements AutoCloseable {
      * @param visited whether it has no thread, and reads only in {@link #fetch}
      */
     Relay(
-            Site source,
+            ClusterClient source,
             Position from,
             @Nullable StandbyStatusResponse standby,
             Path work,
@@ -59,13 +59,14 @@ final class Relay implements AutoCloseable {
             boolean visited)
             throws IOException {
         this.source = source.another();
-        this.host = source.host();
+        this.platform = source.platform();
         this.status = status;
         this.visited = visited;
         this.snapshot = work.resolve(UUID.randomUUID() + ".copy");
-        this.spool = new Spool<>(host, work, status.spoolBytesMax, status.spoolBytes);
+        this.spool = new Spool<>(platform, work, status.spoolBytesMax, status.spoolBytes);
         this.reader = new Reader(from, standby == null ? null : Users.version(standby), work);
-        this.thread = visited ? new CompletableFuture<>() : host.start("standby-feed", reader::run);
+        this.thread =
+                visited ? new CompletableFuture<>() : platform.start("standby-feed", reader::run);
         if (visited) {
             var unused = thread.whenComplete((end, failure) -> reader.feed.close());
         }
@@ -110,7 +111,7 @@ final class Relay implements AutoCloseable {
      * The snapshot for the first copy; null if it has not arrived in time. The caller deletes it.
      */
     @Nullable Path awaitSnapshot(long millis) {
-        return host.await(copy, millis) ? snapshot : null;
+        return platform.await(copy, millis) ? snapshot : null;
     }
 
     /** The revision of the source when it was last asked. */
@@ -121,7 +122,7 @@ final class Relay implements AutoCloseable {
     /** Throws if the feed has ended, even if the spool still has steps. */
     void check() throws FeedBreak {
         if (thread.isDone()) {
-            throw Host.result(thread);
+            throw Platform.result(thread);
         }
     }
 
@@ -198,7 +199,7 @@ final class Relay implements AutoCloseable {
                         throw e;
                     } catch (IOException | ExplainedFailure e) {
                         status.log.failed("follow", e);
-                        host.sleep(RETRY_MILLIS);
+                        platform.sleep(RETRY_MILLIS);
                     }
                 }
             }
@@ -225,7 +226,7 @@ final class Relay implements AutoCloseable {
                         status.log.failed(
                                 "read the changes",
                                 new ExplainedFailure("--spool-bytes is reached"));
-                        host.sleep(RETRY_MILLIS);
+                        platform.sleep(RETRY_MILLIS);
                     } else {
                         feed.poll();
                         sourceRevision = feed.clusterRevision();

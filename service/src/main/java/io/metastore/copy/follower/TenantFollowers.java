@@ -14,9 +14,9 @@ import io.metastore.api.tenant.TenantSettings;
 import io.metastore.api.tenant.TenantsGrpc;
 import io.metastore.continuous.Rolls;
 import io.metastore.copy.AgentLog;
+import io.metastore.copy.ClusterClient;
 import io.metastore.copy.EachTenant;
 import io.metastore.copy.Health;
-import io.metastore.copy.Site;
 import io.metastore.feed.TenantRoll;
 import io.metastore.text.ExplainedFailure;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ public final class TenantFollowers implements EachTenant.Work, AutoCloseable {
     private static final String REMEDY =
             "remove it from the standby with metastore tenant remove, and it is copied again";
 
-    private final Site target;
+    private final ClusterClient target;
     private final FollowerStatus own;
     private final Path work;
     private final @Nullable Function<String, Follower.Backup> backups;
@@ -54,7 +54,7 @@ public final class TenantFollowers implements EachTenant.Work, AutoCloseable {
      * @param backups the continuous backup of each tenant; null to follow none, and only to say so
      */
     public TenantFollowers(
-            Site target,
+            ClusterClient target,
             FollowerStatus own,
             Path work,
             @Nullable Function<String, Follower.Backup> backups) {
@@ -112,7 +112,7 @@ public final class TenantFollowers implements EachTenant.Work, AutoCloseable {
             if (first) {
                 own.log.log("going on for the other tenants");
             }
-            target.host().sleep(Epoch.PERIOD_MILLIS);
+            target.platform().sleep(Epoch.PERIOD_MILLIS);
         }
     }
 
@@ -127,10 +127,12 @@ public final class TenantFollowers implements EachTenant.Work, AutoCloseable {
     }
 
     @Override
-    public EachTenant.Job begin(String name, Site source, AgentLog log) {
+    public EachTenant.Job begin(String name, ClusterClient source, AgentLog log) {
         var standby =
                 new Standby(
-                        name, source, new FollowerStatus(source.host(), log, own.spoolBytesMax));
+                        name,
+                        source,
+                        new FollowerStatus(source.platform(), log, own.spoolBytesMax));
         standbys.add(standby);
         return standby;
     }
@@ -145,13 +147,13 @@ public final class TenantFollowers implements EachTenant.Work, AutoCloseable {
     /** Follows one tenant. */
     private final class Standby implements EachTenant.Job {
         private final String name;
-        private final Site source;
+        private final ClusterClient source;
         private final FollowerStatus status;
         private Follower follower;
         private @Nullable TenantSettings copied;
         private volatile @Nullable Idle idle;
 
-        Standby(String name, Site source, FollowerStatus status) {
+        Standby(String name, ClusterClient source, FollowerStatus status) {
             this.name = name;
             this.source = source;
             this.status = status;

@@ -10,7 +10,7 @@ import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantPlace;
-import io.metastore.copy.Site;
+import io.metastore.copy.ClusterClient;
 import io.metastore.pool.Survey;
 import io.metastore.pool.Survey.Claim;
 import io.metastore.text.ExplainedFailure;
@@ -69,7 +69,7 @@ public record Abort(Clusters pool, String name, boolean awaitsAddress, Consumer<
                     source.persist(() -> takeBack(source, copies, generation, targetGone));
             var back = new Claim(source.cluster, taken);
             pointBack(back, copies);
-            source.inside.host().sleep(awaitsAddress ? AWAIT_BACK_MILLIS : 0);
+            source.inside.platform().sleep(awaitsAddress ? AWAIT_BACK_MILLIS : 0);
             copies.forEach(this::discard);
             return back;
         } catch (ExplainedFailure e) {
@@ -140,7 +140,7 @@ public record Abort(Clusters pool, String name, boolean awaitsAddress, Consumer<
                             .formatted(target));
         }
         if (state.getYielded()) {
-            source.inside.changeMode(Site.change(Action.RESUME, status));
+            source.inside.changeMode(ClusterClient.change(Action.RESUME, status));
         } else if (state.getMode() != Mode.PRIMARY) {
             throw new Switch.GivenUp(
                     "it is a standby of %s; see metastore standby promote"
@@ -161,7 +161,7 @@ public record Abort(Clusters pool, String name, boolean awaitsAddress, Consumer<
                 throw new Switch.GivenUp(takenOver(copy.cluster()));
             }
             if (status.getState().getMode() != Mode.PRIMARY) {
-                target.inside.changeMode(Site.change(Action.CANCEL, status));
+                target.inside.changeMode(ClusterClient.change(Action.CANCEL, status));
             }
             // A snapshot keeps only the name of the cluster.
             return yielded.getPrimaryClusterId() == 0

@@ -1,6 +1,6 @@
 package io.metastore.copy.move;
 
-import io.metastore.copy.Site;
+import io.metastore.copy.ClusterClient;
 import io.metastore.pool.Survey;
 import java.io.IOException;
 import java.util.List;
@@ -11,7 +11,7 @@ public interface Clusters {
     Survey survey();
 
     /** The administrator's connection to one of them. The caller closes it. */
-    Site site(String cluster);
+    ClusterClient site(String cluster);
 
     /**
      * Makes host names lead to a cluster, or throws an {@code ExplainedFailure}.

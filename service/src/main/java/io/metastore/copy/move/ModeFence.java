@@ -3,7 +3,7 @@ package io.metastore.copy.move;
 import io.metastore.api.admin.ChangeModeRequest.Action;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyStatusResponse;
-import io.metastore.copy.Site;
+import io.metastore.copy.ClusterClient;
 import io.metastore.copy.feed.FeedBreak;
 import io.metastore.copy.follower.LastChanges;
 import java.io.IOException;
@@ -11,11 +11,11 @@ import java.util.List;
 
 /** Makes a MetaStore source the standby of the target. */
 public class ModeFence implements Fence {
-    private final Site source;
-    private final Site target;
+    private final ClusterClient source;
+    private final ClusterClient target;
     private final long targetId;
 
-    public ModeFence(Site source, Site target, long targetId) {
+    public ModeFence(ClusterClient source, ClusterClient target, long targetId) {
         this.source = source;
         this.target = target;
         this.targetId = targetId;
@@ -46,7 +46,7 @@ public class ModeFence implements Fence {
     /** Takes effect only if the source still has this status. */
     void close(StandbyStatusResponse seen) {
         source.changeMode(
-                Site.change(Action.YIELD, seen)
+                ClusterClient.change(Action.YIELD, seen)
                         .setPrimary(target.toString())
                         .setPrimaryClusterId(targetId));
     }
@@ -64,7 +64,7 @@ public class ModeFence implements Fence {
         // Also if the fence is open: a running switch may be about to close it.
         cancel.run();
         if (isClosed(seen.getState())) {
-            source.changeMode(Site.change(Action.RESUME, seen));
+            source.changeMode(ClusterClient.change(Action.RESUME, seen));
         }
         source.requirePrimary();
     }

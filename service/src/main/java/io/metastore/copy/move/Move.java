@@ -14,8 +14,8 @@ import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantPlace;
 import io.metastore.copy.AgentLog;
-import io.metastore.copy.Host;
-import io.metastore.copy.Site;
+import io.metastore.copy.ClusterClient;
+import io.metastore.copy.Platform;
 import io.metastore.copy.follower.Follower;
 import io.metastore.copy.follower.FollowerStatus;
 import io.metastore.pool.Survey;
@@ -219,12 +219,12 @@ public final class Move {
 
     /** Returns when the copy is close behind, and has been compared. */
     private void follow(TenantAt source, TenantAt target, Path work) {
-        Host host = source.inside.host();
-        var status = new FollowerStatus(host, log, SPOOL_BYTES);
-        Site from = source.inside.another();
-        Site to = target.inside.another();
+        Platform platform = source.inside.platform();
+        var status = new FollowerStatus(platform, log, SPOOL_BYTES);
+        ClusterClient from = source.inside.another();
+        ClusterClient to = target.inside.another();
         CompletableFuture<Boolean> follower =
-                host.start(
+                platform.start(
                         "follower",
                         () -> {
                             try (from;
@@ -234,8 +234,8 @@ public final class Move {
                         });
         try {
             while (!status.isReady() || !status.isImporting()) {
-                if (host.await(follower, POLL_MILLIS)) {
-                    throw Host.result(follower)
+                if (platform.await(follower, POLL_MILLIS)) {
+                    throw Platform.result(follower)
                             ? new Superseded()
                             : new ExplainedFailure(
                                     "the copy cannot catch up any more; repeat the command for a new one");

@@ -6,7 +6,7 @@ import io.metastore.api.tenant.ListRepeatableWritesResponse;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantLoad;
 import io.metastore.api.tenant.TenantPlace;
-import io.metastore.copy.Host;
+import io.metastore.copy.Platform;
 import io.metastore.copy.feed.FeedBreak;
 import io.metastore.copy.follower.LastChanges;
 import io.metastore.text.ExplainedFailure;
@@ -33,7 +33,7 @@ final class MoveFence extends ModeFence {
     private final TenantAt source;
     private final TenantAt target;
 
-    private final Host host;
+    private final Platform platform;
     private final Duration addressTimeout;
     private long nextWrite;
     private long waitedMillis;
@@ -57,7 +57,7 @@ final class MoveFence extends ModeFence {
 
         this.generation = generation;
         this.addressTimeout = addressTimeout;
-        host = source.inside.host();
+        platform = source.inside.platform();
     }
 
     @Override
@@ -67,7 +67,7 @@ final class MoveFence extends ModeFence {
 
     /** The time since the source began to send its clients away; 0 if it has not. */
     long pausedMillis() {
-        return closedMillis == 0 ? 0 : host.steadyMillis() - closedMillis;
+        return closedMillis == 0 ? 0 : platform.steadyMillis() - closedMillis;
     }
 
     @Override
@@ -81,12 +81,12 @@ final class MoveFence extends ModeFence {
             return;
         }
         var unused = target.place(seen, TenantPlace.ARRIVING, seen.getGeneration(), source.cluster);
-        long begunMillis = host.steadyMillis();
+        long begunMillis = platform.steadyMillis();
         long earlierMillis = waitedMillis;
         point(seen);
         for (String name : seen.getSettings().getHosts().getValuesList()) {
             for (String obstacle = target.knock(name); ; obstacle = target.knock(name)) {
-                waitedMillis = earlierMillis + host.steadyMillis() - begunMillis;
+                waitedMillis = earlierMillis + platform.steadyMillis() - begunMillis;
                 if (obstacle.isEmpty()) {
                     break;
                 }
@@ -95,7 +95,7 @@ final class MoveFence extends ModeFence {
                             "--address-timeout has passed, and %s does not lead to the cluster %s: %s"
                                     .formatted(name, target.cluster, obstacle));
                 }
-                host.sleep(KNOCK_MILLIS);
+                platform.sleep(KNOCK_MILLIS);
                 requireOwn(source.read(), seen);
                 copy.catchUp(check);
             }
@@ -132,7 +132,7 @@ final class MoveFence extends ModeFence {
     public void close() {
         TenantInfo copy = target.read();
         TenantInfo seen = requireOwn(source.read(), copy);
-        long begunMillis = host.steadyMillis();
+        long begunMillis = platform.steadyMillis();
         closedMillis = closedMillis == 0 ? begunMillis : closedMillis;
         TenantInfo leaving =
                 source.place(seen, TenantPlace.LEAVING, seen.getGeneration(), target.cluster);
@@ -149,7 +149,7 @@ final class MoveFence extends ModeFence {
             // An abort begins another epoch. So either this loop or the member sees one.
             epoch = source.inside.status();
             load = requireOwn(source.read(), copy).getLoad();
-        } while (waits(load, host.steadyMillis() - begunMillis));
+        } while (waits(load, platform.steadyMillis() - begunMillis));
         close(epoch);
     }
 
@@ -160,7 +160,7 @@ final class MoveFence extends ModeFence {
         if (!busy || millis > DRAIN_MILLIS_MAX) {
             return false;
         }
-        host.sleep(POLL_MILLIS);
+        platform.sleep(POLL_MILLIS);
         return true;
     }
 

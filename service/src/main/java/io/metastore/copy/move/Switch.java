@@ -5,8 +5,8 @@ import io.metastore.api.admin.ChangeModeRequest.Action;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
-import io.metastore.copy.Host;
-import io.metastore.copy.Site;
+import io.metastore.copy.ClusterClient;
+import io.metastore.copy.Platform;
 import io.metastore.copy.feed.FeedBreak;
 import io.metastore.copy.follower.Epoch;
 import io.metastore.copy.follower.ImportSender;
@@ -34,9 +34,9 @@ public final class Switch {
         }
     }
 
-    private final Site source;
-    private final Site target;
-    private final Host host;
+    private final ClusterClient source;
+    private final ClusterClient target;
+    private final Platform platform;
     private final long sourceId;
     private final long cancellations;
     private final Fence fence;
@@ -47,10 +47,10 @@ public final class Switch {
     /**
      * @param begun the state of the target when the command began
      */
-    public Switch(Site source, Site target, StandbyState begun, Fence fence) {
+    public Switch(ClusterClient source, ClusterClient target, StandbyState begun, Fence fence) {
         this.source = source;
         this.target = target;
-        this.host = source.host();
+        this.platform = source.platform();
         this.sourceId = begun.getPrimaryClusterId();
         this.cancellations = begun.getCancellations();
         this.fence = fence;
@@ -62,7 +62,7 @@ public final class Switch {
      * @throws GivenUp with the fence perhaps still closed
      */
     public StandbyStatusResponse run(Duration timeout, Path work) {
-        deadlineMillis = host.steadyMillis() + timeout.toMillis();
+        deadlineMillis = platform.steadyMillis() + timeout.toMillis();
         while (true) {
             try {
                 return attempt(timeout, work);
@@ -76,14 +76,14 @@ public final class Switch {
                     throw new GivenUp("another command has aborted it, or has removed the tenant");
                 }
                 checkTime();
-                host.sleep(RETRY_MILLIS);
+                platform.sleep(RETRY_MILLIS);
             }
         }
     }
 
     /** For how long writes have paused; empty if they have not. */
     public OptionalLong pausedMillis() {
-        return pausedSince.stream().map(since -> host.steadyMillis() - since).findFirst();
+        return pausedSince.stream().map(since -> platform.steadyMillis() - since).findFirst();
     }
 
     private StandbyStatusResponse attempt(Duration timeout, Path work)
@@ -105,8 +105,8 @@ public final class Switch {
             copy.catchUp(this::checkTime);
             fence.prepare(copy, this::checkTime);
             if (pausedSince.isEmpty()) {
-                pausedSince = OptionalLong.of(host.steadyMillis());
-                deadlineMillis = host.steadyMillis() + timeout.toMillis();
+                pausedSince = OptionalLong.of(platform.steadyMillis());
+                deadlineMillis = platform.steadyMillis() + timeout.toMillis();
             }
             fence.close();
             return promote(fence.awaitEnd(copy, this::checkTime));
@@ -129,11 +129,12 @@ public final class Switch {
     }
 
     private StandbyStatusResponse promote(StandbyStatusResponse all) {
-        return target.changeMode(Site.change(Action.PROMOTE, all).setRevision(all.getRevision()));
+        return target.changeMode(
+                ClusterClient.change(Action.PROMOTE, all).setRevision(all.getRevision()));
     }
 
     private void checkTime() {
-        if (host.steadyMillis() - fence.waitedMillis() > deadlineMillis) {
+        if (platform.steadyMillis() - fence.waitedMillis() > deadlineMillis) {
             throw new GivenUp("--timeout has passed: " + lastFailure);
         }
     }
@@ -144,7 +145,7 @@ public final class Switch {
                 () -> {
                     StandbyStatusResponse seen = target.status();
                     requireStandby(seen.getState());
-                    target.changeMode(Site.change(Action.CANCEL, seen));
+                    target.changeMode(ClusterClient.change(Action.CANCEL, seen));
                 });
     }
 }

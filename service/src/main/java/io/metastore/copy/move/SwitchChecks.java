@@ -8,7 +8,7 @@ import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.api.etcdserverpb.HashKVRequest;
 import io.metastore.api.etcdserverpb.HashKVResponse;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
-import io.metastore.copy.Site;
+import io.metastore.copy.ClusterClient;
 import io.metastore.copy.follower.Epoch;
 import io.metastore.text.ExplainedFailure;
 import java.util.List;
@@ -23,8 +23,8 @@ public final class SwitchChecks {
 
     private SwitchChecks() {}
 
-    public static void requireNoAlarm(Site source, Site target) {
-        for (Site site : List.of(source, target)) {
+    public static void requireNoAlarm(ClusterClient source, ClusterClient target) {
+        for (ClusterClient site : List.of(source, target)) {
             for (AlarmMember alarm : site.alarms()) {
                 // A switch is a way out of a full source.
                 if (site.equals(target) || alarm.getAlarm() == AlarmType.CORRUPT) {
@@ -39,7 +39,7 @@ public final class SwitchChecks {
      * Returns a revision at which both have the same hash. That depends on the compact revision,
      * which reaches the standby a moment later.
      */
-    public static long equalRevision(Site source, Site standby) {
+    public static long equalRevision(ClusterClient source, ClusterClient standby) {
         for (int attempt = 0; attempt < HASH_ATTEMPTS; attempt++) {
             StandbyStatusResponse target = standby.status();
             // At the compact revision itself, the versions of etcd answer differently.
@@ -61,14 +61,14 @@ public final class SwitchChecks {
                 }
                 return target.getRevision();
             }
-            source.host().sleep(Epoch.PERIOD_MILLIS);
+            source.platform().sleep(Epoch.PERIOD_MILLIS);
         }
         throw new ExplainedFailure(
                 "the hashes cannot be compared, because the clusters have not compacted the same revisions. Is metastore standby follow running?");
     }
 
     /** Null if the member does not have the revision. */
-    private static @Nullable HashKVResponse hash(Site site, long revision) {
+    private static @Nullable HashKVResponse hash(ClusterClient site, long revision) {
         site.avoidLeader();
         var request = HashKVRequest.newBuilder().setRevision(revision).build();
         return site.<Optional<HashKVResponse>>repeat(

@@ -12,7 +12,7 @@ import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantPlace;
 import io.metastore.api.tenant.TenantSettings;
 import io.metastore.api.tenant.TenantsGrpc;
-import io.metastore.copy.Site;
+import io.metastore.copy.ClusterClient;
 import io.metastore.text.ExplainedFailure;
 import io.metastore.text.Reasons;
 import java.io.IOException;
@@ -29,10 +29,10 @@ final class TenantAt implements AutoCloseable {
     private static final long RETRY_MILLIS = 100;
 
     final String cluster;
-    final Site inside;
+    final ClusterClient inside;
     private final Clusters pool;
     private final String name;
-    private final Site site;
+    private final ClusterClient site;
 
     TenantAt(Clusters pool, String cluster, String name) {
         this.pool = pool;
@@ -129,7 +129,7 @@ final class TenantAt implements AutoCloseable {
         }
         if (TenantPhase.of(seen) == TenantPhase.LEAVING) {
             // Release 0.4.0 restores a source that had yielded as a primary.
-            inside.changeMode(Site.change(Action.YIELD, inside.status()).setPrimary(to));
+            inside.changeMode(ClusterClient.change(Action.YIELD, inside.status()).setPrimary(to));
         }
         var unused = place(seen, TenantPlace.GONE, seen.getGeneration(), to);
         return true;
@@ -165,17 +165,17 @@ final class TenantAt implements AutoCloseable {
 
     /** Repeats steps that begin by reading, until the cluster has a leader again. */
     <T> T persist(Supplier<T> steps) {
-        long endMillis = site.host().steadyMillis() + PERSIST_MILLIS;
+        long endMillis = site.platform().steadyMillis() + PERSIST_MILLIS;
         while (true) {
             try {
                 return steps.get();
             } catch (ExplainedFailure e) {
                 if (e instanceof Switch.GivenUp
                         || Status.fromThrowable(e).getCode() == Status.Code.NOT_FOUND
-                        || site.host().steadyMillis() > endMillis) {
+                        || site.platform().steadyMillis() > endMillis) {
                     throw e;
                 }
-                site.host().sleep(RETRY_MILLIS);
+                site.platform().sleep(RETRY_MILLIS);
             }
         }
     }

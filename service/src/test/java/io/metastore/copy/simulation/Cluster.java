@@ -17,7 +17,7 @@ import io.metastore.auth.AuthState;
 import io.metastore.command.Author;
 import io.metastore.command.Command;
 import io.metastore.command.LevelRaise;
-import io.metastore.copy.Site;
+import io.metastore.copy.ClusterClient;
 import io.metastore.engine.Snapshot;
 import io.metastore.level.Level;
 import io.metastore.standby.StandbyStore;
@@ -245,7 +245,7 @@ class Cluster {
     }
 
     /** All members, first without a user if {@code anonymous}, and as root. */
-    Site site(Machine machine, boolean anonymous) {
-        return new Site(machine, new Network(this, anonymous));
+    ClusterClient site(Machine machine, boolean anonymous) {
+        return new ClusterClient(machine, new Network(this, anonymous));
     }
 }

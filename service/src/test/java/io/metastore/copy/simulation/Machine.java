@@ -1,6 +1,6 @@
 package io.metastore.copy.simulation;
 
-import io.metastore.copy.Host;
+import io.metastore.copy.Platform;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -12,7 +12,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 
 /** Where an agent or a follower runs: a clock that may be wrong, a disk that may be full. */
-final class Machine implements Host {
+final class Machine implements Platform {
     static final long EPOCH_MILLIS = Instant.parse("2030-01-01T00:00:00Z").toEpochMilli();
 
     final World world;

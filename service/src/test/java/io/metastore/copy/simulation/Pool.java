@@ -16,8 +16,8 @@ import io.metastore.command.Command;
 import io.metastore.command.TenantChange.Action;
 import io.metastore.command.TenantRecord;
 import io.metastore.copy.AgentLog;
-import io.metastore.copy.Host;
-import io.metastore.copy.Site;
+import io.metastore.copy.ClusterClient;
+import io.metastore.copy.Platform;
 import io.metastore.copy.move.Abort;
 import io.metastore.copy.move.Clusters;
 import io.metastore.copy.move.Move;
@@ -289,7 +289,7 @@ final class Pool implements AutoCloseable {
             assertThat(world.await(end, 10 * Stage.MINUTE))
                     .as("%sthe command ends", Pool.this)
                     .isTrue();
-            return end.isCancelled() ? Optional.empty() : Host.result(end);
+            return end.isCancelled() ? Optional.empty() : Platform.result(end);
         }
 
         boolean hasEnded() {
@@ -304,7 +304,7 @@ final class Pool implements AutoCloseable {
         }
 
         @Override
-        public Site site(String cluster) {
+        public ClusterClient site(String cluster) {
             return clusters.get(cluster).site(machine, false);
         }
 

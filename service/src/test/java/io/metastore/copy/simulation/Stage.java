@@ -11,9 +11,9 @@ import io.metastore.continuous.LocationException;
 import io.metastore.continuous.PointSearch;
 import io.metastore.continuous.Replay;
 import io.metastore.continuous.RestorePoint;
+import io.metastore.copy.ClusterClient;
 import io.metastore.copy.EachTenant;
 import io.metastore.copy.Health;
-import io.metastore.copy.Site;
 import io.metastore.copy.agent.AgentSettings;
 import io.metastore.copy.agent.AgentStatus;
 import io.metastore.copy.agent.BackupAgent;
@@ -194,7 +194,7 @@ final class Stage implements AutoCloseable {
                 }
             }
             var status = new AgentStatus(machine, log, settings);
-            try (Site site = source.cluster.site(machine, false);
+            try (ClusterClient site = source.cluster.site(machine, false);
                     var tenants = new EachTenant(site, status, log, "metastore_backup_")) {
                 var backup = new BackupAgent(site, location, settings, status, work);
                 health = tenants;
@@ -231,8 +231,8 @@ final class Stage implements AutoCloseable {
             var status = new FollowerStatus(machine, log, settings.spoolBytes());
             Follower.Backup backup =
                     () -> followerHasBackup ? Location.open(bucket.remote(), key) : null;
-            try (Site from = source.cluster.site(machine, false);
-                    Site to = standby.site(machine, true);
+            try (ClusterClient from = source.cluster.site(machine, false);
+                    ClusterClient to = standby.site(machine, true);
                     var standbys = new TenantFollowers(to, status, work, this::backupOf);
                     var tenants = new EachTenant(from, status, log, "metastore_follower_")) {
                 health = tenants;

@@ -1,6 +1,6 @@
 package io.metastore.copy.simulation;
 
-import io.metastore.copy.Host;
+import io.metastore.copy.Platform;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
@@ -97,7 +97,7 @@ final class World {
         if (!event.isDone()) {
             long wait = self.waits;
             var unused = event.whenComplete((value, cause) -> self.wake(wait));
-            if (millis < Host.FOREVER / 2) {
+            if (millis < Platform.FOREVER / 2) {
                 after(Math.max(0, millis), () -> self.resume(wait));
             }
             passOn();

@@ -7,8 +7,8 @@ import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.copy.AgentLog;
+import io.metastore.copy.ClusterClient;
 import io.metastore.copy.Health;
-import io.metastore.copy.Site;
 import io.metastore.copy.StatusServer;
 import io.metastore.text.Reasons;
 import java.io.IOException;
@@ -45,8 +45,8 @@ public final class AgentOptions {
         return spoolBytes;
     }
 
-    public static AgentLog log(Site site, Console console) {
-        return new AgentLog(site.host(), line -> console.err().printf("%s%n", line).flush());
+    public static AgentLog log(ClusterClient site, Console console) {
+        return new AgentLog(site.platform(), line -> console.err().printf("%s%n", line).flush());
     }
 
     /** Null without {@code --listen-metrics-url}. */

@@ -2,19 +2,19 @@ package io.metastore.cli.tool.agent;
 
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.cli.tool.connection.MemberDialer;
-import io.metastore.copy.Site;
-import io.metastore.copy.SystemHost;
+import io.metastore.copy.ClusterClient;
+import io.metastore.copy.SystemPlatform;
 
 /** The clusters that the flags of a command name. */
 public final class Members {
     private Members() {}
 
     /** The cluster of {@code --endpoints}. */
-    public static Site site(ConnectionOptions options) {
+    public static ClusterClient site(ConnectionOptions options) {
         return site(MemberDialer.of(options));
     }
 
-    public static Site site(MemberDialer dialer) {
-        return new Site(new SystemHost(), dialer.checked());
+    public static ClusterClient site(MemberDialer dialer) {
+        return new ClusterClient(new SystemPlatform(), dialer.checked());
     }
 }

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /** A snapshot in a file. */
-record FilePlace(Path file) implements SnapshotPlace {
+public record FilePlace(Path file) implements SnapshotPlace {
     @Override
     public boolean isTaken(boolean force) {
         return Files.exists(file) && (!force || Files.isDirectory(file));

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Options for the place of a backup, and for its key. */
 public final class LocationOptions {
-    static final String DESCRIPTION = "A location is a directory or s3://bucket/prefix.";
+    public static final String DESCRIPTION = "A location is a directory or s3://bucket/prefix.";
 
     /** The work of a command. */
     @FunctionalInterface
@@ -76,12 +76,12 @@ public final class LocationOptions {
         return ObjectStore.open(new StoreSettings(endpoint, flags.orNull("s3-region"), pathStyle));
     }
 
-    boolean hasKey() {
+    public boolean hasKey() {
         return keyFile != null;
     }
 
     /** Whether a name in S3 has failed as that of a snapshot because it is a location. */
-    boolean explains(String name, RuntimeException failure) {
+    public boolean explains(String name, RuntimeException failure) {
         boolean noObject =
                 failure instanceof ToolUsageException
                         || (failure.getCause() instanceof ObjectStoreException e && e.isMissing());
@@ -138,7 +138,7 @@ public final class LocationOptions {
     }
 
     /** Says that a command without {@code --tenant} leaves the others out. */
-    void noteOtherTenants(String location, Console console) {
+    public void noteOtherTenants(String location, Console console) {
         Set<String> others = otherTenants(location).keySet();
         if (!others.isEmpty()) {
             console.error(
@@ -148,19 +148,20 @@ public final class LocationOptions {
     }
 
     /** The tenants that a location knows besides "default". Empty if one tenant is wanted. */
-    SortedMap<String, TenantLocations.State> otherTenants(String location) {
+    public SortedMap<String, TenantLocations.State> otherTenants(String location) {
         return tenant.isEmpty()
                 ? use(location, (shelf, key) -> TenantLocations.in(shelf))
                 : new TreeMap<>();
     }
 
     /** The same, more slowly, for commands that must miss none. */
-    SortedMap<String, TenantLocations.State> otherTenants(Catalog catalog) throws IOException {
+    public SortedMap<String, TenantLocations.State> otherTenants(Catalog catalog)
+            throws IOException {
         return tenant.isEmpty() ? TenantLocations.in(catalog) : new TreeMap<>();
     }
 
     /** The part of a snapshot that is wanted. It has been closed if this fails. */
-    BackupReader ofTenant(BackupReader snapshot) {
+    public BackupReader ofTenant(BackupReader snapshot) {
         if (tenant.isEmpty()) {
             return snapshot;
         }

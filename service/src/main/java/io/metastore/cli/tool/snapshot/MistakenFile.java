@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Recognizes what people take for a snapshot, and says what to do with it. */
-final class MistakenFile {
+public final class MistakenFile {
     private static final int HEAD_BYTES = 512;
 
     /** A snapshot begins with the number of its first page. */
@@ -55,7 +55,7 @@ final class MistakenFile {
     private MistakenFile() {}
 
     /** Whether a directory is the location of a continuous backup, which may have lost a file. */
-    static boolean isLocation(Path directory) {
+    public static boolean isLocation(Path directory) {
         return Files.isDirectory(directory.resolve("segments"))
                 || Files.isRegularFile(directory.resolve(Location.FORMAT));
     }
@@ -65,7 +65,7 @@ final class MistakenFile {
      *
      * @param name of the file or of the object that it is a copy of, as the user has given it
      */
-    static void refuseAsSnapshot(Path file, String name) {
+    public static void refuseAsSnapshot(Path file, String name) {
         String head = head(file);
         if (head.isEmpty() || head.startsWith(SNAPSHOT)) {
             return;
@@ -97,7 +97,7 @@ final class MistakenFile {
     }
 
     /** Fails if the name is that of a base or a segment inside a location. */
-    static void refuseAsLocation(String name) {
+    public static void refuseAsLocation(String name) {
         Matcher inside = IN_LOCATION.matcher(full(name));
         if (inside.matches()) {
             throw partOf(inside.group(1), name);

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /** The location of a snapshot: a file or an object in S3. Used by one thread. */
-sealed interface SnapshotPlace extends AutoCloseable permits FilePlace, ObjectPlace {
+public sealed interface SnapshotPlace extends AutoCloseable permits FilePlace, ObjectPlace {
     /**
      * Parses a location.
      *

@@ -25,7 +25,7 @@ import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.cli.tool.transfer.ReceivedSnapshot;
 import io.metastore.cli.tool.transfer.SnapshotTarget;
 import io.metastore.continuous.BackupKey;
-import io.metastore.copy.Site;
+import io.metastore.copy.ClusterClient;
 import io.metastore.s3.ObjectStoreException;
 import io.metastore.text.Reasons;
 import java.io.IOException;
@@ -105,7 +105,7 @@ public final class SnapshotSaveCommand {
                             .filter(
                                     tenant ->
                                             tenant.getMode().equals("loading")
-                                                    && Site.isResident(tenant))
+                                                    && ClusterClient.isResident(tenant))
                             .map(TenantInfo::getName)
                             .toList();
             if (!names.isEmpty()) {

@@ -9,14 +9,14 @@ import java.io.UncheckedIOException;
 import java.util.function.UnaryOperator;
 
 /** Reads snapshots and explains errors to users. */
-final class SnapshotSource {
+public final class SnapshotSource {
     private static final String OURS = "io.metastore.";
 
     private SnapshotSource() {}
 
     /** An operation on the location of a snapshot. */
     @FunctionalInterface
-    interface Use<T> {
+    public interface Use<T> {
         T of(SnapshotPlace place) throws IOException;
     }
 
@@ -25,7 +25,7 @@ final class SnapshotSource {
      *
      * @param doing start of the message for file errors, such as "cannot create x"
      */
-    static <T> T read(SnapshotPlace named, String doing, Use<T> use) {
+    public static <T> T read(SnapshotPlace named, String doing, Use<T> use) {
         try (SnapshotPlace place = named) {
             try {
                 return use.of(place);

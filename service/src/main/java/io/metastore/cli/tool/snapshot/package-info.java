@@ -1,4 +1,4 @@
-/** The command {@code snapshot}: saves backups to files or S3, and restores them. */
+/** The command {@code snapshot}: saves snapshots to files or S3, and reads them. */
 @NullMarked
 package io.metastore.cli.tool.snapshot;
 

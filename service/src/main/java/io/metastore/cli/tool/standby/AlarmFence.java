@@ -16,7 +16,7 @@ import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.agent.Members;
-import io.metastore.copy.Site;
+import io.metastore.copy.ClusterClient;
 import io.metastore.copy.feed.FeedBreak;
 import io.metastore.copy.feed.Users;
 import io.metastore.copy.follower.LastChanges;
@@ -112,7 +112,7 @@ final class AlarmFence implements Fence {
                                         .formatted(String.join(", ", unseen))));
     }
 
-    private static List<Member> members(Site etcd) {
+    private static List<Member> members(ClusterClient etcd) {
         return etcd.call(ClusterGrpc.getMemberListMethod(), MemberListRequest.getDefaultInstance())
                 .getMembersList();
     }
@@ -184,14 +184,14 @@ final class AlarmFence implements Fence {
         return corrupt(sites.source());
     }
 
-    private static List<Long> corrupt(Site site) {
+    private static List<Long> corrupt(ClusterClient site) {
         Predicate<AlarmMember> isCorrupt = alarm -> alarm.getAlarm() == AlarmType.CORRUPT;
         return site.alarms().stream().filter(isCorrupt).map(AlarmMember::getMemberID).toList();
     }
 
     @Override
     public void close() {
-        Site etcd = sites.source();
+        ClusterClient etcd = sites.source();
         if (unguardedUsers == null && etcd.memberStatus().getVersion().startsWith("3.5.")) {
             AuthStatusResponse users =
                     etcd.call(
@@ -220,13 +220,13 @@ final class AlarmFence implements Fence {
             throws FeedBreak, IOException {
         StandbyStatusResponse all = copy.catchUp(check);
         requireSameUsers(all);
-        var seal = Site.change(Action.SEAL, all).setRevision(all.getRevision());
+        var seal = ClusterClient.change(Action.SEAL, all).setRevision(all.getRevision());
         long sealedAfter = sites.target().changeMode(seal).getState().getSequence();
         announce();
         boolean copying = true;
         for (long start = System.nanoTime() - waitedNanos;
                 ;
-                sites.source().host().sleep(POLL_MILLIS)) {
+                sites.source().platform().sleep(POLL_MILLIS)) {
             List<Probe> probes = members.stream().map(this::probe).toList();
             if (probes.stream().anyMatch(each -> each.header().getRevision() > all.getRevision())) {
                 throw new Switch.GivenUp(WRITTEN);
@@ -323,7 +323,7 @@ final class AlarmFence implements Fence {
     }
 
     /** Disarms the alarms of switches, whose targets are no members. */
-    static void openWithoutTarget(Site etcd) {
+    static void openWithoutTarget(ClusterClient etcd) {
         List<Long> own = members(etcd).stream().map(Member::getID).toList();
         for (long id : corrupt(etcd)) {
             if (!own.contains(id)) {
@@ -336,7 +336,7 @@ final class AlarmFence implements Fence {
     }
 
     /** Whether the alarm of a switch, or another one, blocks its writes. */
-    static boolean isBlocked(Site etcd) {
+    static boolean isBlocked(ClusterClient etcd) {
         return !corrupt(etcd).isEmpty();
     }
 }

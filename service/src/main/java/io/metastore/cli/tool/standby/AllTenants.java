@@ -10,7 +10,7 @@ import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.connection.ConnectionOptions;
-import io.metastore.copy.Site;
+import io.metastore.copy.ClusterClient;
 import io.metastore.text.ExplainedFailure;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -50,7 +50,7 @@ final class AllTenants {
     }
 
     /** The tenants besides "default". Those in a move belong to {@code tenant move}. */
-    static List<String> of(Site cluster, Console console) {
+    static List<String> of(ClusterClient cluster, Console console) {
         Map<Boolean, List<String>> names =
                 TenantFacts.residents(cluster.listing(true)).stream()
                         .collect(
@@ -64,7 +64,7 @@ final class AllTenants {
 
     /** Names the tenants that a command without the flag leaves out. */
     static void noteLeftOut(
-            Site cluster,
+            ClusterClient cluster,
             ConnectionOptions options,
             Console console,
             Predicate<TenantInfo> concerned) {

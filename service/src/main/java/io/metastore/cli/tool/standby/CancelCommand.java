@@ -12,7 +12,7 @@ import io.metastore.cli.tool.agent.Members;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.cli.tool.snapshot.WorkOption;
 import io.metastore.continuous.WorkDirectory;
-import io.metastore.copy.Site;
+import io.metastore.copy.ClusterClient;
 import io.metastore.copy.follower.FirstCopy;
 import io.metastore.copy.follower.ImportSender;
 import io.metastore.text.Reasons;
@@ -34,7 +34,7 @@ final class CancelCommand {
     private static int run(Invocation call) {
         Arguments flags = call.arguments();
 
-        try (Site site = Members.site(ConnectionOptions.of(flags));
+        try (ClusterClient site = Members.site(ConnectionOptions.of(flags));
                 WorkDirectory directory = WorkOption.open(flags)) {
             StandbyStatusResponse seen = site.status();
             if (seen.getState().getMode() == Mode.PRIMARY) {

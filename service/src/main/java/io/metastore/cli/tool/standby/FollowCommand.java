@@ -79,7 +79,7 @@ Exits with 0 after a promotion, and with 3 if revisions are missing for good."""
                 WorkDirectory directory = WorkOption.open(flags);
                 var unused = new ExitHook(directory::close)) {
             AgentLog log = AgentOptions.log(sites.source(), call.console());
-            var status = new FollowerStatus(sites.source().host(), log, spoolBytes);
+            var status = new FollowerStatus(sites.source().platform(), log, spoolBytes);
             Function<String, Follower.Backup> backups =
                     tenant -> backup(new LocationOptions(flags, tenant), shelf);
             try (var standbys =

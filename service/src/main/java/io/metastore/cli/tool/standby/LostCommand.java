@@ -21,7 +21,7 @@ import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
-import io.metastore.copy.Site;
+import io.metastore.copy.ClusterClient;
 import io.metastore.copy.feed.PastEvents;
 import io.metastore.copy.follower.Promotions;
 import io.metastore.text.ControlCharacters;
@@ -115,7 +115,7 @@ final class LostCommand {
         if (after < 0) {
             throw new ToolUsageException("--after-revision must be positive");
         }
-        Site old = sites.source();
+        ClusterClient old = sites.source();
         ResponseHeader now = old.memberStatus().getHeader();
         long common = after > 0 ? after : promotedAt(sites, now.getClusterId());
         if (after > 0 && isSuccessor(old)) {
@@ -162,7 +162,7 @@ final class LostCommand {
         err.printf("%s%s%n", tenant.isEmpty() ? "" : "tenant " + tenant + ": ", line).flush();
     }
 
-    private boolean isSuccessor(Site site) {
+    private boolean isSuccessor(ClusterClient site) {
         Promotion promotion = site.state().getPromotion();
         return promotion.getForced() && promotion.getRevision() == after;
     }
@@ -212,7 +212,8 @@ final class LostCommand {
             var span =
                     RangeRequest.newBuilder()
                             .setKey(page.get(0).getKey())
-                            .setRangeEnd(page.get(page.size() - 1).getKey().concat(Site.ALL))
+                            .setRangeEnd(
+                                    page.get(page.size() - 1).getKey().concat(ClusterClient.ALL))
                             .setKeysOnly(true)
                             .setSerializable(true)
                             .setMaxCreateRevision(common);
@@ -238,7 +239,7 @@ final class LostCommand {
     }
 
     /** The present keys show what has changed, even if the history is gone. */
-    private void printKeys(Site old, long common, long last) {
+    private void printKeys(ClusterClient old, long common, long last) {
         var at = RangeRequest.newBuilder().setRevision(last).setSerializable(true);
         for (List<KeyValue> page = page(old, last, ByteString.EMPTY);
                 !page.isEmpty();
@@ -254,19 +255,19 @@ final class LostCommand {
     }
 
     /** The next keys, without their values. */
-    private static List<KeyValue> page(Site site, long revision, ByteString after) {
+    private static List<KeyValue> page(ClusterClient site, long revision, ByteString after) {
         var request =
                 RangeRequest.newBuilder()
                         .setRevision(revision)
                         .setSerializable(true)
-                        .setKey(after.concat(Site.ALL))
-                        .setRangeEnd(Site.ALL)
+                        .setKey(after.concat(ClusterClient.ALL))
+                        .setRangeEnd(ClusterClient.ALL)
                         .setKeysOnly(true)
                         .setLimit(PAGE_KEYS);
         return range(site, request.build()).getKvsList();
     }
 
-    private static RangeResponse range(Site site, RangeRequest request) {
+    private static RangeResponse range(ClusterClient site, RangeRequest request) {
         return site.call(KVGrpc.getRangeMethod(), request);
     }
 }

@@ -19,8 +19,8 @@ import io.metastore.cli.tool.tenant.TenantCommands;
 import io.metastore.cli.tool.tenant.TenantText;
 import io.metastore.continuous.WorkDirectory;
 import io.metastore.copy.AgentLog;
-import io.metastore.copy.Site;
-import io.metastore.copy.SystemHost;
+import io.metastore.copy.ClusterClient;
+import io.metastore.copy.SystemPlatform;
 import io.metastore.copy.move.Abort;
 import io.metastore.copy.move.Blocked;
 import io.metastore.copy.move.Clusters;
@@ -142,7 +142,7 @@ public final class MoveCommand implements Clusters {
                         flags.duration("timeout"),
                         flags.duration("address-timeout"),
                         flags.isOn("await-address"));
-        var log = new AgentLog(new SystemHost(), call::note);
+        var log = new AgentLog(new SystemPlatform(), call::note);
         try (WorkDirectory work = WorkOption.open(flags);
                 var reminder = new ExitHook(() -> interrupted(name, work))) {
             return new Move(this, name, settings, log, this::warn)
@@ -187,7 +187,7 @@ public final class MoveCommand implements Clusters {
     }
 
     private boolean hasLevelOfTokens(String cluster) {
-        try (Site site = site(cluster)) {
+        try (ClusterClient site = site(cluster)) {
             return site.status().getTakesTokens();
         }
     }
@@ -217,7 +217,7 @@ public final class MoveCommand implements Clusters {
     }
 
     @Override
-    public Site site(String cluster) {
+    public ClusterClient site(String cluster) {
         return Members.site(pool.options(cluster));
     }
 

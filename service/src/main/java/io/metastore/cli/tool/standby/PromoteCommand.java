@@ -18,7 +18,7 @@ import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.agent.Members;
 import io.metastore.cli.tool.connection.ConnectionOptions;
-import io.metastore.copy.Site;
+import io.metastore.copy.ClusterClient;
 import io.metastore.text.ExplainedFailure;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -77,8 +77,8 @@ final class PromoteCommand {
         var cluster = ConnectionOptions.of(flags);
         Console console = context.console();
         boolean all = AllTenants.areWanted(flags);
-        try (Site site = Members.site(cluster);
-                Site shared = site.sharing()) {
+        try (ClusterClient site = Members.site(cluster);
+                ClusterClient shared = site.sharing()) {
             if (!all) {
                 AllTenants.noteLeftOut(
                         shared, cluster, console, tenant -> !TenantFacts.isPrimary(tenant));
@@ -107,7 +107,7 @@ final class PromoteCommand {
     }
 
     /** The tenants of the old primary that are still to be restored. If none is, the list ends. */
-    private List<String> settleMissing(Site site) {
+    private List<String> settleMissing(ClusterClient site) {
         StandbyStatusResponse status = site.status();
         List<String> missing = new ArrayList<>(status.getState().getTenants().getMissingList());
         if (!missing.isEmpty()) {
@@ -116,14 +116,14 @@ final class PromoteCommand {
                     .filter(tenant -> tenant.getEpoch() != 0)
                     .forEach(tenant -> missing.remove(tenant.getName()));
             if (missing.isEmpty() || flags.isOn("forget-missing")) {
-                var unused = site.changeMode(Site.change(Action.FORGET_MISSING, status));
+                var unused = site.changeMode(ClusterClient.change(Action.FORGET_MISSING, status));
                 missing.clear();
             }
         }
         return missing;
     }
 
-    private int promote(Site site, ConnectionOptions cluster, Console console)
+    private int promote(ClusterClient site, ConnectionOptions cluster, Console console)
             throws InterruptedException {
         StandbyStatusResponse before = silent(site);
         if (before.getState().getMode() == Mode.PRIMARY) {
@@ -145,7 +145,8 @@ final class PromoteCommand {
             requireNoPrimary(cluster, before.getState());
         }
         ChangeModeRequest.Builder promotion =
-                Site.change(Action.FORCE_PROMOTE, before).setAllowTwoPrimaries(twoPrimaries);
+                ClusterClient.change(Action.FORCE_PROMOTE, before)
+                        .setAllowTwoPrimaries(twoPrimaries);
         StandbyStatusResponse after = site.changeMode(promotion);
         String old = after.getState().getPrimary();
         console.print(
@@ -167,7 +168,7 @@ final class PromoteCommand {
         return ExitCode.OK;
     }
 
-    private StandbyStatusResponse silent(Site site) throws InterruptedException {
+    private StandbyStatusResponse silent(ClusterClient site) throws InterruptedException {
         for (long start = System.nanoTime(); ; Thread.sleep(100)) {
             StandbyStatusResponse status = site.status();
             if (twoPrimaries

@@ -9,7 +9,7 @@ import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.agent.Members;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.cli.tool.connection.MemberDialer;
-import io.metastore.copy.Site;
+import io.metastore.copy.ClusterClient;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,7 +20,8 @@ import java.util.TreeSet;
  * @param from the flags of the source
  * @param to those of the target
  */
-record Sites(Site source, Site target, ConnectionOptions from, ConnectionOptions to)
+record Sites(
+        ClusterClient source, ClusterClient target, ConnectionOptions from, ConnectionOptions to)
         implements AutoCloseable {
     static Sites of(Arguments flags) {
         var given = ConnectionOptions.of(flags.isGiven("to") ? flags.without("pool") : flags);
@@ -69,7 +70,7 @@ record Sites(Site source, Site target, ConnectionOptions from, ConnectionOptions
                 left);
     }
 
-    private static List<String> names(Site cluster, boolean primaries) {
+    private static List<String> names(ClusterClient cluster, boolean primaries) {
         return cluster.tenants().stream()
                 .filter(tenant -> TenantFacts.isPrimary(tenant) == primaries)
                 .map(TenantInfo::getName)
@@ -77,7 +78,8 @@ record Sites(Site source, Site target, ConnectionOptions from, ConnectionOptions
     }
 
     private static Sites of(ConnectionOptions from, ConnectionOptions to) {
-        Site standby = Members.site(new MemberDialer(List.of(to, to.withUserOf(from)), "--"));
+        ClusterClient standby =
+                Members.site(new MemberDialer(List.of(to, to.withUserOf(from)), "--"));
         // A standby has the users of its primary, from the first copy on.
         return new Sites(
                 Members.site(new MemberDialer(List.of(from), "--from-")), standby, from, to);

@@ -13,7 +13,7 @@ import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.agent.Members;
 import io.metastore.cli.tool.connection.ConnectionFlags;
 import io.metastore.cli.tool.connection.ConnectionOptions;
-import io.metastore.copy.Site;
+import io.metastore.copy.ClusterClient;
 import io.metastore.text.ControlCharacters;
 import java.util.List;
 import java.util.Map;
@@ -66,8 +66,8 @@ public final class StandbyCommands {
         var options = ConnectionOptions.of(call.arguments());
         boolean all = AllTenants.areWanted(call.arguments());
         Form form = Form.of(call.arguments());
-        try (Site site = Members.site(options);
-                Site shared = site.sharing()) {
+        try (ClusterClient site = Members.site(options);
+                ClusterClient shared = site.sharing()) {
             StandbyStatusResponse status = site.status();
             Map<String, StandbyStatusResponse> tenants = new ConcurrentSkipListMap<>();
             int exitCode =

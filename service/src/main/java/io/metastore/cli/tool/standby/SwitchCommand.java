@@ -18,7 +18,7 @@ import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.snapshot.WorkOption;
 import io.metastore.continuous.WorkDirectory;
-import io.metastore.copy.Site;
+import io.metastore.copy.ClusterClient;
 import io.metastore.copy.follower.FollowerStatus;
 import io.metastore.copy.move.Blocked;
 import io.metastore.copy.move.Fence;
@@ -185,7 +185,7 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
         }
     }
 
-    private static boolean takesWrites(Site source) {
+    private static boolean takesWrites(ClusterClient source) {
         try {
             source.requirePrimary();
             return !AlarmFence.isBlocked(source);
@@ -194,13 +194,13 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
         }
     }
 
-    private int abortAlone(Site source) {
+    private int abortAlone(ClusterClient source) {
         try {
             StandbyStatusResponse status = source.statusUnlessEtcd();
             if (status == null) {
                 AlarmFence.openWithoutTarget(source);
             } else if (status.getState().getYielded()) {
-                source.changeMode(Site.change(Action.RESUME, status));
+                source.changeMode(ClusterClient.change(Action.RESUME, status));
             }
             source.requirePrimary();
         } catch (ExplainedFailure e) {

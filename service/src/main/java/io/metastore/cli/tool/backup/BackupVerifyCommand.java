@@ -1,4 +1,4 @@
-package io.metastore.cli.tool.snapshot;
+package io.metastore.cli.tool.backup;
 
 import com.google.common.collect.Maps;
 import io.metastore.api.TenantNames;
@@ -13,6 +13,8 @@ import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.JsonText;
 import io.metastore.cli.tool.TextTable;
 import io.metastore.cli.tool.ToolContext;
+import io.metastore.cli.tool.snapshot.LocationOptions;
+import io.metastore.cli.tool.snapshot.WorkOption;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.PointSearch;
 import io.metastore.continuous.RestorePoint;

@@ -1,4 +1,4 @@
-package io.metastore.cli.tool.snapshot;
+package io.metastore.cli.tool.backup;
 
 import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
@@ -14,6 +14,8 @@ import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.ToolFailure;
+import io.metastore.cli.tool.snapshot.LocationOptions;
+import io.metastore.cli.tool.snapshot.WorkOption;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.LocationException;
 import io.metastore.continuous.PointSearch;

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** This machine. */
-public final class SystemHost implements Host {
+public final class SystemPlatform implements Platform {
     @Override
     public long wallMillis() {
         return System.currentTimeMillis();

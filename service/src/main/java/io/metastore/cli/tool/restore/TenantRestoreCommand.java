@@ -1,4 +1,4 @@
-package io.metastore.cli.tool.snapshot;
+package io.metastore.cli.tool.restore;
 
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
@@ -28,7 +28,13 @@ import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.agent.Members;
+import io.metastore.cli.tool.backup.PointOptions;
+import io.metastore.cli.tool.backup.ReplayProgress;
 import io.metastore.cli.tool.connection.TenantCalls;
+import io.metastore.cli.tool.snapshot.LocationOptions;
+import io.metastore.cli.tool.snapshot.SnapshotPlace;
+import io.metastore.cli.tool.snapshot.SnapshotSource;
+import io.metastore.cli.tool.snapshot.WorkOption;
 import io.metastore.cli.tool.tenant.TenantCommands;
 import io.metastore.cli.tool.tenant.TenantText;
 import io.metastore.continuous.Catalog;
@@ -36,7 +42,7 @@ import io.metastore.continuous.Replay;
 import io.metastore.continuous.RestorePoint;
 import io.metastore.continuous.Rolls;
 import io.metastore.continuous.WorkDirectory;
-import io.metastore.copy.Site;
+import io.metastore.copy.ClusterClient;
 import io.metastore.copy.follower.FirstCopy;
 import io.metastore.copy.follower.Patience;
 import io.metastore.feed.RevisionJump;
@@ -168,7 +174,7 @@ public final class TenantRestoreCommand {
     /** Under another name, it stands beside the original, and must not take its clients. */
     private TenantInfo create() {
         // An older member would ignore the request to wait, and serve an empty tenant.
-        try (Site cluster = Members.site(TenantCommands.optionsOrNew(call))) {
+        try (ClusterClient cluster = Members.site(TenantCommands.optionsOrNew(call))) {
             var version =
                     cluster.call(AdminGrpc.getVersionMethod(), VersionRequest.newBuilder().build());
             if (version.getLevel() < Level.LEDGER.number()) {
@@ -260,7 +266,7 @@ public final class TenantRestoreCommand {
 
     /** A backup from before the first tenant looks like that of one tenant. */
     private void refuseDefault(Predicate<ResponseHeader> isOfThisCluster) {
-        try (Site cluster = Members.site(TenantCommands.optionsOrNew(call))) {
+        try (ClusterClient cluster = Members.site(TenantCommands.optionsOrNew(call))) {
             if (!sourceTenant.equals(TenantNames.DEFAULT)
                     && isOfThisCluster.test(cluster.memberStatus().getHeader())) {
                 throw new ToolFailure(
@@ -275,7 +281,8 @@ public final class TenantRestoreCommand {
         TenantInfo copy =
                 TenantCommands.send(call, tenants -> tenants.beginTenantRestore(begin)).getTenant();
         try (var unused = new ExitHook(() -> interrupted(copy))) {
-            try (Site target = Members.site(TenantCommands.options(call).inTenant(copy.getName()));
+            try (ClusterClient target =
+                            Members.site(TenantCommands.options(call).inTenant(copy.getName()));
                     Progress shown = call.context().progress("")) {
                 LongConsumer progress = bytes -> shown.at("loading:", bytes, base.bytes());
                 FirstCopy.load(target, base, new Patience(FAILURES_MAX), progress);

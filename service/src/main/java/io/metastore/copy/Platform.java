@@ -13,7 +13,7 @@ import java.util.concurrent.CompletionException;
  * The clocks, the threads and the local disk of an agent. A thread that has been cancelled gets a
  * {@link CancellationException} whenever it waits. Nobody may wait while holding a lock.
  */
-public interface Host {
+public interface Platform {
     /** As a timeout. */
     long FOREVER = Long.MAX_VALUE / 4;
 

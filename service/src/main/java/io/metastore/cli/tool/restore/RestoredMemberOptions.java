@@ -1,4 +1,4 @@
-package io.metastore.cli.tool.snapshot;
+package io.metastore.cli.tool.restore;
 
 import io.metastore.app.config.InitialMember;
 import io.metastore.cli.flags.Arguments;

@@ -1,4 +1,4 @@
-package io.metastore.cli.tool.snapshot;
+package io.metastore.cli.tool.backup;
 
 import com.google.common.collect.Maps;
 import io.metastore.cli.command.Command;
@@ -8,6 +8,7 @@ import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.JsonText;
 import io.metastore.cli.tool.TextTable;
+import io.metastore.cli.tool.snapshot.LocationOptions;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.RestorePoint;
 import io.metastore.continuous.TenantLocations;

@@ -1,12 +1,14 @@
-package io.metastore.cli.tool.snapshot;
+package io.metastore.cli.tool.restore;
 
 import io.metastore.backup.RestoreOptions;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.cli.tool.backup.PointOptions;
+import io.metastore.cli.tool.backup.ReplayProgress;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.ClusterPoint;
 import io.metastore.continuous.RestorePoint;
-import io.metastore.copy.SystemHost;
+import io.metastore.copy.SystemPlatform;
 import io.metastore.datadir.RestoredDirectory;
 import io.metastore.datadir.RestoredState;
 import io.metastore.feed.RevisionJump;
@@ -92,7 +94,7 @@ final class ContinuousRestore {
         if (!severalMembers || !first.hasTenants() || restMillis <= 0) {
             return first;
         }
-        new SystemHost().sleep(Math.min(restMillis, patience));
+        new SystemPlatform().sleep(Math.min(restMillis, patience));
         var second =
                 new ClusterPoint(Catalog.read(catalog.location()), point, wanted.chosen(), false);
         if (!second.time().equals(first.time())) {

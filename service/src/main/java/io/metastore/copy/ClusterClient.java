@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * ExplainedFailure}. The others throw a {@link StatusRuntimeException}, which the caller passes to
  * {@link #failed}. Used by one thread.
  */
-public final class Site implements AutoCloseable {
+public final class ClusterClient implements AutoCloseable {
     /** As the start or the end of a range, it stands for all keys. */
     public static final ByteString ALL = ByteString.copyFrom(new byte[1]);
 
@@ -53,7 +53,7 @@ public final class Site implements AutoCloseable {
     public static final RangeRequest CURRENT =
             RangeRequest.newBuilder().setKey(ALL).setCountOnly(true).build();
 
-    private final Host host;
+    private final Platform platform;
     private final Dialer dialer;
     private final Failover members;
     private boolean acceptsStandby;
@@ -62,18 +62,18 @@ public final class Site implements AutoCloseable {
     /** Whether it closes a {@link SharedDialer}. */
     private boolean ownsDialer;
 
-    public Site(Host host, Dialer dialer) {
-        this(host, dialer, new Failover(dialer, 0));
+    public ClusterClient(Platform platform, Dialer dialer) {
+        this(platform, dialer, new Failover(dialer, 0));
     }
 
-    private Site(Host host, Dialer dialer, Failover members) {
-        this.host = host;
+    private ClusterClient(Platform platform, Dialer dialer, Failover members) {
+        this.platform = platform;
         this.dialer = dialer;
         this.members = members;
     }
 
-    public Host host() {
-        return host;
+    public Platform platform() {
+        return platform;
     }
 
     public long timeoutMillis() {
@@ -81,8 +81,8 @@ public final class Site implements AutoCloseable {
     }
 
     /** The same cluster for another thread. It begins with the present member and user. */
-    public Site another() {
-        var other = new Site(host, dialer, members.another());
+    public ClusterClient another() {
+        var other = new ClusterClient(platform, dialer, members.another());
         other.acceptsStandby = acceptsStandby;
         other.tenant = tenant;
 
@@ -90,22 +90,22 @@ public final class Site implements AutoCloseable {
     }
 
     /** Like {@link #another}, and a standby answers like a primary. */
-    public Site acceptingStandby() {
-        Site other = another();
+    public ClusterClient acceptingStandby() {
+        ClusterClient other = another();
         other.acceptsStandby = true;
         return other;
     }
 
     /** The same cluster with connections that all its tenants share. Closing it closes them. */
-    public Site sharing() {
-        var shared = new Site(host, new SharedDialer(dialer));
+    public ClusterClient sharing() {
+        var shared = new ClusterClient(platform, new SharedDialer(dialer));
         shared.ownsDialer = true;
         return shared;
     }
 
     /** Like {@link #another}, in a tenant that the cluster has listed. */
-    public Site inTenant(String name) {
-        Site other = another();
+    public ClusterClient inTenant(String name) {
+        ClusterClient other = another();
         other.tenant = name;
         return other;
     }
@@ -113,7 +113,7 @@ public final class Site implements AutoCloseable {
     /** Does what a member does for only a few tenants at once. */
     public void inTurn(Runnable work) {
         if (dialer instanceof SharedDialer shared) {
-            shared.inTurn(host, work);
+            shared.inTurn(platform, work);
         } else {
             work.run();
         }
@@ -157,10 +157,10 @@ public final class Site implements AutoCloseable {
     }
 
     public <A> A await(CompletableFuture<A> response, long millis) {
-        if (!host.await(response, millis) && response.cancel(false)) {
+        if (!platform.await(response, millis) && response.cancel(false)) {
             throw Status.DEADLINE_EXCEEDED.asRuntimeException();
         }
-        return Host.result(response);
+        return Platform.result(response);
     }
 
     /** Sends a short request to the present member. */
@@ -275,7 +275,7 @@ public final class Site implements AutoCloseable {
 
     /** The tenants besides "default" whose data is here, without their certificates. */
     public List<TenantInfo> tenants() {
-        return listing(true).getTenantsList().stream().filter(Site::isResident).toList();
+        return listing(true).getTenantsList().stream().filter(ClusterClient::isResident).toList();
     }
 
     /** Whether it is a tenant with its data, and no copy of one. */

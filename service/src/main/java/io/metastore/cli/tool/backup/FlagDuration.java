@@ -1,4 +1,4 @@
-package io.metastore.cli.tool.snapshot;
+package io.metastore.cli.tool.backup;
 
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.tool.ToolUsageException;

@@ -1,4 +1,4 @@
-package io.metastore.cli.tool.snapshot;
+package io.metastore.cli.tool.backup;
 
 import io.metastore.cli.etcdctl.kv.Point;
 import io.metastore.cli.flags.Arguments;
@@ -25,11 +25,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Options that choose a moment of a continuous backup. */
-final class PointOptions {
+public final class PointOptions {
     private static final DateTimeFormatter SEEN =
             DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT);
 
-    static final List<Flag> FLAGS =
+    public static final List<Flag> FLAGS =
             List.of(
                     Flag.text(
                             "before",
@@ -52,7 +52,7 @@ final class PointOptions {
     private @Nullable Point given;
     private @Nullable Instant chosen;
 
-    PointOptions(Arguments flags) {
+    public PointOptions(Arguments flags) {
         before = flags.orNull("before");
         at = flags.orNull("at");
         rev = flags.orNull("rev", Long::valueOf);
@@ -62,27 +62,27 @@ final class PointOptions {
     }
 
     /** For a command that has read the point itself. */
-    PointOptions(Point point, long timeline) {
+    public PointOptions(Point point, long timeline) {
         this.given = point;
         this.timeline = timeline;
     }
 
     /** Says what the point lacks. */
-    void warn(String lack, Console console) {
+    public void warn(String lack, Console console) {
         warnings.add(lack);
         console.error("warning: " + lack);
     }
 
-    List<String> warnings() {
+    public List<String> warnings() {
         return warnings;
     }
 
     /** The time by which the point was found, if any. */
-    @Nullable Instant chosen() {
+    public @Nullable Instant chosen() {
         return chosen;
     }
 
-    boolean areGiven() {
+    public boolean areGiven() {
         return count() > 0 || timeline != 0;
     }
 
@@ -91,7 +91,7 @@ final class PointOptions {
     }
 
     /** Whether the options mean the same point whenever they are used. */
-    boolean areFixed() {
+    public boolean areFixed() {
         return revision != null
                 || rev != null
                 || Stream.of(time, before, at)
@@ -99,7 +99,7 @@ final class PointOptions {
     }
 
     /** Finds the point, and tells the user which one it is. */
-    RestorePoint find(Catalog catalog, Console console) throws IOException {
+    public RestorePoint find(Catalog catalog, Console console) throws IOException {
         if (count() > 1) {
             throw new ToolUsageException(
                     time != null && revision != null
@@ -137,7 +137,7 @@ final class PointOptions {
     }
 
     /** Options for the same point that do not depend on the clock, the zone or later timelines. */
-    String fixed(RestorePoint point) {
+    public String fixed(RestorePoint point) {
         Instant instant = areFixed() ? instant() : null;
         String target =
                 instant == null ? "--to-revision " + point.revision() : "--to-time " + instant;

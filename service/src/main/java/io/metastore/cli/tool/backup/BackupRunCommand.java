@@ -1,4 +1,4 @@
-package io.metastore.cli.tool.snapshot;
+package io.metastore.cli.tool.backup;
 
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
@@ -12,11 +12,13 @@ import io.metastore.cli.tool.agent.AgentOptions;
 import io.metastore.cli.tool.agent.Members;
 import io.metastore.cli.tool.connection.ConnectionFlags;
 import io.metastore.cli.tool.connection.ConnectionOptions;
+import io.metastore.cli.tool.snapshot.LocationOptions;
+import io.metastore.cli.tool.snapshot.WorkOption;
 import io.metastore.continuous.Location;
 import io.metastore.continuous.WorkDirectory;
 import io.metastore.copy.AgentLog;
+import io.metastore.copy.ClusterClient;
 import io.metastore.copy.EachTenant;
-import io.metastore.copy.Site;
 import io.metastore.copy.StatusServer;
 import io.metastore.copy.agent.AgentSettings;
 import io.metastore.copy.agent.AgentStatus;
@@ -87,9 +89,9 @@ public final class BackupRunCommand {
                         FlagDuration.of(flags, "keep"),
                         running.spoolBytes());
 
-        try (Site cluster = Members.site(connection)) {
+        try (ClusterClient cluster = Members.site(connection)) {
             AgentLog log = AgentOptions.log(cluster, call.console());
-            var status = new AgentStatus(cluster.host(), log, settings);
+            var status = new AgentStatus(cluster.platform(), log, settings);
             try (var tenants = new EachTenant(cluster, status, log, "metastore_backup_");
                     StatusServer unused = running.serve(tenants, log)) {
                 return options.use(

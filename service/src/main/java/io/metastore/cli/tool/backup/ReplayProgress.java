@@ -1,4 +1,4 @@
-package io.metastore.cli.tool.snapshot;
+package io.metastore.cli.tool.backup;
 
 import io.metastore.cli.tool.Progress;
 import io.metastore.cli.tool.ToolContext;
@@ -6,17 +6,17 @@ import io.metastore.continuous.Replay;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the progress of replays: first the bytes of a base, then the revisions. One thread. */
-final class ReplayProgress implements AutoCloseable {
+public final class ReplayProgress implements AutoCloseable {
     private final ToolContext context;
     private @Nullable Progress shown;
     private String unit = "";
 
-    ReplayProgress(ToolContext context) {
+    public ReplayProgress(ToolContext context) {
 
         this.context = context;
     }
 
-    Replay.Watchers watchers() {
+    public Replay.Watchers watchers() {
         return new Replay.Watchers(
                 (what, done, total) -> in("").at(what, done, total),
                 (what, done, total) -> in("revisions").at(what, done, total));
@@ -32,7 +32,7 @@ final class ReplayProgress implements AutoCloseable {
     }
 
     /** Makes room for a line of output. */
-    void clear() {
+    public void clear() {
         if (shown != null) {
             shown.close();
             shown = null;

@@ -1,4 +1,4 @@
-package io.metastore.cli.tool.snapshot;
+package io.metastore.cli.tool.backup;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
@@ -14,6 +14,7 @@ import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.cli.tool.snapshot.LocationOptions;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.RestorePoint;
 import java.io.IOException;

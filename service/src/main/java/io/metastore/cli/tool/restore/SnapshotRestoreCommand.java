@@ -1,4 +1,4 @@
-package io.metastore.cli.tool.snapshot;
+package io.metastore.cli.tool.restore;
 
 import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.backup.RestoreOptions;
@@ -16,6 +16,12 @@ import io.metastore.cli.tool.Progress;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.cli.tool.backup.PointOptions;
+import io.metastore.cli.tool.snapshot.FilePlace;
+import io.metastore.cli.tool.snapshot.LocationOptions;
+import io.metastore.cli.tool.snapshot.MistakenFile;
+import io.metastore.cli.tool.snapshot.SnapshotPlace;
+import io.metastore.cli.tool.snapshot.SnapshotSource;
 import io.metastore.datadir.NewMember;
 import io.metastore.datadir.RestoredDirectory;
 import io.metastore.datadir.RestoredState;
