@@ -213,7 +213,7 @@ public final class MembershipController {
     }
 
     public CompletionStage<RaftMembershipResponse> raftMembership(long memberId) {
-        return membership.known(memberId);
+        return membership.answer(memberId);
     }
 
     public CompletionStage<PromotionCheckResponse> checkPromotion(long learnerId) {

@@ -29,6 +29,13 @@ record RaftMembership(ClusterView cluster, Consensus consensus, PeerRequestSende
                 .exceptionally(failure -> UNSETTLED);
     }
 
+    /** Answers another member. A removed one may not know the leader, so this one asks for it. */
+    CompletionStage<RaftMembershipResponse> answer(long memberId) {
+        return cluster.isRemoved(memberId)
+                ? ask(consensus.status().leaderId(), memberId)
+                : known(memberId);
+    }
+
     /**
      * What another member, or this one, knows.
      *
