@@ -7,12 +7,14 @@ import io.metastore.api.etcdserverpb.DeleteRangeRequest;
 import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.node.Tenant;
+import io.metastore.node.access.UnavailableException;
 import io.metastore.simulation.process.Lane;
-import io.metastore.simulation.process.SimulatedExecutor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,13 +33,15 @@ final class Client {
     private final int number;
     private final String name;
     private final List<Long> leases = new ArrayList<>();
+    private Supplier<Request<?>> source = this::draw;
     private @Nullable Tenant tenant;
-    private @Nullable SimulatedExecutor connection;
+    private @Nullable Executor connection;
     private @Nullable Object waiting;
     private long waitingSince;
     private int values;
     private int answers;
     private boolean stopped;
+    private boolean special;
 
     /**
      * How a client behaves.
@@ -62,6 +66,16 @@ final class Client {
         this.name = "c" + requests.tenant() + "." + number;
         this.lane = cluster.scheduler().lane(cluster.world(), name);
         this.random = lane.random();
+    }
+
+    /**
+     * Makes it send what a source gives it, in place of the usual requests, each time to any
+     * member.
+     */
+    Client sending(Supplier<Request<?>> requests) {
+        source = requests;
+        special = true;
+        return this;
     }
 
     void start() {
@@ -91,13 +105,13 @@ final class Client {
         if (stopped || waiting != null) {
             return;
         }
-        if (connection == null || pace.onlyReads() || random.nextInt(20) == 0) {
+        if (connection == null || pace.onlyReads() || special || random.nextInt(20) == 0) {
             connect();
         }
         if (connection == null) {
             start();
         } else {
-            send(draw());
+            send(source.get());
         }
     }
 
@@ -109,7 +123,7 @@ final class Client {
         }
         SimulatedMember chosen = running.get(random.nextInt(running.size()));
         tenant = chosen.tenant(requests.tenant());
-        SimulatedExecutor opened = chosen.thread(name);
+        Executor opened = chosen.thread(name);
         connection = opened;
         chosen.onEnd(
                 () -> {
@@ -120,7 +134,7 @@ final class Client {
                 });
     }
 
-    private void forget(SimulatedExecutor ended) {
+    private void forget(Executor ended) {
         if (connection == null || connection == ended) {
             connection = null;
             waiting = null;
@@ -133,7 +147,7 @@ final class Client {
         waitingSince = cluster.scheduler().nowMillis();
         Request.Sent sent = new Request.Sent(waitingSince, requests.acknowledged().revision());
         Tenant to = tenant;
-        SimulatedExecutor over = connection;
+        Executor over = connection;
         over.execute(
                 () -> {
                     request.send(to, over)
@@ -180,6 +194,9 @@ final class Client {
             if (Acknowledged.isOpen(refusal.error()) && refusal.error() != EtcdError.NO_LEADER) {
                 connection = random.nextBoolean() ? null : connection;
             }
+        } else if (cause instanceof UnavailableException) {
+            request.refused(EtcdError.NO_LEADER, sent);
+            connection = null;
         } else {
             throw new SimulationFailure(name + ": " + request + " failed", cause);
         }

@@ -24,6 +24,7 @@ final class Cluster {
     private final Network network;
     private final CommitOrder order;
     private final Bugs bugs;
+    private final Host.Factory hosts;
     private final List<Long> initialMembers;
     private final NavigableMap<Long, SimulatedMember> members = new TreeMap<>();
     private final long id;
@@ -35,10 +36,17 @@ final class Cluster {
      * @param size members the cluster starts with
      */
     Cluster(Scheduler scheduler, int size, SplittableRandom random, Bugs bugs) {
-        this(scheduler, size, random, bugs, SimulatedMember.CLUSTER);
+        this(scheduler, size, random, bugs, SimulatedMember.CLUSTER, StandInHost::new);
     }
 
-    Cluster(Scheduler scheduler, int size, SplittableRandom random, Bugs bugs, long clusterId) {
+    Cluster(
+            Scheduler scheduler,
+            int size,
+            SplittableRandom random,
+            Bugs bugs,
+            long clusterId,
+            Host.Factory hosts) {
+        this.hosts = hosts;
         this.id = clusterId;
         this.scheduler = scheduler;
         this.bugs = bugs;
@@ -76,6 +84,10 @@ final class Cluster {
         return bugs;
     }
 
+    Host.Factory hosts() {
+        return hosts;
+    }
+
     List<Long> initialMembers() {
         return initialMembers;
     }
@@ -90,7 +102,9 @@ final class Cluster {
 
     /** The members that run and have a tenant. */
     List<SimulatedMember> serving(int tenant) {
-        return running().stream().filter(member -> member.tenant(tenant) != null).toList();
+        return running().stream()
+                .filter(member -> !member.isStopping() && member.tenant(tenant) != null)
+                .toList();
     }
 
     SimulatedConsensus.Surroundings surroundings() {
@@ -115,8 +129,16 @@ final class Cluster {
 
     /** A member with an empty disk takes the place of one that has retired. */
     void replace(SimulatedMember old, SimulatedMember successor) {
-        members.remove(old.id());
-        members.put(successor.id(), successor);
+        remove(old);
+        add(successor);
+    }
+
+    void add(SimulatedMember member) {
+        members.put(member.id(), member);
+    }
+
+    void remove(SimulatedMember member) {
+        members.remove(member.id());
     }
 
     /** The time of day, which jumps. */

@@ -77,6 +77,9 @@ final class Faults implements Script {
                 member.start();
             }
         }
+        if (cluster.members().stream().anyMatch(SimulatedMember::isStopping)) {
+            lane.after(PAUSE_MILLIS_MIN * 1_000_000, "start after a stop", this::stop);
+        }
     }
 
     private void next() {

@@ -6,6 +6,7 @@ import io.metastore.engine.Engine;
 import io.metastore.engine.EngineException;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.Snapshot;
+import io.metastore.engine.SnapshotFileFormat;
 import io.metastore.engine.SnapshotFormats;
 import io.metastore.engine.SnapshotSource;
 import io.metastore.engine.SnapshotWriter;
@@ -53,15 +54,34 @@ final class SimulatedEngine implements Engine {
                 directory -> {
                     Snapshot state = engine.snapshot();
                     return () -> {
-                        hazards.crashAt(Kind.CRASH_IN_SNAPSHOT, process);
-                        hazards.failAt(Kind.SNAPSHOT_FAILS);
-                        if (hazards.isFull()) {
-                            throw new EngineException("No space left on device (simulated)");
-                        }
+                        beforeSnapshot();
                         disk.write(directory, state);
                     };
                 };
         return new StateStorage(this, writer, !durable, new SnapshotFormats(List.of(disk)));
+    }
+
+    /** With snapshots in the files of the memory engine. */
+    StateStorage storageInFiles() {
+        SnapshotWriter files = SnapshotFileFormat.writer(engine);
+        SnapshotWriter writer =
+                directory -> {
+                    Runnable writing = files.begin(directory);
+                    return () -> {
+                        beforeSnapshot();
+                        writing.run();
+                    };
+                };
+        return new StateStorage(
+                this, writer, !durable, new SnapshotFormats(List.of(new SnapshotFileFormat())));
+    }
+
+    private void beforeSnapshot() {
+        hazards.crashAt(Kind.CRASH_IN_SNAPSHOT, process);
+        hazards.failAt(Kind.SNAPSHOT_FAILS);
+        if (hazards.isFull()) {
+            throw new EngineException("No space left on device (simulated)");
+        }
     }
 
     @Override

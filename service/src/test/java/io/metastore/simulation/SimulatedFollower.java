@@ -27,11 +27,11 @@ import io.metastore.node.access.Caller;
 import io.metastore.node.runtime.RejectedException;
 import io.metastore.node.standby.StandbyService;
 import io.metastore.simulation.process.Lane;
-import io.metastore.simulation.process.SimulatedExecutor;
 import io.metastore.simulation.raft.KeyHistory;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -233,7 +233,7 @@ final class SimulatedFollower {
         List<SimulatedMember> running = standby.running();
         if (!stopped && !running.isEmpty() && !happens(150, "imports lost")) {
             SimulatedMember member = running.get(lane.random().nextInt(running.size()));
-            SimulatedExecutor connection = member.thread("follower");
+            Executor connection = member.thread("follower");
             connection.execute(
                     () ->
                             request.apply(

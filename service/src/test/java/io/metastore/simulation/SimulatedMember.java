@@ -20,27 +20,27 @@ import io.metastore.node.membership.ReconfigurationRules;
 import io.metastore.node.replication.ProposalLimits;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.node.runtime.NodeEvents;
+import io.metastore.node.runtime.NodeExecutors;
 import io.metastore.raft.ConsensusConfig;
 import io.metastore.raft.Peer;
 import io.metastore.raft.ReadMode;
 import io.metastore.settings.SettingValues;
+import io.metastore.simulation.jvm.Jvm;
+import io.metastore.simulation.jvm.Workaround;
 import io.metastore.simulation.process.Hazards;
-import io.metastore.simulation.process.Lane;
 import io.metastore.simulation.process.Process;
-import io.metastore.simulation.process.SimulatedExecutor;
-import io.metastore.simulation.process.SimulatedThreads;
 import io.metastore.simulation.raft.Disk;
 import io.metastore.simulation.raft.Group;
 import io.metastore.simulation.raft.RaftCore;
 import io.metastore.simulation.raft.SimulatedConsensus;
 import io.metastore.verification.Inconsistency;
 import io.metastore.watch.WatchLimits;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** One member of a simulated cluster through all its runs: a real node on simulated ground. */
@@ -49,11 +49,13 @@ final class SimulatedMember {
     private static final long REQUEST_MILLIS_MAX =
             NodeSettings.requestTimeoutMillis((int) RaftCore.ELECTION_MILLIS);
     private static final int SNAPSHOT_ENTRIES = 25;
+    private static final AuthSettings CHEAP_PASSWORDS = new AuthSettings(300_000, 4, null, 100);
 
     private final Cluster cluster;
     private final long id;
     private final boolean durable;
     private final Disk disk;
+    private final Host host;
     private final Hazards hazards;
     private final SplittableRandom random;
     private final List<Runnable> connections = new ArrayList<>();
@@ -65,10 +67,11 @@ final class SimulatedMember {
     private final List<Member> joined;
 
     private boolean retired;
+    private boolean stopping;
+    private boolean forced;
 
     /** What a crash ends. */
-    private record Run(
-            Process process, Node node, SimulatedConsensus consensus, SimulatedEngine engine) {}
+    private record Run(Process process, Node node, SimulatedEngine engine) {}
 
     SimulatedMember(Cluster cluster, long id, boolean durable, SplittableRandom random) {
         this(cluster, id, durable, random, List.of());
@@ -87,9 +90,10 @@ final class SimulatedMember {
         this.random = random;
         this.hazards = new Hazards(cluster.scheduler());
         this.disk = new Disk(Group.of(joined.isEmpty() ? cluster.initialMembers() : List.of()));
+        this.host = cluster.hosts().of(cluster, id, disk);
     }
 
-    /** The member that joins in place of this one. */
+    /** A member that joins, with the same kind of engine as this one. */
     SimulatedMember successor(long successorId, List<Member> members) {
         return new SimulatedMember(cluster, successorId, durable, random.split(), members);
     }
@@ -115,6 +119,20 @@ final class SimulatedMember {
     /** Takes effect at the next start. */
     void setLeaderPriority(int priority) {
         leaderPriority = priority;
+    }
+
+    /** Its next starts have {@code --force-new-cluster}. */
+    void forceNewCluster() {
+        forced = true;
+    }
+
+    Host host() {
+        return host;
+    }
+
+    /** Whether its process has begun to end in good order. */
+    boolean isStopping() {
+        return stopping;
     }
 
     Hazards hazards() {
@@ -146,9 +164,11 @@ final class SimulatedMember {
         return run().engine();
     }
 
-    /** Null while other members cannot reach this one. */
+    /** The stand-in; null while other members cannot reach this one through it. */
     @Nullable SimulatedConsensus consensus() {
-        return run == null || !run.consensus().isStarted() ? null : run.consensus();
+        return run != null && host instanceof StandInHost standIn && standIn.consensus().isStarted()
+                ? standIn.consensus()
+                : null;
     }
 
     private Run run() {
@@ -165,9 +185,8 @@ final class SimulatedMember {
     }
 
     /** A thread of the present run. */
-    SimulatedExecutor thread(String name) {
-        Lane lane = cluster.scheduler().lane(process(), name);
-        return new SimulatedExecutor(lane, 200_000);
+    Executor thread(String name) {
+        return host.thread(name);
     }
 
     void start() {
@@ -180,13 +199,10 @@ final class SimulatedMember {
                         cluster.scheduler(), name() + "." + runs, random.nextLong(), this::ended);
         SimulatedEngine engine =
                 new SimulatedEngine(disk, durable, hazards, process, cluster.bugs());
-        SimulatedConsensus consensus =
-                new SimulatedConsensus(
-                        new SimulatedConsensus.Owner(id, name(), disk, process),
-                        cluster.surroundings());
-        Node node = new Node(settings(), engine.storage(), consensus, environment(process));
-        run = new Run(process, node, consensus, engine);
-        cluster.scheduler().lane(process, "main").after(0, "start", () -> begin(node));
+        Node node =
+                host.create(process, settings(), engine, threads -> environment(process, threads));
+        run = new Run(process, node, engine);
+        host.start(() -> begin(node));
     }
 
     private void begin(Node node) {
@@ -197,9 +213,9 @@ final class SimulatedMember {
         }
     }
 
-    private NodeEnvironment environment(Process process) {
+    private NodeEnvironment environment(Process process, NodeExecutors threads) {
         return new NodeEnvironment(
-                new SimulatedThreads(cluster.scheduler(), process),
+                threads,
                 process::nanoTime,
                 cluster::wallMillis,
                 random::nextLong,
@@ -217,11 +233,8 @@ final class SimulatedMember {
                                                 .addPeerURLs("http://127.0.0.1:" + member)
                                                 .build())
                         .toList();
-        List<Peer> peers =
-                cluster.initialMembers().stream()
-                        .map(member -> new Peer(member, "127.0.0.1", member.intValue()))
-                        .toList();
-        int port = joined.isEmpty() ? (int) id : 1;
+        List<Peer> peers = (joined.isEmpty() ? members : joined).stream().map(Peer::of).toList();
+        Peer self = peers.stream().filter(peer -> peer.id() == id).findFirst().orElseThrow();
         var values =
                 new SettingValues(
                         Map.of(
@@ -237,18 +250,20 @@ final class SimulatedMember {
                                 CLUSTER, id, name(), List.of("http://" + name()), joined, true, 0),
                 new ConsensusConfig(
                         "simulated",
-                        new Peer(id, "127.0.0.1", port),
+                        self,
                         joined.isEmpty() ? peers : List.of(),
-                        joined.isEmpty() ? peers : List.of(new Peer(id, "127.0.0.1", port)),
-                        "127.0.0.1",
-                        port,
-                        Path.of("target", "simulation", "nothing-is-written"),
+                        peers,
+                        self.host(),
+                        self.port(),
+                        host.directory(),
                         (int) RaftCore.ELECTION_MILLIS,
                         (int) RaftCore.HEARTBEAT_MILLIS,
-                        ReadMode.INDEX,
-                        false,
+                        Workaround.out() == Workaround.READ_MODE_INDEX
+                                ? ReadMode.LEASE
+                                : ReadMode.INDEX,
+                        forced,
                         0),
-                Path.of("target", "simulation", "nothing-is-written"),
+                host.directory(),
                 ProposalLimits.of(1 << 20, REQUEST_MILLIS_MAX, 64 << 20, 32_768, 16 << 20),
                 new WatchLimits(1_000, 100, 4, 2_000, 500, 5, 500, 3, 500, 100, 3_000_000_000L),
                 new ReconfigurationRules(false, 3, REQUEST_MILLIS_MAX, cluster.hasAutoRepair()),
@@ -257,7 +272,7 @@ final class SimulatedMember {
                         7, 10, new AutoCompactionSettings(AutoCompactionSettings.Mode.REVISION, 0)),
                 new VerificationSettings(false, true, 4_000, 3_000),
                 new SpaceLimits(-1, OptionalLong.of(0), 64 << 20),
-                AuthSettings.DEFAULT,
+                CHEAP_PASSWORDS,
                 () -> values);
     }
 
@@ -274,14 +289,28 @@ final class SimulatedMember {
      */
     void stop() {
         Run ending = run();
+        if (!stopping) {
+            stopping = true;
+            host.stop(() -> close(ending));
+        }
+    }
+
+    private void close(Run ending) {
+        disconnect();
         ending.node().close();
         ending.process().exit();
         ended();
     }
 
+    private void disconnect() {
+        List<Runnable> ended = List.copyOf(connections);
+        connections.clear();
+        ended.forEach(Runnable::run);
+    }
+
     /** Asks this leader to let another member lead. */
     void handOver(long to) {
-        SimulatedExecutor operator = thread("operator");
+        Executor operator = thread("operator");
         operator.execute(
                 () ->
                         node().membership()
@@ -302,16 +331,21 @@ final class SimulatedMember {
         cluster.scheduler().count("ends");
         hazards.disarm();
         disk.crash(random);
-        List<Runnable> ended = List.copyOf(connections);
-        connections.clear();
-        ended.forEach(Runnable::run);
+        stopping = false;
+        disconnect();
         cluster.ended(this);
+        host.ended();
+    }
+
+    /** Whether the committed member list has it. */
+    boolean isListed() {
+        return cluster.order().members().stream().anyMatch(member -> member.getID() == id);
     }
 
     private void failed(Throwable cause) {
-        if (cause instanceof MemberRemovedException && cluster.hasAutoRepair()) {
+        if (cause instanceof MemberRemovedException && (cluster.hasAutoRepair() || !isListed())) {
             retired = true;
-        } else if (!hazards.memberFailed() && run != null) {
+        } else if (!hazards.memberFailed() && !host.hasCaused(cause) && run != null) {
             cluster.scheduler()
                     .fail(new SimulationFailure(name() + " failed without a reason", cause));
         }
@@ -326,7 +360,7 @@ final class SimulatedMember {
 
         @Override
         public void happened(LogLine line) {
-            // Nobody reads the log of a simulation.
+            Jvm.log(line.toString());
         }
 
         @Override

@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** One simulated life of a cluster: trouble under load, then none, then everything is compared. */
 final class Simulation {
@@ -27,6 +29,7 @@ final class Simulation {
     private final long seed;
     private final Bugs bugs;
     private final Plan plan;
+    private final Host.Factory hosts;
     private final Scheduler scheduler;
     private final List<Client> clients = new ArrayList<>();
     private final List<WatchClient> watchers = new ArrayList<>();
@@ -46,14 +49,20 @@ final class Simulation {
             long pauseMillisMax,
             long activeMillis,
             Function<Cluster, Script> script,
-            int tenants) {
+            int tenants,
+            boolean features) {
+        /** Also with clients that use users, locks and indexes. */
+        Plan withFeatures() {
+            return new Plan(size, clients, pauseMillisMax, activeMillis, script, tenants, true);
+        }
+
         Plan(
                 int size,
                 int clients,
                 long pauseMillisMax,
                 long activeMillis,
                 Function<Cluster, Script> script) {
-            this(size, clients, pauseMillisMax, activeMillis, script, 0);
+            this(size, clients, pauseMillisMax, activeMillis, script, 0, false);
         }
     }
 
@@ -74,6 +83,11 @@ final class Simulation {
             Map<String, Long> counts) {}
 
     private Simulation(long seed, Bugs bugs, Plan plan) {
+        this(seed, bugs, plan, StandInHost::new);
+    }
+
+    private Simulation(long seed, Bugs bugs, Plan plan, Host.Factory hosts) {
+        this.hosts = hosts;
         this.seed = seed;
         this.bugs = bugs;
         this.plan = plan;
@@ -93,7 +107,7 @@ final class Simulation {
 
     /** A life full of faults, in which tenants come and go. */
     static Result runWithTenants(long seed) {
-        Plan plan = new Plan(0, 4, 300, 12_000, TenantChanges::new, TenantChanges.NUMBERS);
+        Plan plan = new Plan(0, 4, 300, 12_000, TenantChanges::new, TenantChanges.NUMBERS, false);
         return new Simulation(seed, Bugs.none(), plan).run();
     }
 
@@ -109,6 +123,17 @@ final class Simulation {
         return new Simulation(seed, Bugs.none(), plan).run();
     }
 
+    /**
+     * A life with the real consensus.
+     *
+     * @param trace gets each line of the trace
+     */
+    static Result run(long seed, Plan plan, RealHosts hosts, Consumer<Object> trace) {
+        var simulation = new Simulation(seed, Bugs.none(), plan, hosts);
+        simulation.scheduler.readNotes(trace);
+        return simulation.run();
+    }
+
     private Result run() {
         try {
             return live();
@@ -122,7 +147,8 @@ final class Simulation {
         SplittableRandom random = new SplittableRandom(seed);
         int drawn = SIZES.get(random.nextInt(SIZES.size()));
         int size = plan.size() == 0 ? drawn : plan.size();
-        Cluster cluster = new Cluster(scheduler, size, random.split(), bugs);
+        Cluster cluster =
+                new Cluster(scheduler, size, random.split(), bugs, SimulatedMember.CLUSTER, hosts);
         for (int tenant = 0; tenant <= plan.tenants(); tenant++) {
             populate(cluster, tenant);
         }
@@ -175,8 +201,24 @@ final class Simulation {
                             requests,
                             new Client.Pace(plan.pauseMillisMax(), onlyReads)));
         }
+        if (plan.features() && tenant == 0) {
+            addFeatureClients(cluster, requests);
+        }
         for (int i = 1; i <= WATCHERS; i++) {
             watchers.add(new WatchClient(cluster, tenant, i));
+        }
+    }
+
+    private void addFeatureClients(Cluster cluster, Client.Requests requests) {
+        List<Supplier<Request<?>>> sources =
+                List.of(
+                        new UserRequests(cluster, requests.acknowledged()),
+                        new IndexRequests(cluster, requests.keys()),
+                        new LockRequests(cluster, requests.leases(), 1_000_000),
+                        new LockRequests(cluster, requests.leases(), 2_000_000));
+        var pace = new Client.Pace(plan.pauseMillisMax(), false);
+        for (Supplier<Request<?>> source : sources) {
+            clients.add(new Client(cluster, clients.size() + 1, requests, pace).sending(source));
         }
     }
 

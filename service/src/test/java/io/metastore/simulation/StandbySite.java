@@ -15,11 +15,11 @@ import io.metastore.mvcc.ReadTxn;
 import io.metastore.mvcc.row.KeyRange;
 import io.metastore.node.access.Caller;
 import io.metastore.simulation.process.Lane;
-import io.metastore.simulation.process.SimulatedExecutor;
 import io.metastore.simulation.raft.KeyHistory;
 import io.metastore.standby.StandbyStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 
 /**
  * A second cluster with faults of its own, and followers that die and overlap. At any time, each of
@@ -38,7 +38,13 @@ final class StandbySite implements Script {
         this.primary = primary;
         this.lane = primary.scheduler().lane(primary.world(), "standby");
         this.standby =
-                new Cluster(primary.scheduler(), 3, lane.random().split(), primary.bugs(), 78);
+                new Cluster(
+                        primary.scheduler(),
+                        3,
+                        lane.random().split(),
+                        primary.bugs(),
+                        78,
+                        primary.hosts());
         this.faults = List.of(new Faults(primary), new Faults(standby));
         this.followers =
                 List.of(
@@ -122,7 +128,7 @@ final class StandbySite implements Script {
         }
         followers.get(0).stop();
         SimulatedMember member = standby.members().get(0);
-        SimulatedExecutor operator = member.thread("operator");
+        Executor operator = member.thread("operator");
         var promotion =
                 ChangeModeRequest.newBuilder()
                         .setAction(Action.FORCE_PROMOTE)

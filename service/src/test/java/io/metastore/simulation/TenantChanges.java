@@ -11,10 +11,10 @@ import io.metastore.node.access.Caller;
 import io.metastore.node.tenancy.TenantService;
 import io.metastore.node.tenancy.TenantTrust;
 import io.metastore.simulation.process.Lane;
-import io.metastore.simulation.process.SimulatedExecutor;
 import io.metastore.tenant.Register;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 
 /**
@@ -89,7 +89,7 @@ final class TenantChanges implements Script {
         if (!running.isEmpty()) {
             SimulatedMember member = running.get(lane.random().nextInt(running.size()));
             TenantService tenants = service(member);
-            SimulatedExecutor thread = member.thread("administrator");
+            Executor thread = member.thread("administrator");
             thread.execute(() -> change.accept(tenants, Caller.ofMember(thread)));
         }
     }

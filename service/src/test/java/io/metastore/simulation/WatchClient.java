@@ -10,7 +10,6 @@ import io.metastore.api.mvccpb.Event;
 import io.metastore.mvcc.Change;
 import io.metastore.mvcc.row.KeyRange;
 import io.metastore.simulation.process.Lane;
-import io.metastore.simulation.process.SimulatedExecutor;
 import io.metastore.simulation.raft.Reference;
 import io.metastore.watch.WatchHub;
 import io.metastore.watch.WatchPermission;
@@ -19,6 +18,7 @@ import io.metastore.watch.WatchStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,7 +95,7 @@ final class WatchClient {
     /** One stream at one run of a member. */
     private final class Stream implements WatchSink {
         private final SimulatedMember member;
-        private final SimulatedExecutor thread;
+        private final Executor thread;
         private int credit = 3;
         private @Nullable WatchStream open;
 

@@ -2,13 +2,13 @@ package io.metastore.simulation.process;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +19,16 @@ public final class Scheduler {
     /** What is remembered of the past, for a failure. */
     static final int TRACE_LINES_MAX = 300;
 
-    private record Step(long atNanos, Lane lane, long sequence, String what, Runnable task) {}
+    private record Step(long atNanos, Lane lane, long sequence, String what, Runnable task) {
+        /** Chained comparators would take a tenth of a life's time. */
+        static int compare(Step one, Step other) {
+            if (one.atNanos != other.atNanos) {
+                return Long.compare(one.atNanos, other.atNanos);
+            }
+            int byLane = Integer.compare(one.lane.id(), other.lane.id());
+            return byLane != 0 ? byLane : Long.compare(one.sequence, other.sequence);
+        }
+    }
 
     private record Line(long atNanos, String who, String lane, String what) {
         @Override
@@ -28,11 +37,7 @@ public final class Scheduler {
         }
     }
 
-    private final PriorityQueue<Step> queue =
-            new PriorityQueue<>(
-                    Comparator.comparingLong(Step::atNanos)
-                            .thenComparingInt(step -> step.lane().id())
-                            .thenComparingLong(Step::sequence));
+    private final PriorityQueue<Step> queue = new PriorityQueue<>(Step::compare);
     private final Deque<Line> trace = new ArrayDeque<>();
     private final long seed;
     private int lanes;
@@ -41,6 +46,7 @@ public final class Scheduler {
     private long steps;
     private final Map<String, Long> counts = new TreeMap<>();
     private @Nullable AssertionError failure;
+    private @Nullable Consumer<Object> reader;
 
     public Scheduler(long seed) {
         this.seed = seed;
@@ -102,7 +108,9 @@ public final class Scheduler {
         steps++;
         mix(nowNanos);
         mix(step.lane().id());
-        remember(new Line(nowNanos, process.name(), step.lane().name(), step.what()));
+        if (reader == null) {
+            note(process, step.lane().name(), step.what());
+        }
         try {
             step.task().run();
         } catch (Crash e) {
@@ -131,7 +139,19 @@ public final class Scheduler {
     /** Notes what happened within a step. */
     public void trace(Process process, String lane, String what) {
         mix(what.hashCode());
+        note(process, lane, what);
+    }
+
+    /** Like {@link #trace}, for text that may differ between two runs with the same steps. */
+    public void note(Process process, String lane, String what) {
         remember(new Line(nowNanos, process.name(), lane, what));
+    }
+
+    /**
+     * Leaves the steps out of the trace, where they are too many, and passes on each other line.
+     */
+    public void readNotes(Consumer<Object> lines) {
+        reader = lines;
     }
 
     /** Counts something that a run should have exercised. */
@@ -143,7 +163,8 @@ public final class Scheduler {
         return counts;
     }
 
-    private void mix(long value) {
+    /** Makes the digest depend on a value. */
+    public void mix(long value) {
         digest = (digest ^ value) * 0x100000001B3L;
         digest ^= digest >>> 29;
     }
@@ -153,6 +174,9 @@ public final class Scheduler {
             trace.removeFirst();
         }
         trace.addLast(line);
+        if (reader != null) {
+            reader.accept(line);
+        }
     }
 
     /** The last steps, the oldest first. */

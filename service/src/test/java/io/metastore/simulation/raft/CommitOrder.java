@@ -2,6 +2,7 @@ package io.metastore.simulation.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.api.etcdserverpb.Member;
 import io.metastore.apply.Entry;
 import io.metastore.command.Command;
 import io.metastore.engine.Engine;
@@ -80,6 +81,28 @@ public final class CommitOrder {
                 throw new AssertionError("entry " + i + " committed after " + entries.size());
             }
         }
+    }
+
+    /**
+     * A member is about to apply an entry of the real log. The log's own entries before it are
+     * never seen, and count as empty.
+     */
+    public void applying(long index, long term, byte[] data) {
+        var entry = new LogEntry(index, term, data.clone(), Group.of(List.of()));
+        if (index <= entries.size()) {
+            checkSame(entries.get((int) index - 1), entry);
+            return;
+        }
+        while (entries.size() < index - 1) {
+            entries.add(new LogEntry(entries.size() + 1, 0, null, entry.group()));
+        }
+        entries.add(entry);
+        apply(entry.copy());
+    }
+
+    /** The member list after the last entry. */
+    public List<Member> members() {
+        return own.stores.members().members();
     }
 
     private static void checkSame(LogEntry known, LogEntry entry) {

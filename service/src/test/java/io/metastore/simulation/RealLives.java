@@ -1,0 +1,206 @@
+package io.metastore.simulation;
+
+import io.metastore.simulation.Simulation.Plan;
+import io.metastore.simulation.Simulation.Result;
+import io.metastore.simulation.jvm.Jvm;
+import io.metastore.simulation.jvm.Workaround;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Timer;
+import java.util.TimerTask;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.logging.Handler;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+import java.util.stream.LongStream;
+
+/** Lives of clusters with the real consensus. src/test/checks/consensus.sh starts this program. */
+public final class RealLives {
+    private static final Plan FAULTS = plan(0, 5, 150, Faults::new, 0);
+    private static final Plan MEMBERS = plan(0, 5, 150, MemberChanges::new, 0);
+
+    /** The remainder of the seed chooses one. */
+    private static final List<Plan> PLANS =
+            List.of(
+                    FAULTS,
+                    MEMBERS,
+                    plan(0, 4, 300, TenantChanges::new, TenantChanges.NUMBERS),
+                    new Plan(3, 5, 150, 14_000, ForcedCluster::new),
+                    plan(3, 5, 150, StandbySite::new, 0),
+                    MEMBERS,
+                    FAULTS.withFeatures(),
+                    MEMBERS.withFeatures());
+
+    /** The seeds of the gate. Those that have found a fault follow the first line. */
+    private static final long[] FIXED = {
+        3, 1, 6, 10, 17, 13, // A removed member runs on if it does not know the leader.
+    };
+
+    /** What the fixed seeds, or many others, must have gone through together. */
+    private static final List<String> EXERCISED =
+            List.of(
+                    "ADD_LEARNER",
+                    "ADD_VOTER",
+                    "REMOVE_VOTER",
+                    "damage noticed",
+                    "elections",
+                    "forced clusters",
+                    "hand-overs",
+                    "locks",
+                    "names lost",
+                    "searches with an index",
+                    "snapshots installed",
+                    "writes of a user",
+                    "writes torn");
+
+    private static final int MANY = 100;
+    private static final long LIFE_MILLIS_MAX = 600_000;
+
+    private final Path directory = Path.of(System.getProperty("lives.directory"));
+    private final int times = Integer.getInteger("lives.times", 1);
+    private final Consumer<Object> trace =
+            Boolean.getBoolean("lives.trace") ? System.out::println : line -> {};
+    private final Timer watchdog = new Timer(true);
+    private final Map<String, Long> totals = new TreeMap<>();
+    private int failures;
+
+    private RealLives() {}
+
+    private static Plan plan(
+            int size,
+            int clients,
+            long pauseMillisMax,
+            Function<Cluster, Script> script,
+            int tenants) {
+        Function<Cluster, Script> harder =
+                cluster -> new MachineFaults(cluster, script.apply(cluster));
+        return new Plan(size, clients, pauseMillisMax, 12_000, harder, tenants, false);
+    }
+
+    /**
+     * @param arguments the first seed and how many; none for the fixed seeds
+     */
+    public static void main(String[] arguments) throws IOException {
+        logToTrace();
+        var lives = new RealLives();
+        if (arguments.length == 0) {
+            Result first = lives.live(FIXED[0]);
+            lives.run(FIXED, true);
+            lives.requireSame(FIXED[0], first, 1);
+        } else {
+            long first = Long.parseLong(arguments[0]);
+            long count = arguments.length > 1 ? Long.parseLong(arguments[1]) : 1;
+            lives.run(LongStream.range(first, first + count).toArray(), count >= MANY);
+        }
+    }
+
+    private void run(long[] seeds, boolean enough) throws IOException {
+        for (long seed : seeds) {
+            try {
+                Result result = live(seed);
+                requireSame(seed, result, times - 1);
+                result.counts().forEach((what, count) -> totals.merge(what, count, Long::sum));
+                System.out.printf(
+                        "seed %d: %d steps, %d entries, %d answers, digest %016x%n",
+                        seed, result.steps(), result.entries(), result.answers(), result.digest());
+            } catch (SimulationFailure failure) {
+                report(seed, failure);
+                if (Workaround.out() != null) {
+                    System.out.println(
+                            "The simulation misses " + Workaround.out() + ", as it should.");
+                    return;
+                }
+            }
+        }
+        System.out.println(totals);
+        Acknowledged.require(Workaround.out() == null, "no seed misses %s", Workaround.out());
+        Acknowledged.require(failures == 0, "%d of %d seeds fail", failures, seeds.length);
+        for (String what : EXERCISED) {
+            Acknowledged.require(!enough || totals.containsKey(what), "no life had: %s", what);
+        }
+    }
+
+    private void requireSame(long seed, Result first, int repetitions) throws IOException {
+        for (int done = 0; done < repetitions; done++) {
+            Result again = live(seed);
+            if (!again.equals(first)) {
+                throw new SimulationFailure(
+                        "seed %d gives %s and then %s".formatted(seed, first, again), null);
+            }
+        }
+    }
+
+    private Result live(long seed) throws IOException {
+        TimerTask limit = limit(seed);
+        try (var hosts = new RealHosts(directory)) {
+            return Simulation.run(seed, PLANS.get((int) (seed % PLANS.size())), hosts, trace);
+        } finally {
+            limit.cancel();
+        }
+    }
+
+    /** A step never ends if it waits for something that is not simulated. */
+    private TimerTask limit(long seed) {
+        Thread carrier = Thread.currentThread();
+        var limit =
+                new TimerTask() {
+                    @Override
+                    public void run() {
+                        System.out.println(List.of(carrier.getStackTrace()));
+                        System.out.println("seed " + seed + " hangs. " + repeat(seed));
+                        Runtime.getRuntime().halt(1);
+                    }
+                };
+        watchdog.schedule(limit, LIFE_MILLIS_MAX);
+        return limit;
+    }
+
+    /** Only the first failure comes with the end of its trace. */
+    private void report(long seed, SimulationFailure failure) {
+        if (failures++ == 0 && Workaround.out() == null) {
+            failure.printStackTrace(System.out);
+        }
+        System.out.println("FAILED " + failure.getMessage().lines().findFirst().orElse(""));
+        System.out.println(repeat(seed));
+    }
+
+    private static String repeat(long seed) {
+        String without = Workaround.out() == null ? "" : "WITHOUT=" + Workaround.out() + " ";
+        return "To repeat it: %sTRACE=1 src/test/checks/consensus.sh %d".formatted(without, seed);
+    }
+
+    private static void logToTrace() {
+        var text = new SimpleFormatter();
+        Logger root = Logger.getLogger("");
+        List.of(root.getHandlers()).forEach(root::removeHandler);
+        root.setLevel(Level.INFO);
+        root.addHandler(
+                new Handler() {
+                    @Override
+                    public void publish(LogRecord record) {
+                        Throwable cause = record.getThrown();
+                        String where =
+                                cause == null
+                                        ? ""
+                                        : ": " + cause + " at " + List.of(cause.getStackTrace());
+                        Jvm.log(text.formatMessage(record) + where);
+                    }
+
+                    @Override
+                    public void flush() {
+                        // Nothing is buffered.
+                    }
+
+                    @Override
+                    public void close() {
+                        // Nothing is open.
+                    }
+                });
+    }
+}

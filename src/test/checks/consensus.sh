@@ -1,0 +1,44 @@
+#!/usr/bin/env bash
+# Simulates clusters with the real consensus code (src/test/README.md). Needs Java 25, and the compiled tests.
+#
+# usage: consensus.sh [FIRST_SEED [COUNT]]     without arguments, the fixed seeds
+#
+#   TRACE=1        prints what happens, with the log messages of all members
+#   TIMES=N        runs each seed N times, and fails unless all runs are the same
+#   WITHOUT=NAME   takes out a workaround that Workaround.java names, and fails unless a seed then does
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/../../.."
+# shellcheck source=/dev/null
+source .ci/common.sh
+
+[[ $* =~ ^([0-9]{1,18}( [1-9][0-9]{0,6})?)?$ && ${TIMES:-1} =~ ^[1-9][0-9]{0,6}$ ]] ||
+  { echo "usage: [TRACE=1] [TIMES=N] [WITHOUT=NAME] consensus.sh [FIRST_SEED [COUNT]]" >&2; exit 2; }
+
+java25=$(java_25)
+[[ -f service/target/test.cp ]] || { echo "nothing is built yet: ./mvnw verify -DskipTests" >&2; exit 1; }
+memory=/dev/shm
+[[ -w $memory ]] || memory=${TMPDIR:-/tmp}
+work=$(mktemp -d "$memory/consensus.XXXXXX")
+trap 'rm -rf "$work"' EXIT
+
+# The agent's classes are on the class path, and the one that the JDK calls is on the boot class path.
+package=io/metastore/simulation/jvm
+mkdir -p "$work/boot/$package" "$work/META-INF"
+cp "service/target/test-classes/$package/JdkHooks.class" "$work/boot/$package"
+printf 'Premain-Class: %s\nCan-Retransform-Classes: true\n' "${package//\//.}.Agent" >"$work/META-INF/MANIFEST.MF"
+(cd "$work" && python3 -m zipfile -c agent.jar META-INF)
+
+# The second compiler pays off only after minutes.
+compiler=$((${2:-1} * ${TIMES:-1} < 1000 ? 1 : 4))
+
+# Pools and budgets follow the processors and the heap, so both are the same on each machine. Libraries recycle no objects,
+# because the garbage collector would decide which.
+"$java25/bin/java" "-javaagent:$work/agent.jar=${WITHOUT:-}" "-Xbootclasspath/a:$work/boot" \
+  --add-opens java.base/java.lang=ALL-UNNAMED --add-opens java.base/jdk.internal.vm=ALL-UNNAMED \
+  --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
+  -XX:ActiveProcessorCount=2 -Xms1g -Xmx1g -XX:+UseSerialGC "-XX:TieredStopAtLevel=$compiler" -XX:ReservedCodeCacheSize=256m \
+  -Djdk.trackAllThreads=false -Dio.netty.noUnsafe=true \
+  -Djraft.recyclers.maxCapacityPerThread=0 -Dio.netty.recycler.maxCapacityPerThread=0 -Dio.netty.leakDetection.level=disabled \
+  -Djava.util.logging.manager=org.jboss.logmanager.LogManager "-Dlives.directory=$work" "-Dlives.trace=${TRACE:+true}" "-Dlives.times=${TIMES:-1}" \
+  -cp "service/target/test-classes:$(printf '%s/target/classes:' service common cli client api)$(<service/target/test.cp)" \
+  io.metastore.simulation.RealLives "$@"
