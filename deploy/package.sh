@@ -72,7 +72,7 @@ drop_dead_links() {
     local page target
     find "$1" -name '*.md' | while read -r page; do
         { grep -oP '\]\(\K[^):#]+(?=[)#])' "$page" || true; } | sort -u | while read -r target; do
-            [[ -e ${page%/*}/$target && $target != ../README.md ]] ||
+            [[ -e ${page%/*}/$target && $target != ../../README.md ]] ||
                 sed -i -E "s|\[([^][]*)\]\($target(#[^)]*)?\)|\1|g" "$page"
         done
     done

@@ -1,4 +1,4 @@
-# One member that only this machine can reach. docs/configuration.md lists all settings.
+# One member that only this machine can reach. docs/running/configuration.md lists all settings.
 name: example
 data-dir: example.etcd
 storage: rocksdb

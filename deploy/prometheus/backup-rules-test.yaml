@@ -25,28 +25,28 @@ tests:
           - exp_labels: {job: prod, severity: critical}
             exp_annotations:
               summary: The latest changes of the cluster cannot be restored. The agent's log says why.
-              runbook_url: backup.md#watch-it
+              runbook_url: running/backup.md#watch-it
       - eval_time: 45m
         alertname: MetaStoreBackupAgentGone
         exp_alerts:
           - exp_labels: {job: prod, severity: critical}
             exp_annotations:
               summary: No agent of this backup responds.
-              runbook_url: backup.md#watch-it
+              runbook_url: running/backup.md#watch-it
       - eval_time: 60m
         alertname: MetaStoreBackupBaseOld
         exp_alerts:
           - exp_labels: {job: old, severity: warning}
             exp_annotations:
               summary: The agent stores no new base, so a restore takes longer and longer.
-              runbook_url: backup.md#watch-it
+              runbook_url: running/backup.md#watch-it
       - eval_time: 1m
         alertname: MetaStoreBackupGap
         exp_alerts:
           - exp_labels: {job: prod, severity: warning}
             exp_annotations:
               summary: The agent has missed revisions. metastore backup list shows which.
-              runbook_url: backup.md#watch-it
+              runbook_url: running/backup.md#watch-it
   # Segments arrive, but the location of "damaged" cannot be restored. One ready agent of a pair is enough.
   - interval: 1m
     input_series:
@@ -68,7 +68,7 @@ tests:
           - exp_labels: {job: damaged, severity: critical}
             exp_annotations:
               summary: The latest changes of the cluster cannot be restored. The agent's log says why.
-              runbook_url: backup.md#watch-it
+              runbook_url: running/backup.md#watch-it
   # Two agents are gone for more than a day. Only "dead" is still a target, and it comes back.
   - interval: 1m
     input_series:
@@ -87,7 +87,7 @@ tests:
           - exp_labels: {job: dead, severity: critical}
             exp_annotations:
               summary: No agent of this backup responds.
-              runbook_url: backup.md#watch-it
+              runbook_url: running/backup.md#watch-it
       - {eval_time: 26h20m, alertname: MetaStoreBackupAgentGone}
   - interval: 1m
     input_series:
@@ -102,4 +102,4 @@ tests:
           - exp_labels: {job: prod, severity: critical}
             exp_annotations:
               summary: The latest changes of a tenant cannot be restored. The agent's /readyz names it.
-              runbook_url: backup.md#watch-it
+              runbook_url: running/backup.md#watch-it

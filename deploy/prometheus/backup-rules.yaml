@@ -1,5 +1,5 @@
 # Alerts for `metastore backup run`, for the rule_files of Prometheus or the spec of a PrometheusRule.
-# They expect one job for the agents of each location (docs/backup.md). member-rules.yaml explains runbook_url.
+# They expect one job for the agents of each location (docs/running/backup.md). member-rules.yaml explains runbook_url.
 groups:
   - name: metastore-backup
     rules:
@@ -14,7 +14,7 @@ groups:
           severity: critical
         annotations:
           summary: The latest changes of the cluster cannot be restored. The agent's log says why.
-          runbook_url: "{{ $externalLabels.metastore_docs }}backup.md#watch-it"
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/backup.md#watch-it"
       - alert: MetaStoreBackupAgentGone
         # After a day, it goes on for as long as Prometheus has a target for the job.
         expr: >-
@@ -27,7 +27,7 @@ groups:
           severity: critical
         annotations:
           summary: No agent of this backup responds.
-          runbook_url: "{{ $externalLabels.metastore_docs }}backup.md#watch-it"
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/backup.md#watch-it"
       - alert: MetaStoreBackupBaseOld
         expr: >-
           min by (namespace, job)
@@ -37,7 +37,7 @@ groups:
           severity: warning
         annotations:
           summary: The agent stores no new base, so a restore takes longer and longer.
-          runbook_url: "{{ $externalLabels.metastore_docs }}backup.md#watch-it"
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/backup.md#watch-it"
       - alert: MetaStoreBackupGap
         # A gap is often found at the start, before the first scrape, where increase() would miss it.
         expr: >-
@@ -47,7 +47,7 @@ groups:
           severity: warning
         annotations:
           summary: The agent has missed revisions. metastore backup list shows which.
-          runbook_url: "{{ $externalLabels.metastore_docs }}backup.md#watch-it"
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/backup.md#watch-it"
       - alert: MetaStoreBackupOfTenantBehind
         expr: min by (namespace, job) (metastore_backup_tenants_behind) > 0
         for: 5m
@@ -55,4 +55,4 @@ groups:
           severity: critical
         annotations:
           summary: The latest changes of a tenant cannot be restored. The agent's /readyz names it.
-          runbook_url: "{{ $externalLabels.metastore_docs }}backup.md#watch-it"
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/backup.md#watch-it"

@@ -17,7 +17,7 @@ tests:
           - exp_labels: {job: prod, severity: warning}
             exp_annotations:
               summary: The data takes more than 80 % of its quota. Writes stop at 100 %.
-              runbook_url: production.md#quota
+              runbook_url: running/production.md#quota
   - interval: 1m
     input_series:
       - {series: 'metastore_history_percent{job="prod", instance="m1"}', values: -1+0x10 70+0x80}
@@ -29,7 +29,7 @@ tests:
           - exp_labels: {job: prod, severity: warning}
             exp_annotations:
               summary: The quota is almost full, and a compaction would free more than half of the data.
-              runbook_url: production.md#compaction
+              runbook_url: running/production.md#compaction
   - interval: 1m
     input_series:
       - {series: 'etcd_debugging_server_alarms{job="prod", instance="m1", alarm_type="NOSPACE"}', values: 0+0x10 1+0x80}
@@ -41,7 +41,7 @@ tests:
           - exp_labels: {job: prod, severity: critical}
             exp_annotations:
               summary: The alarm NOSPACE blocks all writes.
-              runbook_url: production.md#recover-from-nospace
+              runbook_url: running/production.md#recover-from-nospace
   - interval: 1m
     input_series:
       - {series: 'metastore_disk_free_bytes{job="prod", instance="m1"}', values: 900+0x10 300+0x80}
@@ -54,7 +54,7 @@ tests:
           - exp_labels: {job: prod, instance: m1, severity: warning}
             exp_annotations:
               summary: The disk of this member is almost full. Enlarge it before the member rejects writes.
-              runbook_url: limits.md#data
+              runbook_url: running/limits.md#data
   - interval: 1m
     input_series:
       - {series: 'metastore_client_refusals_total{job="prod", instance="m1", limit="max-connections"}', values: 5+0x20 6+1x70}
@@ -66,7 +66,7 @@ tests:
           - exp_labels: {job: prod, limit: max-connections, severity: warning}
             exp_annotations:
               summary: Clients keep reaching the limit max-connections.
-              runbook_url: limits.md#connections
+              runbook_url: running/limits.md#connections
   - interval: 1m
     input_series:
       - {series: 'metastore_message_memory_refusals_total{job="prod", instance="m1"}', values: 0+0x90}
@@ -82,7 +82,7 @@ tests:
           - exp_labels: {job: prod, severity: warning}
             exp_annotations:
               summary: Members keep refusing requests. The dashboard names the limit, and metastore top the client.
-              runbook_url: limits.md#requests
+              runbook_url: running/limits.md#requests
   - interval: 1m
     input_series:
       - {series: 'metastore_certificate_days_left{job="prod", instance="m1"}', values: 14+0x10 13+0x80}
@@ -94,7 +94,7 @@ tests:
           - exp_labels: {job: prod, instance: m1, severity: warning}
             exp_annotations:
               summary: A certificate of this member expires within two weeks.
-              runbook_url: security.md#renew-certificates
+              runbook_url: running/security.md#renew-certificates
   - interval: 1m
     input_series:
       - {series: 'metastore_certificate_problem{job="prod", instance="m1"}', values: 0+0x10 1+0x80}
@@ -106,7 +106,7 @@ tests:
           - exp_labels: {job: prod, instance: m1, severity: critical}
             exp_annotations:
               summary: A certificate of this member has expired, or its new one cannot be used.
-              runbook_url: security.md#renew-certificates
+              runbook_url: running/security.md#renew-certificates
   - interval: 1m
     input_series:
       - {series: 'metastore_member_corrupt{job="prod", instance="m1"}', values: 0+0x10 1+0x80}
@@ -118,7 +118,7 @@ tests:
           - exp_labels: {job: prod, instance: m1, severity: critical}
             exp_annotations:
               summary: The data of this member differs from that of the others, and writes are blocked.
-              runbook_url: members.md#replace-a-member-whose-data-differs
+              runbook_url: running/members.md#replace-a-member-whose-data-differs
   - interval: 1m
     input_series:
       - {series: 'metastore_member_trouble{job="prod", instance="m1", cause="disk"}', values: 0+0x10 1+0x80}
@@ -130,7 +130,7 @@ tests:
           - exp_labels: {job: prod, instance: m1, cause: disk, severity: critical}
             exp_annotations:
               summary: This member is stuck, or much slower than the others. Its /readyz says why.
-              runbook_url: members.md#a-member-that-half-works
+              runbook_url: running/members.md#a-member-that-half-works
   - interval: 1m
     input_series:
       - {series: 'metastore_repair_refused{job="prod", instance="m1"}', values: 0+0x10 1+0x80}
@@ -142,7 +142,7 @@ tests:
           - exp_labels: {job: prod, severity: critical}
             exp_annotations:
               summary: A member needs a repair that the leader does not dare. The leader's log says why.
-              runbook_url: members.md#automatic-repair
+              runbook_url: running/members.md#automatic-repair
   - interval: 1m
     input_series:
       - {series: 'metastore_standby_lag_seconds{job="prod", instance="m1"}', values: 0.3+0x10 61+60x80}
@@ -154,7 +154,7 @@ tests:
           - exp_labels: {job: prod, severity: critical}
             exp_annotations:
               summary: The standby, or one of its tenants, is more than a minute behind its primary. metastore standby status --all-tenants says why.
-              runbook_url: standby.md
+              runbook_url: running/standby.md
   - interval: 1m
     input_series:
       - {series: 'metastore_highest_level{job="prod", instance="m1"}', values: 5+0x5000}
@@ -167,7 +167,7 @@ tests:
           - exp_labels: {job: prod, severity: info}
             exp_annotations:
               summary: An upgrade has been unfinished for three days. Upgrade all members, then run metastore upgrade finish.
-              runbook_url: upgrade.md#finish
+              runbook_url: running/upgrade.md#finish
   - interval: 1m
     input_series:
       - {series: 'metastore_tenant_size_bytes{job="prod", instance="m1", tenant="acme"}', values: 70+0x10 85+0x30}
@@ -182,7 +182,7 @@ tests:
           - exp_labels: {job: prod, tenant: acme, severity: warning}
             exp_annotations:
               summary: The tenant acme takes more than 80 % of its quota. Its writes stop at 100 %.
-              runbook_url: tenants.md#a-tenant-is-full
+              runbook_url: running/tenants.md#a-tenant-is-full
   - interval: 1m
     input_series:
       - {series: 'metastore_client_connections_limit{job="prod", instance="m1"}', values: 1000+0x30}
@@ -198,7 +198,7 @@ tests:
           - exp_labels: {job: prod, tenant: acme, severity: warning}
             exp_annotations:
               summary: More than 80 % of the connections that a tenant or a member may have are open. The member's log names the limit.
-              runbook_url: tenants.md#connections
+              runbook_url: running/tenants.md#connections
   - interval: 1m
     input_series:
       - {series: 'metastore_tenant_alarms{job="prod", instance="m1", tenant="acme"}', values: 0+0x10 1+0x10}
@@ -211,7 +211,7 @@ tests:
           - exp_labels: {job: prod, tenant: acme, severity: critical}
             exp_annotations:
               summary: An alarm blocks the writes of the tenant acme. metastore tenant show names it.
-              runbook_url: tenants.md#a-tenant-is-full
+              runbook_url: running/tenants.md#a-tenant-is-full
   - interval: 1m
     input_series:
       - {series: 'metastore_tenant_refusals_total{job="prod", instance="m1", tenant="acme"}', values: 5+0x20 6+1x30}
@@ -224,7 +224,7 @@ tests:
           - exp_labels: {job: prod, tenant: acme, severity: warning}
             exp_annotations:
               summary: The limits of the tenant acme keep refusing its clients.
-              runbook_url: tenants.md#limits
+              runbook_url: running/tenants.md#limits
   - interval: 1m
     input_series:
       - {series: 'metastore_tenant_awaits_data{job="prod", instance="m1", tenant="acme"}', values: 1+0x30}
@@ -237,4 +237,4 @@ tests:
           - exp_labels: {job: prod, tenant: acme, severity: critical}
             exp_annotations:
               summary: The tenant acme serves nobody until it is restored, or until its first copy is complete.
-              runbook_url: tenants.md#restore-one-tenant
+              runbook_url: running/tenants.md#restore-one-tenant

@@ -1,6 +1,6 @@
 # Alerts for what etcd's rules do not know, for the rule_files of Prometheus or the spec of a PrometheusRule.
 # They expect one job for the members of each cluster. Set the external label metastore_docs to the URL of the directory
-# docs, with a slash at its end, and each runbook_url becomes a link (docs/production.md).
+# docs, with a slash at its end, and each runbook_url becomes a link (docs/running/production.md).
 groups:
   - name: metastore
     rules:
@@ -13,7 +13,7 @@ groups:
           severity: warning
         annotations:
           summary: The data takes more than 80 % of its quota. Writes stop at 100 %.
-          runbook_url: "{{ $externalLabels.metastore_docs }}production.md#quota"
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/production.md#quota"
       - alert: MetaStoreQuotaMostlyHistory
         expr: max by (namespace, job) (metastore_history_percent) > 50
         for: 10m
@@ -21,14 +21,14 @@ groups:
           severity: warning
         annotations:
           summary: The quota is almost full, and a compaction would free more than half of the data.
-          runbook_url: "{{ $externalLabels.metastore_docs }}production.md#compaction"
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/production.md#compaction"
       - alert: MetaStoreNoSpace
         expr: max by (namespace, job) (etcd_debugging_server_alarms{alarm_type="NOSPACE"}) > 0
         labels:
           severity: critical
         annotations:
           summary: The alarm NOSPACE blocks all writes.
-          runbook_url: "{{ $externalLabels.metastore_docs }}production.md#recover-from-nospace"
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/production.md#recover-from-nospace"
       - alert: MetaStoreDiskAlmostFull
         expr: metastore_disk_free_bytes < 4 * metastore_disk_reserve_bytes
         for: 10m
@@ -36,7 +36,7 @@ groups:
           severity: warning
         annotations:
           summary: The disk of this member is almost full. Enlarge it before the member rejects writes.
-          runbook_url: "{{ $externalLabels.metastore_docs }}limits.md#data"
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/limits.md#data"
       - alert: MetaStoreRefusesConnections
         expr: sum by (namespace, job, limit) (rate(metastore_client_refusals_total[5m])) > 0
         for: 15m
@@ -44,7 +44,7 @@ groups:
           severity: warning
         annotations:
           summary: Clients keep reaching the limit {{ $labels.limit }}.
-          runbook_url: "{{ $externalLabels.metastore_docs }}limits.md#connections"
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/limits.md#connections"
       - alert: MetaStoreRefusesRequests
         expr: >-
           sum by (namespace, job) (rate(metastore_message_memory_refusals_total[5m])
@@ -55,7 +55,7 @@ groups:
           severity: warning
         annotations:
           summary: Members keep refusing requests. The dashboard names the limit, and metastore top the client.
-          runbook_url: "{{ $externalLabels.metastore_docs }}limits.md#requests"
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/limits.md#requests"
       - alert: MetaStoreCertificateExpires
         expr: metastore_certificate_days_left < 14
         for: 10m
@@ -63,7 +63,7 @@ groups:
           severity: warning
         annotations:
           summary: A certificate of this member expires within two weeks.
-          runbook_url: "{{ $externalLabels.metastore_docs }}security.md#renew-certificates"
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/security.md#renew-certificates"
       - alert: MetaStoreCertificateUnusable
         expr: metastore_certificate_problem == 1
         for: 5m
@@ -71,7 +71,7 @@ groups:
           severity: critical
         annotations:
           summary: A certificate of this member has expired, or its new one cannot be used.
-          runbook_url: "{{ $externalLabels.metastore_docs }}security.md#renew-certificates"
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/security.md#renew-certificates"
       - alert: MetaStoreMemberCorrupt
         expr: metastore_member_corrupt == 1
         for: 1m
@@ -79,7 +79,7 @@ groups:
           severity: critical
         annotations:
           summary: The data of this member differs from that of the others, and writes are blocked.
-          runbook_url: "{{ $externalLabels.metastore_docs }}members.md#replace-a-member-whose-data-differs"
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/members.md#replace-a-member-whose-data-differs"
       - alert: MetaStoreMemberTrouble
         expr: metastore_member_trouble == 1
         for: 1m
@@ -87,7 +87,7 @@ groups:
           severity: critical
         annotations:
           summary: This member is stuck, or much slower than the others. Its /readyz says why.
-          runbook_url: "{{ $externalLabels.metastore_docs }}members.md#a-member-that-half-works"
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/members.md#a-member-that-half-works"
       - alert: MetaStoreRepairRefused
         expr: max by (namespace, job) (metastore_repair_refused) == 1
         for: 5m
@@ -95,7 +95,7 @@ groups:
           severity: critical
         annotations:
           summary: A member needs a repair that the leader does not dare. The leader's log says why.
-          runbook_url: "{{ $externalLabels.metastore_docs }}members.md#automatic-repair"
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/members.md#automatic-repair"
       - alert: MetaStoreStandbyBehind
         expr: min by (namespace, job) (metastore_standby_lag_seconds) > 60
         for: 2m
@@ -103,7 +103,7 @@ groups:
           severity: critical
         annotations:
           summary: The standby, or one of its tenants, is more than a minute behind its primary. metastore standby status --all-tenants says why.
-          runbook_url: "{{ $externalLabels.metastore_docs }}standby.md"
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/standby.md"
       - alert: MetaStoreUpgradeUnfinished
         expr: max by (namespace, job) (metastore_highest_level) > max by (namespace, job) (metastore_cluster_level)
         for: 3d
@@ -111,7 +111,7 @@ groups:
           severity: info
         annotations:
           summary: An upgrade has been unfinished for three days. Upgrade all members, then run metastore upgrade finish.
-          runbook_url: "{{ $externalLabels.metastore_docs }}upgrade.md#finish"
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/upgrade.md#finish"
       - alert: MetaStoreTenantQuotaAlmostFull
         expr: max by (namespace, job, tenant) (metastore_tenant_size_bytes / metastore_tenant_quota_bytes) > 0.8
         for: 10m
@@ -119,7 +119,7 @@ groups:
           severity: warning
         annotations:
           summary: The tenant {{ $labels.tenant }} takes more than 80 % of its quota. Its writes stop at 100 %.
-          runbook_url: "{{ $externalLabels.metastore_docs }}tenants.md#a-tenant-is-full"
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/tenants.md#a-tenant-is-full"
       - alert: MetaStoreConnectionsAlmostFull
         expr: >-
           max by (namespace, job, tenant) (metastore_tenant_connections / metastore_tenant_connections_limit) > 0.8
@@ -130,14 +130,14 @@ groups:
           severity: warning
         annotations:
           summary: More than 80 % of the connections that a tenant or a member may have are open. The member's log names the limit.
-          runbook_url: "{{ $externalLabels.metastore_docs }}tenants.md#connections"
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/tenants.md#connections"
       - alert: MetaStoreTenantAlarm
         expr: max by (namespace, job, tenant) (metastore_tenant_alarms) > 0
         labels:
           severity: critical
         annotations:
           summary: An alarm blocks the writes of the tenant {{ $labels.tenant }}. metastore tenant show names it.
-          runbook_url: "{{ $externalLabels.metastore_docs }}tenants.md#a-tenant-is-full"
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/tenants.md#a-tenant-is-full"
       - alert: MetaStoreTenantAwaitsData
         expr: min by (namespace, job, tenant) (metastore_tenant_awaits_data) > 0
         for: 15m
@@ -145,7 +145,7 @@ groups:
           severity: critical
         annotations:
           summary: The tenant {{ $labels.tenant }} serves nobody until it is restored, or until its first copy is complete.
-          runbook_url: "{{ $externalLabels.metastore_docs }}tenants.md#restore-one-tenant"
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/tenants.md#restore-one-tenant"
       - alert: MetaStoreTenantRefused
         expr: sum by (namespace, job, tenant) (rate(metastore_tenant_refusals_total[5m])) > 0
         for: 15m
@@ -153,4 +153,4 @@ groups:
           severity: warning
         annotations:
           summary: The limits of the tenant {{ $labels.tenant }} keep refusing its clients.
-          runbook_url: "{{ $externalLabels.metastore_docs }}tenants.md#limits"
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/tenants.md#limits"

@@ -47,36 +47,36 @@ tests:
           - exp_labels: {cluster: damaged, severity: critical}
             exp_annotations:
               summary: The continuous backup has failed its verification. It last passed 2h 0m 0s ago.
-              runbook_url: kubernetes-backup.md#verification
+              runbook_url: running/kubernetes-backup.md#verification
           - exp_labels: {cluster: wrong-key, severity: critical}
             exp_annotations:
               summary: The continuous backup has failed its verification. It has never passed.
-              runbook_url: kubernetes-backup.md#verification
+              runbook_url: running/kubernetes-backup.md#verification
       - eval_time: 2h
         alertname: MetaStoreBackupVerificationOld
         exp_alerts:
           - exp_labels: {cluster: paused, severity: warning}
             exp_annotations:
               summary: The continuous backup was last verified 2h 0m 0s ago, and the next result is overdue.
-              runbook_url: kubernetes-backup.md#verification
+              runbook_url: running/kubernetes-backup.md#verification
       - eval_time: 2h
         alertname: MetaStoreBackupNotCurrent
         exp_alerts:
           - exp_labels: {cluster: paused, severity: critical}
             exp_annotations:
               summary: The latest changes of the cluster cannot be restored. Its condition BackupCurrent says why.
-              runbook_url: kubernetes-backup.md#continuous-backup
+              runbook_url: running/kubernetes-backup.md#continuous-backup
       - eval_time: 13h30m
         alertname: MetaStoreBackupNeverVerified
         exp_alerts:
           - exp_labels: {cluster: stuck, severity: warning}
             exp_annotations:
               summary: No verification of the continuous backup has ended.
-              runbook_url: kubernetes-backup.md#verification
+              runbook_url: running/kubernetes-backup.md#verification
       - eval_time: 14h30m
         alertname: MetaStoreOperatorGone
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
               summary: No operator responds, so nothing repairs clusters, or begins backups and verifications.
-              runbook_url: kubernetes.md#monitoring
+              runbook_url: running/kubernetes.md#monitoring

@@ -17,7 +17,7 @@ groups:
           summary: >-
             The continuous backup has failed its verification.
             {{ if gt $value 0.0 }}It last passed {{ $value | humanizeDuration }} ago{{ else }}It has never passed{{ end }}.
-          runbook_url: "{{ $externalLabels.metastore_docs }}kubernetes-backup.md#verification"
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/kubernetes-backup.md#verification"
       - alert: MetaStoreBackupVerificationOld
         expr: >-
           min without (instance, pod) (
@@ -29,7 +29,7 @@ groups:
           severity: warning
         annotations:
           summary: The continuous backup was last verified {{ $value | humanizeDuration }} ago, and the next result is overdue.
-          runbook_url: "{{ $externalLabels.metastore_docs }}kubernetes-backup.md#verification"
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/kubernetes-backup.md#verification"
       - alert: MetaStoreBackupNeverVerified
         # A job ends after 12 hours at the latest.
         expr: >-
@@ -40,7 +40,7 @@ groups:
           severity: warning
         annotations:
           summary: No verification of the continuous backup has ended.
-          runbook_url: "{{ $externalLabels.metastore_docs }}kubernetes-backup.md#verification"
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/kubernetes-backup.md#verification"
       - alert: MetaStoreBackupNotCurrent
         # Prometheus has no target for an agent whose pod cannot start.
         expr: max without (instance, pod) (metastore_operator_cluster_backup_current) == 0
@@ -49,7 +49,7 @@ groups:
           severity: critical
         annotations:
           summary: The latest changes of the cluster cannot be restored. Its condition BackupCurrent says why.
-          runbook_url: "{{ $externalLabels.metastore_docs }}kubernetes-backup.md#continuous-backup"
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/kubernetes-backup.md#continuous-backup"
       - alert: MetaStoreOperatorGone
         expr: absent(up{job=~".*metastore-operator"} == 1)
         for: 15m
@@ -57,4 +57,4 @@ groups:
           severity: warning
         annotations:
           summary: No operator responds, so nothing repairs clusters, or begins backups and verifications.
-          runbook_url: "{{ $externalLabels.metastore_docs }}kubernetes.md#monitoring"
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/kubernetes.md#monitoring"

@@ -71,7 +71,7 @@ def broken_links() -> list[str]:
     broken = []
     for file in RULES:
         for alert in file.read_text().split("- alert: ")[1:]:
-            link = re.search(r'runbook_url: "{{ \$externalLabels.metastore_docs }}([\w.-]+)(?:#(.+))?"', alert)
+            link = re.search(r'runbook_url: "{{ \$externalLabels.metastore_docs }}([\w./-]+)(?:#(.+))?"', alert)
             page = REPOSITORY / "docs" / link[1] if link else None
             headings = re.findall(r"^#+ (.+)", page.read_text(), re.MULTILINE) if page and page.exists() else []
             if not link or not headings or (link[2] and link[2] not in [text.lower().replace(" ", "-") for text in headings]):

@@ -1,4 +1,4 @@
-// Writes docs/console.png: the overview of three members that work.
+// Writes docs/using/console.png: the overview of three members that work.
 import {writeFile} from 'node:fs/promises';
 import {setTimeout as pause} from 'node:timers/promises';
 import {openConsole, test} from './harness.js';
@@ -44,5 +44,5 @@ test('the picture of the overview', async t => {
   await open('overview');
   await page.getByText('sent a backup').waitFor();
   await page.locator('.chart output', {hasText: '/s'}).first().waitFor();
-  await writeFile(repository('docs/console.png'), await page.screenshot());
+  await writeFile(repository('docs/using/console.png'), await page.screenshot());
 });

@@ -7,7 +7,7 @@ info:
   version: "1"
   license: { name: Apache 2.0, identifier: Apache-2.0 }
   description: |
-    Keys, leases, members and events over plain HTTP. docs/rest.md explains it with commands.
+    Keys, leases, members and events over plain HTTP. docs/using/rest.md explains it with commands.
 
     A key in a path is everything behind the last fixed part. Generated clients send slashes as %2F;
     both forms mean the same key. The parameters `key` and `key64` (base64) take any key, too.

@@ -27,7 +27,7 @@ import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Route;
 
-/** The structure of the service, as docs/ARCHITECTURE.md draws it. */
+/** The structure of the service, as docs/developing/ARCHITECTURE.md draws it. */
 @AnalyzeClasses(packages = "io.metastore", importOptions = DoNotIncludeTests.class)
 @ArchTag("any-java")
 @ArchTag("slow")

@@ -20,6 +20,9 @@ final class ManualLinksTest {
                     "",
                     "docs",
                     "docs/adr",
+                    "docs/using",
+                    "docs/running",
+                    "docs/developing",
                     "examples",
                     "src/test",
                     "src/test/kube",
@@ -41,7 +44,8 @@ final class ManualLinksTest {
             brokenLinks(page).forEach(link -> broken.add(page + ": " + link));
         }
 
-        assertThat(pages).contains(Path.of("../README.md"), Path.of("../docs/production.md"));
+        assertThat(pages)
+                .contains(Path.of("../README.md"), Path.of("../docs/running/production.md"));
         assertThat(broken).isEmpty();
     }
 

@@ -43,7 +43,7 @@ final class PeerSchemeCheck {
                     ("%s, so the other members cannot reach it. For a new cluster, use another"
                                     + " --data-dir. To keep the data, start it with %s again, and"
                                     + " then follow \"Turn on TLS in a cluster that has data\" in"
-                                    + " docs/security.md")
+                                    + " docs/running/security.md")
                             .formatted(mismatch(config, self), self.secure() ? "https" : "http"));
         }
     }

@@ -59,7 +59,7 @@ final class ServerHelp {
                 SettingStatus.BLOCKED,
                 text);
         return text.append(
-                        "\nThe manual describes every setting: docs/configuration.md in the archive or the\nsources, or in /usr/share/doc/metastore.\n")
+                        "\nThe manual describes every setting: docs/running/configuration.md in the archive or the\nsources, or in /usr/share/doc/metastore.\n")
                 .toString();
     }
 

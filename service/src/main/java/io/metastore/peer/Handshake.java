@@ -48,7 +48,7 @@ record Handshake(
             return null;
         }
         return ("no common version of the protocol between members: %d to %d, and %d to %d;"
-                        + " see docs/upgrade.md for the versions that run together")
+                        + " see docs/running/upgrade.md for the versions that run together")
                 .formatted(oldestVersion, version, other.oldestVersion, other.version);
     }
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The page docs/limits.md, with the values that the code has. */
+/** The page docs/running/limits.md, with the values that the code has. */
 final class LimitsPage {
     private static final String HEAD =
             """
@@ -25,7 +25,7 @@ final class LimitsPage {
             - Below [level](upgrade.md#levels) 8, puts with `ignore_value` and leases with very many keys can take more memory than a member has.
 
             This page lists the limits that have a setting, the metric that shows each, and what happens to a client that reaches it.
-            [HTTP](rest.md) has some fixed limits of its own.
+            [HTTP](../using/rest.md) has some fixed limits of its own.
             Each [tenant](tenants.md#limits) has its own quota and limits, and at most a quarter of several of these.
 
             - `metastore_client_refusals_total` counts refusals by the label `limit`, which is the name of the setting, or `strangers`.
@@ -85,7 +85,7 @@ final class LimitsPage {
             Watchers on one stream|max-watchers-per-stream|metastore_watcher_refusals_total|The watcher is canceled with `mvcc: too many watchers`.
             Events on one stream that the client has not read|watch-buffer-bytes|etcd_debugging_mvcc_slow_watcher_total|The stream continues from the history and loses nothing.
             Previous values of one revision for a watcher: a third of this memory, and at most 1 GiB|message-memory-bytes|metastore_watcher_refusals_total|The watcher gets all earlier events. Then it is canceled with `mvcc: previous values are too large` and the revision.
-            Event streams over HTTP|max-event-streams|metastore_http_requests_in_progress|429 with the code `TOO_MANY_REQUESTS`; an `EventSource` is told to [try again](rest.md#events)
+            Event streams over HTTP|max-event-streams|metastore_http_requests_in_progress|429 with the code `TOO_MANY_REQUESTS`; an `EventSource` is told to [try again](../using/rest.md#events)
             Leases in the tenant `default`, by their number|max-leases|metastore_lease_refusals_total|The grant is rejected with `too many requests`.
             Keys that end with their lease in one revision. Each takes five times its size, and 500 bytes, of this memory|message-memory-bytes|metastore_leases|They are deleted in several revisions. The lease cannot be renewed meanwhile.
             Leases|quota-backend-bytes|etcd_server_quota_backend_bytes|Leases are part of the data and count towards its quota.
@@ -93,7 +93,7 @@ final class LimitsPage {
             Size of the data|quota-backend-bytes|etcd_server_quota_backend_bytes|`etcdserver: mvcc: database space exceeded`, and the alarm NOSPACE
             Tenants|max-tenants|metastore_tenants|`tenant add` is rejected.
             Indexes of one tenant|max-indexes|metastore_indexes|`index add` is rejected.
-            Memory for all indexes|index-memory-bytes|metastore_index_memory_bytes|Searches [read all keys](queries.md#when-a-search-reads-all-keys) instead of using the index that does not fit.
+            Memory for all indexes|index-memory-bytes|metastore_index_memory_bytes|Searches [read all keys](../using/queries.md#when-a-search-reads-all-keys) instead of using the index that does not fit.
             Log that a leader with RocksDB keeps for a member that is away|catch-up-log-bytes|metastore_snapshot_kept_log_bytes|The member [gets a copy of the data](members.md#a-member-that-is-far-behind) when it is back.
             Free space on the disk|disk-reserve-bytes|metastore_disk_level|`etcdserver: mvcc: database space exceeded` for writes that add data
             """;

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 final class LimitsPageTest {
-    private static final Path PAGE = Path.of("..", "docs", "limits.md");
+    private static final Path PAGE = Path.of("..", "docs", "running", "limits.md");
     private static final Path TENANTS_PAGE = PAGE.resolveSibling("tenants.md");
     private static final Path SOURCES = Path.of("src/main/java");
     private static final String NODE =
@@ -38,7 +38,8 @@ final class LimitsPageTest {
             Files.writeString(PAGE, LimitsPage.text());
         }
         assertThat(Files.readString(PAGE))
-                .as("docs/limits.md is out of date; run this test with -Dmetastore.docs.write=true")
+                .as(
+                        "docs/running/limits.md is out of date; run this test with -Dmetastore.docs.write=true")
                 .isEqualTo(LimitsPage.text());
     }
 

@@ -91,8 +91,8 @@ final class MachineFaults implements Script {
         script.stop();
         keepRunning();
     }
-    /** A run that has begun with a flipped bit may end later. */
 
+    /** A run that has begun with a flipped bit may end later. */
     private void keepRunning() {
         cluster.members().forEach(MachineFaults::revive);
         lane.after(REVIVE_NANOS, "revive", this::keepRunning);

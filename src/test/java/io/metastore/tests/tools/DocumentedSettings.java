@@ -8,10 +8,16 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** All settings from docs/configuration.md, each with a test value. */
+/** All settings from docs/running/configuration.md, each with a test value. */
 final class DocumentedSettings {
     private static final Path PAGE =
-            Path.of(System.getProperty("basedir", "."), "..", "..", "docs", "configuration.md");
+            Path.of(
+                    System.getProperty("basedir", "."),
+                    "..",
+                    "..",
+                    "docs",
+                    "running",
+                    "configuration.md");
     private static final Pattern ROW =
             Pattern.compile(
                     "\\| `([a-z0-9-]+)` \\| (?:`(.*?)`)? *\\| (.*?) \\| (works.*?|accepted.*?) \\|.*");

@@ -32,12 +32,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/troubleshooting.md from "it is slow" to the clients. */
+/** Follows docs/running/troubleshooting.md from "it is slow" to the clients. */
 @OnCluster(members = 1, storages = Storage.MEMORY, products = Product.METASTORE)
 @Tag("operations")
 final class TopIT {
     private static final Path PAGE =
-            Path.of(System.getProperty("basedir", "."), "..", "..", "docs", "troubleshooting.md");
+            Path.of(
+                    System.getProperty("basedir", "."),
+                    "..",
+                    "..",
+                    "docs",
+                    "running",
+                    "troubleshooting.md");
     private static final int KEYS = 100_000;
     private static final int KEYS_PER_TXN = 125;
     private static final String HOT = "/jobs/00042";

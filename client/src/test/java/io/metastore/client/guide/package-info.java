@@ -1,4 +1,4 @@
-/** The examples of {@code docs/sdk.md}. */
+/** The examples of {@code docs/using/sdk.md}. */
 @NullMarked
 package io.metastore.client.guide;
 

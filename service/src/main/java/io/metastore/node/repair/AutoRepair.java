@@ -211,7 +211,7 @@ public final class AutoRepair {
         String obstacle =
                 result == RemainingCheck.Result.DIFFERENT
                         ? "the other members differ, too; decide which data is right, and replace"
-                                + " the rest by hand (docs/members.md)"
+                                + " the rest by hand (docs/running/members.md)"
                         : "the other members have no hashes that can be compared yet; if this"
                                 + " lasts, compact the history";
         long now = timer.nanoTime();

@@ -42,10 +42,10 @@ record RepairCase(
     /** A second repair so soon points to a cause that repairs would only hide, or spread. */
     static final long PAUSE_SECONDS = 24 * 60 * 60;
 
-    static final String BY_HAND = "replace it by hand (docs/members.md)";
+    static final String BY_HAND = "replace it by hand (docs/running/members.md)";
     static final String NO_MAJORITY =
             "no majority of the members has the same data; decide which data is right, and replace"
-                    + " the other members by hand (docs/members.md)";
+                    + " the other members by hand (docs/running/members.md)";
 
     /** Why the member must not be replaced now, and what to do; empty if it may be. */
     Optional<String> obstacle() {
@@ -77,7 +77,7 @@ record RepairCase(
             if (id != request.getMemberId()) {
                 return because(
                         "the alarm CORRUPT names another member, %x; look for the cause, and"
-                                + " replace both by hand (docs/members.md)",
+                                + " replace both by hand (docs/running/members.md)",
                         id);
             }
         }
@@ -129,7 +129,7 @@ record RepairCase(
     private static Optional<String> otherVersion(long id) {
         return because(
                 "member %x runs another version than the leader; give all the same, or %s",
-                id, "replace the damaged member by hand (docs/members.md)");
+                id, "replace the damaged member by hand (docs/running/members.md)");
     }
 
     @FormatMethod

@@ -69,7 +69,7 @@ public final class RepairInquiry {
             refusals.refused(
                     request.getMemberId(),
                     "no leader answers; start the other members with this version. If the majority"
-                            + " is lost for good, see docs/members.md");
+                            + " is lost for good, see docs/running/members.md");
         }
         return Optional.empty();
     }

@@ -309,7 +309,7 @@ public final class TenantService {
         List<String> warnings = new ArrayList<>();
         if (added && !node.tenant().hasAuthentication()) {
             warnings.add(
-                    "authentication is off in the tenant \"default\", so each of its clients is an administrator and can enter every tenant; see docs/tenants.md");
+                    "authentication is off in the tenant \"default\", so each of its clients is an administrator and can enter every tenant; see docs/running/tenants.md");
         }
         if (tenant.getHostsCount() + tenant.getAuthoritiesCount() == 0) {
             warnings.add(

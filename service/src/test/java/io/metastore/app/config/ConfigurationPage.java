@@ -5,7 +5,7 @@ import io.metastore.settings.SettingsTable;
 import io.metastore.settings.Topic;
 import java.util.List;
 
-/** The page docs/configuration.md, written from the settings table. */
+/** The page docs/running/configuration.md, written from the settings table. */
 final class ConfigurationPage {
     private static final String HEAD =
             """
@@ -74,7 +74,7 @@ final class ConfigurationPage {
             | `metastore_settings_last_reload_successful` | 0 if the last reload has rejected the files, and otherwise 1 |
             | `metastore_settings_needing_restart` | How many settings the last successful reload could not change |
 
-            [`metastore log-level`](cli.md#change-settings) changes the log level for some time, and needs no file.
+            [`metastore log-level`](../using/cli.md#change-settings) changes the log level for some time, and needs no file.
 
             ### The override file
 

@@ -9,8 +9,8 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * A workaround of docs/upstream.md that can be taken out, to see that the simulation misses it. In
- * its class, the calls of one method then return true or 1.
+ * A workaround of docs/developing/upstream.md that can be taken out, to see that the simulation
+ * misses it. In its class, the calls of one method then return true or 1.
  */
 public enum Workaround {
     VOTE_CHECKSUM("storage/Vote", "checksum"),

@@ -39,7 +39,8 @@ public record Pool(PoolFile file, ConnectionOptions credentials) {
     public static Pool given(Arguments flags) {
         Pool pool = of(flags);
         if (pool == null) {
-            throw new ToolUsageException("--pool is missing; see docs/pools.md for the file");
+            throw new ToolUsageException(
+                    "--pool is missing; see docs/running/pools.md for the file");
         }
         return pool;
     }
