@@ -13,7 +13,13 @@ fail() {
     tail -n 30 "$work/said" "$work/tmp dir"/*/*.log >&2 || true
     exit 1
 }
-await() { timeout 120 sh -c 'until grep -q "$0" "$1"; do sleep 0.1; done' "$1" "$work/said" || fail "it has not said \"$1\""; }
+await() {
+    local deadline=$((SECONDS + 120))
+    until grep -q "$1" "$work/said"; do
+        ((SECONDS < deadline)) || fail "it has not said \"$1\""
+        sleep 0.1
+    done
+}
 
 # As on a terminal, it gets a process group of its own. The variables are meant for another cluster.
 set -m

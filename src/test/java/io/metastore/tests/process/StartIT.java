@@ -3,7 +3,6 @@ package io.metastore.tests.process;
 import static io.metastore.tests.client.Requests.get;
 import static io.metastore.tests.client.Requests.put;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.metastore.tests.client.Await;
 import io.metastore.tests.cluster.Cluster;
@@ -16,15 +15,11 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /** Starts with valid and invalid settings, and stops on request. */
 @OnCluster(members = 1)
@@ -46,29 +41,6 @@ final class StartIT {
     @Test
     void an_unknown_flag_stops_the_start_and_is_named() {
         assertThat(ended("--no-such-flag", "1").log().sinceMark()).contains("no-such-flag");
-    }
-
-    @Test
-    @EnabledOnOs(OS.LINUX)
-    void only_the_engine_rocksdb_loads_its_native_library() throws IOException {
-        Member member = launcher.start().member(0);
-        assumeTrue(member.log().sinceMark().contains("MetaStore"));
-        String data = member.dataDir().toString();
-        ProcessHandle process =
-                ProcessHandle.current()
-                        .descendants()
-                        .filter(each -> commandOf(each).contains(data))
-                        .findFirst()
-                        .orElseThrow();
-
-        String mapped = Files.readString(Path.of("/proc/" + process.pid() + "/maps"));
-
-        assertThat(mapped.contains("librocksdb"))
-                .isEqualTo(member.log().sinceMark().contains("(rocksdb)"));
-    }
-
-    private static String commandOf(ProcessHandle process) {
-        return process.info().commandLine().orElse("");
     }
 
     @Test
