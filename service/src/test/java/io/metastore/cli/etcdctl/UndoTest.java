@@ -8,6 +8,7 @@ import io.metastore.grpc.SoloServer;
 import io.metastore.node.SoloMember;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -135,6 +136,17 @@ final class UndoTest {
     }
 
     @Test
+    void a_key_that_has_only_moved_to_a_new_lease_stays_there() {
+        ok("put /config/service here --lease " + ok("lease grant 600").split(" ", -1)[1]);
+        ok("put /config/service here --lease " + ok("lease grant 600").split(" ", -1)[1]);
+        String latest =
+                ok("get /config/service -w json")
+                        .replaceFirst("(?s).*\"mod_revision\":(\\d+).*", "$1");
+
+        assertThat(ok("undo /config/service -y --before " + latest)).isEmpty();
+    }
+
+    @Test
     void a_key_leaves_a_lease_that_it_did_not_have_and_a_lock_keeps_its_new_owner() {
         String ended = ok("lease grant 600").split(" ", -1)[1];
         String lease = ok("lease grant 600").split(" ", -1)[1];
@@ -233,7 +245,11 @@ final class UndoTest {
                             quota(5_000_000);
                             ok("alarm disarm");
                         });
-        assertThat(person.run(answer, List.of(undo.split(" ", -1)))).as(person::err).isZero();
+        var answers =
+                new SequenceInputStream(new ByteArrayInputStream(new byte[] {'y', '\n'}), answer);
+        assertThat(person.run(answers, List.of(undo.replace(" -y", "").split(" ", -1))))
+                .as(person::err)
+                .isZero();
         assertThat(person.err()).contains("Try again?", "150 keys restored");
     }
 

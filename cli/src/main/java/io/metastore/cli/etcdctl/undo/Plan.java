@@ -83,8 +83,8 @@ final class Plan {
                 consider(pair, file);
             }
             show(file);
-            requireRoom();
             boolean dry = call.arguments().isOn("dry-run");
+            requireRoom(dry);
             if (dry || steps.isEmpty()) {
                 call.note(count.summary(dry));
                 return ExitCodes.OK;
@@ -94,7 +94,8 @@ final class Plan {
             }
             return write(file);
         } catch (IOException e) {
-            throw new CommandFailure("cannot keep the plan in --work-dir: " + Reasons.of(e));
+            throw new CommandFailure(
+                    "cannot keep the plan; give --work-dir or set TMPDIR: " + Reasons.of(e));
         }
     }
 
@@ -103,6 +104,12 @@ final class Plan {
             return;
         }
         KeyValue old = pair.before().orElse(KeyValue.getDefaultInstance());
+        boolean renewed =
+                old.getLease() != 0 && pair.after().filter(now -> now.getLease() != 0).isPresent();
+        if (renewed && pair.hasOneValue()) {
+            // Its owner has taken a new lease, and the old one is about to end.
+            return;
+        }
         if (old.getLease() == 0 || leases.computeIfAbsent(old.getLease(), this::exists)) {
             add(pair, file);
         } else if (!pair.hasOneValue() && call.arguments().isOn("ended-leases")) {
@@ -165,7 +172,7 @@ final class Plan {
         }
     }
 
-    private void requireRoom() {
+    private void requireRoom(boolean dry) {
         if (bytes == 0 || call.arguments().isOn("force")) {
             return;
         }
@@ -173,11 +180,15 @@ final class Plan {
             StatusResponse status = call.client().status();
             long needed = status.getDbSizeInUse() + bytes;
             if (status.getDbSizeQuota() > 0 && needed > status.getDbSizeQuota()) {
-                throw new CommandFailure(
+                String problem =
                         "nothing was changed: this needs a quota of about %s, and there are %s. Raise --quota-backend-bytes, or a tenant's --quota. Do not compact: the history may have the only copy of these keys. To try anyway, add --force"
                                 .formatted(
                                         ByteSize.text(needed),
-                                        ByteSize.text(status.getDbSizeQuota())));
+                                        ByteSize.text(status.getDbSizeQuota()));
+                if (!dry) {
+                    throw new CommandFailure(problem);
+                }
+                call.terminal().alert(problem);
             }
         } catch (StatusRuntimeException e) {
             call.note("cannot check that the keys fit into the quota: " + RpcErrors.message(e));

@@ -1,6 +1,7 @@
 package io.metastore.cli.etcdctl.undo;
 
 import com.google.protobuf.ByteString;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.Compare;
@@ -98,6 +99,8 @@ If the quota is full, raise it and run metastore alarm disarm.""";
                 }
                 if (Failover.isOfMember(e.getStatus()) && Instant.now().isBefore(end)) {
                     call.reconnectAfter(e);
+                } else if (isBusy(e) && Instant.now().isBefore(end)) {
+                    call.pause(1000);
                 } else {
                     askAgain(UNFINISHED.formatted(RpcErrors.message(e)));
                 }
@@ -105,9 +108,16 @@ If the quota is full, raise it and run metastore alarm disarm.""";
         }
     }
 
+    /** The member, or the tenant's rate, asks to wait. */
+    private static boolean isBusy(StatusRuntimeException e) {
+        return e.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED
+                && !EtcdError.NO_SPACE.message().equals(e.getStatus().getDescription());
+    }
+
     private void askAgain(String problem) {
         String question = problem + " The plan is kept while this command waits. Try again?";
-        if (!call.terminal().interaction().answers() || !call.terminal().confirm(question)) {
+        boolean asks = call.terminal().interaction().answers() && !call.arguments().isOn("yes");
+        if (!asks || !call.terminal().confirm(question)) {
             // Without a cause, for which the usual remedy would be a compaction.
             throw new CommandFailure(problem + " Then run this command again.");
         }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** The members and the agent of a demo, and their temporary directory. Any thread. */
 final class DemoProcesses implements AutoCloseable {
     /** The launcher, as the user has called it. */
-    static final String PROGRAM = System.getProperty("io.metastore.command", "metastore");
+    static final String PROGRAM = System.getProperty("io.metastore.command", "");
 
     final Path directory;
 
@@ -25,6 +25,9 @@ final class DemoProcesses implements AutoCloseable {
     private boolean closed;
 
     DemoProcesses() throws IOException {
+        if (PROGRAM.isEmpty()) {
+            throw new IOException("it needs the script metastore of a package or a checkout");
+        }
         String usual = System.getenv().getOrDefault("TMPDIR", "");
         Path parent = Path.of(usual.isEmpty() ? System.getProperty("java.io.tmpdir") : usual);
         directory = Files.createTempDirectory(parent.toAbsolutePath(), "metastore-demo-");
@@ -34,7 +37,7 @@ final class DemoProcesses implements AutoCloseable {
      * @param words separated by spaces; an @ stands for the directory
      */
     synchronized void start(String name, String words) throws IOException {
-        List<String> command = new ArrayList<>(List.of(PROGRAM));
+        List<String> command = new ArrayList<>(List.of("sh", PROGRAM));
         Stream.of(words.split(" "))
                 .forEach(word -> command.add(word.replace("@", directory.toString())));
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
