@@ -22,8 +22,9 @@ import java.util.concurrent.CompletionStage;
 record CheckedConsensus(Consensus real, long self, Promises promises) implements Consensus {
     @Override
     public void start(StateMachine machine, PeerHandler handler) {
+        long lastTerm = promises.term(self);
         real.start(new CheckedMachine(machine), handler);
-        promises.started(self, real.status().term());
+        promises.started(self, real.status().term(), lastTerm);
     }
 
     @Override

@@ -70,8 +70,15 @@ final class Promises {
         }
     }
 
-    void started(long member, long term) {
-        long before = terms.getOrDefault(member, 0L);
+    /** The highest term that the member has told of. */
+    long term(long member) {
+        return terms.getOrDefault(member, 0L);
+    }
+
+    /**
+     * @param before the term of its earlier runs. This run may have gone past {@code term} already
+     */
+    void started(long member, long term, long before) {
         require(term >= before, "member %x is back in term %d after %d", member, term, before);
     }
 
