@@ -40,6 +40,8 @@ public final class RealLives {
     /** The seeds of the gate. Those that have found a fault follow the first line. */
     private static final long[] FIXED = {
         3, 1, 6, 10, 17, 13, // A removed member runs on if it does not know the leader.
+        249, // A voter with an empty log refuses each pre-vote.
+        345, // An only voter that steps down while it adds a second one calls no election.
     };
 
     /** What the fixed seeds, or many others, must have gone through together. */

@@ -1,6 +1,5 @@
 package io.metastore.raft.jraft;
 
-import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -10,7 +9,7 @@ import java.util.function.Supplier;
  * holds while it writes its vote, and while it waits for room in a queue. If the disk or the apply
  * thread hangs, they would take the event loops and the timer with them. Any thread.
  */
-final class GuardedNode extends NodeImpl {
+final class GuardedNode extends ElectingNode {
     private static final long PATIENCE_MILLIS = 100;
 
     /** Whether the last attempt to get the lock has failed. The next one does not wait then. */

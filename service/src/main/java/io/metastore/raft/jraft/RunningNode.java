@@ -92,7 +92,9 @@ final class RunningNode implements AutoCloseable {
         this.voteFile = directory.open();
         this.handler = handler;
         this.node = new GuardedNode(config.group(), self);
-        this.driver = new StateMachineDriver(machine, self, this::halt, this::notifyFollowers);
+        this.driver =
+                new StateMachineDriver(
+                        machine, self, this::halt, this::notifyFollowers, this::deposed);
         this.soleVoter = new SoleVoter(self, node, driver);
         this.status = new NodeStatus(node, driver, voteFile);
         this.network =
@@ -283,7 +285,7 @@ final class RunningNode implements AutoCloseable {
                     "cannot open log and snapshot in " + options.getLogUri(), driver.failure());
         }
         opened = true;
-        LearnerTimer.start(node);
+        node.startTimerOfLearner();
         if (forceNewCluster) {
             forceNewCluster();
         }
@@ -315,6 +317,11 @@ final class RunningNode implements AutoCloseable {
     /** {@link PeerIds#NONE} if no leader is known. */
     long leaderId() {
         return status.leaderId();
+    }
+
+    /** The apply thread must not wait for the library's lock. */
+    private void deposed() {
+        network.threads().execute(node::limitLease);
     }
 
     private void halt(Throwable cause) {

@@ -37,6 +37,7 @@ final class StateMachineDriver extends StateMachineAdapter {
     private final PeerId self;
     private final Consumer<Throwable> halt;
     private final Runnable applied;
+    private final Runnable deposed;
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private final AppliedIndex appliedIndex = new AppliedIndex();
     private final Operations operations = new Operations();
@@ -48,13 +49,19 @@ final class StateMachineDriver extends StateMachineAdapter {
      * @param halt stops the library after a failure of our state machine
      * @param applied called after each group of entries has been applied and their proposals
      *     completed
+     * @param deposed called when the library has stopped leading
      */
     StateMachineDriver(
-            StateMachine machine, PeerId self, Consumer<Throwable> halt, Runnable applied) {
+            StateMachine machine,
+            PeerId self,
+            Consumer<Throwable> halt,
+            Runnable applied,
+            Runnable deposed) {
         this.machine = machine;
         this.self = self;
         this.halt = halt;
         this.applied = applied;
+        this.deposed = deposed;
     }
 
     /**
@@ -210,6 +217,7 @@ final class StateMachineDriver extends StateMachineAdapter {
 
     @Override
     public void onLeaderStop(Status status) {
+        deposed.run();
         long term = leadingTerm;
         leadingTerm = 0;
         if (term != 0) {

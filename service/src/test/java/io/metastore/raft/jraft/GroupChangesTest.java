@@ -8,9 +8,11 @@ import io.metastore.raft.ConsensusConfig;
 import io.metastore.raft.GroupChange;
 import io.metastore.raft.GroupConfiguration;
 import io.metastore.raft.Peer;
+import io.metastore.raft.Role;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,6 +76,57 @@ final class GroupChangesTest {
         }
     }
 
+    @Test
+    void a_voter_that_has_not_received_the_configuration_helps_to_elect_a_leader() {
+        List<Peer> peers = TestGroup.peers(3);
+        try (var one = impatient(TestMember.config(peers.get(0), peers, at(1)));
+                var two = impatient(TestMember.config(peers.get(1), peers, at(2)));
+                var empty = impatient(TestMember.config(peers.get(2), List.of(), peers, at(3)))) {
+            TestGroup.leaderOf(List.of(one.start(), two.start()));
+            one.close();
+            two.close();
+
+            one.restart();
+            empty.start();
+
+            Eventually.until("a leader", one::leads);
+        }
+    }
+
+    @Test
+    void an_only_voter_that_loses_the_second_one_while_adding_it_leads_again() {
+        List<Peer> peers = TestGroup.peers(2);
+        try (var one =
+                        impatient(
+                                TestMember.config(
+                                        peers.get(0), peers.subList(0, 1), peers, at(1)));
+                var two = impatient(TestMember.config(peers.get(1), List.of(), peers, at(2)))) {
+            one.start();
+            two.start();
+            Eventually.until("a leader", one::leads);
+            // The change stays half done while the leader applies nothing.
+            one.machine().mayApply = new CompletableFuture<>();
+            try {
+                var unused = one.propose("a");
+                Eventually.until(
+                        "the entry is committed",
+                        () -> one.consensus().status().committedIndex() > 1);
+                unused = one.consensus().change(new GroupChange(GroupChange.Kind.ADD_VOTER, 2));
+                Eventually.until(
+                        "two voters", () -> one.node().orElseThrow().listPeers().size() == 2);
+                two.close();
+                unused = one.propose("only the first has this");
+                Eventually.until("it steps down", () -> one.role() == Role.FOLLOWER);
+            } finally {
+                one.machine().mayApply.complete(null);
+            }
+
+            two.restart();
+
+            Eventually.until("a leader", () -> one.leads() || two.leads());
+        }
+    }
+
     /** A busy member may miss its turn. Then the leader goes on, and is asked again. */
     private static boolean takesOver(TestMember next, TestMember leader) {
         if (leader.leads()) {
@@ -117,6 +170,12 @@ final class GroupChangesTest {
     private static TestMember member(ConsensusConfig config) {
         return new TestMember(
                 TestMember.withTimes(config, ELECTION_MILLIS, TestMember.HEARTBEAT_MILLIS));
+    }
+
+    /** For a test that waits for an election. */
+    private static TestMember impatient(ConsensusConfig config) {
+        return new TestMember(
+                TestMember.withTimes(config, ELECTION_MILLIS / 4, TestMember.HEARTBEAT_MILLIS));
     }
 
     private Path at(int member) {

@@ -206,7 +206,7 @@ public final class TestMember implements AutoCloseable {
     }
 
     /** The library's node, which is missing while the member is closed. */
-    private Optional<NodeImpl> node() {
+    Optional<NodeImpl> node() {
         Node node = NodeManager.getInstance().get(GROUP, PeerIds.peerId(id()));
         return node instanceof NodeImpl running ? Optional.of(running) : Optional.empty();
     }

@@ -1,0 +1,90 @@
+package io.metastore.raft.jraft;
+
+import com.alipay.sofa.jraft.conf.Configuration;
+import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.entity.LogId;
+import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
+import com.alipay.sofa.jraft.storage.LogManager;
+import com.alipay.sofa.jraft.util.RepeatedTimer;
+import com.alipay.sofa.jraft.util.Utils;
+import com.google.protobuf.Message;
+import java.lang.reflect.Field;
+
+/** The library's node, mended where it would not notice or replace a lost leader. Any thread. */
+class ElectingNode extends NodeImpl {
+    private static final Field ELECTION_TIMER = field("electionTimer");
+    private static final Field LOG_MANAGER = field("logManager");
+    private static final Field LEASE_START = field("lastLeaderTimestamp");
+
+    ElectingNode(String group, PeerId self) {
+        super(group, self);
+    }
+
+    /**
+     * Lets a learner notice that it has lost its leader. Only the election timer does that, and the
+     * library does not start it in a member that opens its log as a learner. Clients that require a
+     * leader would then keep their watches at a learner that is cut off. The timer of a learner
+     * starts no election, because the library checks for each one that the member is a voter.
+     */
+    void startTimerOfLearner() {
+        Configuration group = getCurrentConf();
+        if (group != null && group.getLearners().contains(getServerId())) {
+            ((RepeatedTimer) read(ELECTION_TIMER)).start();
+        }
+    }
+
+    /**
+     * The library refuses a candidate that is no voter in the configuration here. But one whose log
+     * is ahead may have a later configuration, in which no leader is elected without this member.
+     */
+    @Override
+    public Message handlePreVoteRequest(RequestVoteRequest request) {
+        Message answer = super.handlePreVoteRequest(request);
+        var candidate = new LogId(request.getLastLogIndex(), request.getLastLogTerm());
+        if (answer instanceof RequestVoteResponse vote
+                && !vote.hasErrorResponse()
+                && request.getTerm() >= vote.getTerm()
+                && getLeaderId() == null
+                && candidate.compareTo(((LogManager) read(LOG_MANAGER)).getLastLogId(false)) > 0) {
+            return vote.toBuilder().setGranted(true).build();
+        }
+        return answer;
+    }
+
+    /**
+     * An only voter has a lease without end. If it steps down while it adds a second one, the
+     * library gives it that lease again, and it would never call an election.
+     */
+    void limitLease() {
+        writeLock.lock();
+        try {
+            if (LEASE_START.getLong(this) == Long.MAX_VALUE) {
+                LEASE_START.setLong(this, Utils.monotonicMs());
+            }
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(e);
+        } finally {
+            writeLock.unlock();
+        }
+    }
+
+    private Object read(Field field) {
+        try {
+            return field.get(this);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static Field field(String name) {
+        try {
+            Field field = NodeImpl.class.getDeclaredField(name);
+            field.setAccessible(true);
+            return field;
+        } catch (NoSuchFieldException e) {
+            throw new IllegalStateException("the node of the Raft library has no " + name, e);
+        }
+    }
+}
