@@ -105,7 +105,7 @@ Keys get their leases back if these still exist. A key that somebody changes mea
         long began = history.deletionBegan(wanted.key(), Long.MAX_VALUE);
         if (began == 0) {
             throw new CommandFailure(
-                    "cannot find when Kubernetes began to delete %s. If the API server has another --etcd-prefix, give that as the prefix. If it encrypts namespaces, give --before.\nThe deletion may also be compacted. %s"
+                    "cannot find when Kubernetes began to delete %s. Check the name. If the API server has another --etcd-prefix, give that as the prefix. If it encrypts namespaces, give --before.\nThe deletion may also be compacted. %s"
                             .formatted(GoQuote.of(wanted.key()), history.backupAdvice()));
         }
         call.note("The deletion of the namespace began at revision %d.".formatted(began));

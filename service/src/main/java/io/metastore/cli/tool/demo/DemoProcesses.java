@@ -48,6 +48,7 @@ final class DemoProcesses implements AutoCloseable {
                 .removeIf(
                         variable -> variable.matches("(METASTORE|ETCD|ETCDCTL)_.*|NOTIFY_SOCKET"));
         variables.put("XDG_CONFIG_HOME", directory.toString());
+        variables.put("TMPDIR", directory.toString());
         variables.put("METASTORE_CLASS_ARCHIVE", "never");
         // A light load needs no second compiler. The other options keep all files in the directory.
         variables.put(
