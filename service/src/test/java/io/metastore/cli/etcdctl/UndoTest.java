@@ -172,6 +172,14 @@ final class UndoTest {
                 }
                 return super.read();
             }
+
+            @Override
+            public synchronized int read(byte[] into, int offset, int length) {
+                if (pos == 0) {
+                    meanwhile.run();
+                }
+                return super.read(into, offset, length);
+            }
         };
     }
 

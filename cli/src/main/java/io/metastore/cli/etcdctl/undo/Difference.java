@@ -5,6 +5,7 @@ import com.google.common.collect.PeekingIterator;
 import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.output.LineAnswer;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
@@ -16,16 +17,19 @@ record Difference(Optional<KeyValue> before, Optional<KeyValue> after) {
     static Iterable<Difference> pairs(Iterator<KeyValue> before, Iterator<KeyValue> after) {
         PeekingIterator<KeyValue> left = Iterators.peekingIterator(before);
         PeekingIterator<KeyValue> right = Iterators.peekingIterator(after);
-        return Stream.generate(() -> next(left, right))
+        return () ->
+                Stream.generate(() -> next(left, right))
                         .takeWhile(pair -> pair.before.isPresent() || pair.after.isPresent())
-                ::iterator;
+                        .iterator();
     }
 
     private static Difference next(
             PeekingIterator<KeyValue> left, PeekingIterator<KeyValue> right) {
-        var keys = ByteString.unsignedLexicographicalComparator();
+        var keys =
+                Comparator.comparing(
+                        KeyValue::getKey, ByteString.unsignedLexicographicalComparator());
         boolean both = left.hasNext() && right.hasNext();
-        int order = both ? keys.compare(left.peek().getKey(), right.peek().getKey()) : 0;
+        int order = both ? keys.compare(left.peek(), right.peek()) : 0;
         return new Difference(
                 Optional.ofNullable(order <= 0 ? Iterators.getNext(left, null) : null),
                 Optional.ofNullable(order >= 0 ? Iterators.getNext(right, null) : null));
