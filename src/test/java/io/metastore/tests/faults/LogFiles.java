@@ -6,7 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Damages the Raft log of a stopped MetaStore that has written only its first segment. */
+/** Damages the Raft log of a stopped MetaStore after its first run. Segment 1 is empty. */
 final class LogFiles {
     private final Path file;
 
@@ -14,7 +14,7 @@ final class LogFiles {
     private final long usedBytes;
 
     LogFiles(Path dataDir) {
-        this.file = dataDir.resolve("member/log/1.segment");
+        this.file = dataDir.resolve("member/log/2.segment");
         try {
             byte[] bytes = Files.readAllBytes(file);
             int end = bytes.length;
