@@ -54,8 +54,10 @@ suggested 'top' '/jobs/nightly/status'
 suggested 'tenant restore' 'Restored [1-9][0-9]* keys' --yes
 suggested 'kill' '^$'
 await 'has stopped'
+# A write waits for the next leader.
+./metastore put after kill --endpoints "${console%/console/}" --command-timeout 15s >/dev/null
 # The member that is away makes the command fail, as with etcdctl.
-suggested 'endpoint status' '\| +true \|' '|| true'
+suggested 'endpoint status' '(\||│) +true +(\||│)' '|| true'
 ((tried == $(grep -c '^  ' "$work/said"))) || fail "a suggestion has not been tried"
 
 kill -INT -- -"$demo"
