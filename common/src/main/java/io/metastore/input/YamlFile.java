@@ -155,13 +155,11 @@ public final class YamlFile {
         if (isTab(failure)) {
             return "it is indented with a tab; use spaces";
         }
-        return failure.getContextMark() == null || failure.getContext() == null
+        var mark = failure.getContextMark();
+        return mark == null || failure.getContext() == null
                 ? failure.getProblem()
                 : "%s %s from line %d"
-                        .formatted(
-                                failure.getProblem(),
-                                failure.getContext(),
-                                failure.getContextMark().getLine() + 1);
+                        .formatted(failure.getProblem(), failure.getContext(), mark.getLine() + 1);
     }
 
     /** Text that was copied from a web page looks right. */

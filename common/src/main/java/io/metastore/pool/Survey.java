@@ -157,11 +157,8 @@ public record Survey(Map<String, ListTenantsResponse> listings, Map<String, Stri
     private static boolean isOutranked(Claim source, List<Claim> claims) {
         return source.is(LEAVING, YIELDED)
                 && claims.stream()
-                        .filter(other -> other.cluster().equals(source.otherCluster()))
-                        .anyMatch(
-                                other ->
-                                        other.hasTheData()
-                                                && other.generation() > source.generation());
+                        .filter(to -> to.cluster().equals(source.otherCluster()))
+                        .anyMatch(to -> to.hasTheData() && to.generation() > source.generation());
     }
 
     /** Those that take the tenant for theirs. */

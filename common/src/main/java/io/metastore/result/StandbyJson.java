@@ -29,6 +29,8 @@ public record StandbyJson(
     public static StandbyJson of(StandbyStatusResponse status) {
         StandbyState state = status.getState();
         Promotion promotion = state.getPromotion();
+        String time = Instant.ofEpochSecond(promotion.getUnixSeconds()).toString();
+        var promoted = new PromotionJson(promotion.getRevision(), time, promotion.getForced());
         return new StandbyJson(
                 state.getMode().name().toLowerCase(Locale.ROOT),
                 state.getMode() == Mode.PRIMARY ? "" : state.getPrimary(),
@@ -40,11 +42,6 @@ public record StandbyJson(
                 state.getYielded(),
                 state.getSealed(),
                 state.getObstacle(),
-                state.hasPromotion()
-                        ? new PromotionJson(
-                                promotion.getRevision(),
-                                Instant.ofEpochSecond(promotion.getUnixSeconds()).toString(),
-                                promotion.getForced())
-                        : null);
+                state.hasPromotion() ? promoted : null);
     }
 }

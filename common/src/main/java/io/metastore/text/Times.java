@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -119,12 +118,10 @@ public final class Times {
     private static LocalDateTime local(Matcher parts, LocalDate today) {
         String date = parts.group("date");
         String second = parts.group("second");
-        return LocalDateTime.of(
-                date == null ? today : LocalDate.parse(date),
-                LocalTime.of(
-                        Integer.parseInt(parts.group("hour")),
-                        Integer.parseInt(parts.group("minute")),
-                        second == null ? 0 : Integer.parseInt(second)));
+        int hour = Integer.parseInt(parts.group("hour"));
+        int minute = Integer.parseInt(parts.group("minute"));
+        LocalDate day = date == null ? today : LocalDate.parse(date);
+        return day.atTime(hour, minute, second == null ? 0 : Integer.parseInt(second));
     }
 
     private static ZoneOffset onlyOffset(String text, LocalDateTime local, ZoneId zone) {

@@ -142,12 +142,9 @@ final class ImportCheck {
             before = Optional.ofNullable(stored.metadata(key));
         }
         boolean deletion = event.getType() == Event.EventType.DELETE;
-        var next =
-                new KeyMetadata(
-                        before.map(KeyMetadata::createRevision).orElse(revision),
-                        revision,
-                        before.map(KeyMetadata::version).orElse(0L) + 1,
-                        version.getLease());
+        long created = before.map(KeyMetadata::createRevision).orElse(revision);
+        long count = before.map(KeyMetadata::version).orElse(0L) + 1;
+        var next = new KeyMetadata(created, revision, count, version.getLease());
         boolean follows =
                 deletion
                         ? before.isPresent() && version.getModRevision() == revision

@@ -226,11 +226,8 @@ final class TenantApplier {
         long seenRevision = MetaRows.revision(partOf(replaced).context.batch());
         new ModeApplier(loaded.context, loaded.stores()).replace(seenRevision, copy.getIdSeed());
         end(replaced);
-        TenantRecord tenant =
-                replaced.toBuilder()
-                        .setNumber(copy.getNumber())
-                        .setIdSeed(copy.getIdSeed())
-                        .build();
+        var renumbered = replaced.toBuilder().setNumber(copy.getNumber());
+        TenantRecord tenant = renumbered.setIdSeed(copy.getIdSeed()).build();
         store.put(batch, tenant);
         return tenant;
     }

@@ -93,13 +93,11 @@ public final class BaseSteps implements AutoCloseable {
                 Buckets.KEY,
                 (row, value) -> {
                     KeyValue version = version(value);
+                    var latest = Map.entry(ByteString.copyFrom(row), value.length);
                     // A deletion has no version.
                     present.compute(
                             version.getKey(),
-                            (key, older) ->
-                                    version.getVersion() == 0
-                                            ? null
-                                            : Map.entry(ByteString.copyFrom(row), value.length));
+                            (key, older) -> version.getVersion() == 0 ? null : latest);
                 });
         Set<ByteString> rows =
                 present.values().stream().map(Map.Entry::getKey).collect(Collectors.toSet());

@@ -33,11 +33,8 @@ final class LateWindowProbe extends ChannelOutboundHandlerAdapter {
         if (message instanceof ByteBuf bytes && bytes.isReadable()) {
             if (missingBytes == 0 && !holds && ByteBufUtil.equals(bytes, ANSWER)) {
                 holds = true;
-                context.executor()
-                        .schedule(
-                                () -> answer(context, bytes, promise),
-                                DELAY_MILLIS,
-                                TimeUnit.MILLISECONDS);
+                Runnable late = () -> answer(context, bytes, promise);
+                context.executor().schedule(late, DELAY_MILLIS, TimeUnit.MILLISECONDS);
                 return;
             }
             if (missingBytes == 0) {

@@ -28,10 +28,7 @@ public final class RequestedHost {
 
     static String mended(CharSequence authority) {
         Matcher endpoints = ENDPOINTS.matcher(authority);
-        return endpoints.matches()
-                        && !endpoints.group(1).isEmpty()
-                        && isReadable(endpoints.group(1))
-                ? endpoints.group(1)
-                : UNREADABLE;
+        String host = endpoints.matches() ? endpoints.group(1) : "";
+        return !host.isEmpty() && isReadable(host) ? host : UNREADABLE;
     }
 }

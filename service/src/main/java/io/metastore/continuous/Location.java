@@ -164,12 +164,11 @@ public final class Location {
 
     private void checkKey(String check) {
         if (check.equals("none") != (key == null)) {
-            throw new LocationException(
-                    shelf.show("")
-                            + (key == null
-                                    ? " is encrypted; name its key with --key-file"
-                                    : " is not encrypted; leave out --key-file, or use a new"
-                                            + " location"));
+            String advice =
+                    key == null
+                            ? " is encrypted; name its key with --key-file"
+                            : " is not encrypted; leave out --key-file, or use a new location";
+            throw new LocationException(shelf.show("") + advice);
         }
         try {
             if (key != null) {

@@ -241,11 +241,9 @@ public final class PointSearch {
 
     private @Nullable String damageAfter(int index) {
         var next = catalog.damage().higherEntry(index < 0 ? 0 : chapters.get(index).getNumber());
-        return next != null
-                        && (index + 1 == chapters.size()
-                                || next.getKey() < chapters.get(index + 1).getChapter())
-                ? next.getValue()
-                : null;
+        boolean last = index + 1 == chapters.size();
+        long end = last ? Long.MAX_VALUE : chapters.get(index + 1).getChapter();
+        return next != null && next.getKey() < end ? next.getValue() : null;
     }
 
     /**

@@ -78,16 +78,12 @@ public record RestorePoint(
         }
         long until = good.getLastMark().getTimeMillis();
         long marked = good.getLastMark().getRevision();
-        return "; the last good point is revision %d of timeline %d%s"
-                .formatted(
-                        good.getPosition().getRevision(),
-                        good.getTimeline(),
-                        secondBefore(until).toEpochMilli() < good.getFirstMark().getTimeMillis()
-                                ? ""
-                                : ", or by time "
-                                        + show(secondBefore(until))
-                                        + (marked < good.getPosition().getRevision()
-                                                ? ", which has at most revision " + marked
-                                                : ""));
+        Instant second = secondBefore(until);
+        long revision = good.getPosition().getRevision();
+        String atMost = marked < revision ? ", which has at most revision " + marked : "";
+        boolean early = second.toEpochMilli() < good.getFirstMark().getTimeMillis();
+        return "; the last good point is revision %d of timeline %d"
+                        .formatted(revision, good.getTimeline())
+                + (early ? "" : ", or by time " + show(second) + atMost);
     }
 }

@@ -262,15 +262,12 @@ public final class ClusterClient implements AutoCloseable {
 
     private Optional<StandbyStatusResponse> askStatus() {
         // The oldest versions have no other service of their own.
-        return askIfKnown(
-                        AdminGrpc.getStandbyStatusMethod(),
-                        StandbyStatusRequest.getDefaultInstance())
-                .or(
-                        () ->
-                                askIfKnown(
-                                                RaftKVServiceGrpc.getGetNodeInfoMethod(),
-                                                GetNodeInfoRequest.getDefaultInstance())
-                                        .map(old -> StandbyStatusResponse.getDefaultInstance()));
+        var info = GetNodeInfoRequest.getDefaultInstance();
+        var request = StandbyStatusRequest.getDefaultInstance();
+        var method = RaftKVServiceGrpc.getGetNodeInfoMethod();
+        var plain = StandbyStatusResponse.getDefaultInstance();
+        return askIfKnown(AdminGrpc.getStandbyStatusMethod(), request)
+                .or(() -> askIfKnown(method, info).map(old -> plain));
     }
 
     /** The tenants besides "default" whose data is here, without their certificates. */

@@ -343,13 +343,10 @@ public final class EachTenant implements Health, AutoCloseable {
     private String obstacle() {
         SortedMap<String, String> behind = behind();
         if (!behind.isEmpty()) {
+            String names = TenantNames.some(behind.keySet());
+            String cause = ControlCharacters.escaped(behind.getOrDefault(behind.firstKey(), ""));
             return "behind: %d of %d tenants are not ready: %s; %s: %s\n"
-                    .formatted(
-                            behind.size(),
-                            jobs().size(),
-                            TenantNames.some(behind.keySet()),
-                            behind.firstKey(),
-                            ControlCharacters.escaped(behind.getOrDefault(behind.firstKey(), "")));
+                    .formatted(behind.size(), jobs().size(), names, behind.firstKey(), cause);
         }
         boolean unknown =
                 !threads.isEmpty()
@@ -372,15 +369,11 @@ public final class EachTenant implements Health, AutoCloseable {
 
     @Override
     public String metrics() {
+        String all = "Tenants besides default that it copies.";
+        String late = "Those of them that are not ready.";
         return own.metrics(isReady())
-                + Health.metric(
-                        metricPrefix + "tenants",
-                        jobs().size(),
-                        "Tenants besides default that it copies.")
-                + Health.metric(
-                        metricPrefix + "tenants_behind",
-                        behind().size(),
-                        "Those of them that are not ready.");
+                + Health.metric(metricPrefix + "tenants", jobs().size(), all)
+                + Health.metric(metricPrefix + "tenants_behind", behind().size(), late);
     }
 
     private synchronized boolean isQuiet() {

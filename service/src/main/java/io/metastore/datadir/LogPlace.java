@@ -106,18 +106,13 @@ public final class LogPlace {
                             .formatted(wal, note.wal(), data));
         }
         if (found.isPresent() && !isOf(note, found.get(), stayed)) {
+            String owner = "member %s of cluster %s".formatted(note.memberId(), note.clusterId());
+            String other =
+                    "member %s of cluster %s"
+                            .formatted(memberId(found.get()), clusterId(found.get()));
             throw new DataDirectoryException(
-                    ("%s has the log of member %s of cluster %s, but %s belongs to member %s of"
-                                    + " cluster %s, whose --wal-dir was %s. Use that log, or an"
-                                    + " empty --data-dir with this one.")
-                            .formatted(
-                                    wal,
-                                    memberId(found.get()),
-                                    clusterId(found.get()),
-                                    data,
-                                    note.memberId(),
-                                    note.clusterId(),
-                                    note.wal()));
+                    "%s has the log of %s, but %s belongs to %s, whose --wal-dir was %s. Use that log, or an empty --data-dir with this one."
+                            .formatted(wal, other, data, owner, note.wal()));
         }
     }
 

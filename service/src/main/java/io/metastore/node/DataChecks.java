@@ -77,12 +77,8 @@ final class DataChecks {
     void start() {
         verification.checkInitially();
         verification.start();
-        repair.start(
-                () ->
-                        RepairRequests.of(
-                                node.identity(),
-                                node.tenant().guards().disk(),
-                                node.directories()));
+        var disk = node.tenant().guards().disk();
+        repair.start(() -> RepairRequests.of(node.identity(), disk, node.directories()));
     }
 
     AutoRepair repair() {

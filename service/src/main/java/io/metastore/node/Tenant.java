@@ -219,16 +219,11 @@ public final class Tenant {
     private WatchHub createWatchHub() {
         var random = new SplittableRandom(environment.randomLongs().getAsLong());
         var replays = new WatchPages(messages(), environment.executors().replays());
-        return new WatchHub(
-                new WatchEnvironment(
-                        stores.history(node.guard),
-                        headers,
-                        replays,
-                        random,
-                        node.watchMemory.part(scope.shares, () -> Long.MAX_VALUE),
-                        scope.watchTime),
-                settings.watches(),
-                stores.keys().revision());
+        var memory = node.watchMemory.part(scope.shares, () -> Long.MAX_VALUE);
+        var history = stores.history(node.guard);
+        var watching =
+                new WatchEnvironment(history, headers, replays, random, memory, scope.watchTime);
+        return new WatchHub(watching, settings.watches(), stores.keys().revision());
     }
 
     private Maintenance createMaintenance() {
@@ -246,18 +241,16 @@ public final class Tenant {
                                 "etcd_disk_backend_defrag_duration_seconds",
                                 "Duration of defragmentations.",
                                 Buckets.TENTHS_OF_SECONDS);
+        // A client that has its response may rely on the space that there is now.
+        LongConsumer ended = durations.andThen(nanos -> guards.refreshStateSize());
+        var thread = environment.executors().defragmentation();
+        var clock = environment.nanoTime();
         return new Maintenance(
                 compaction,
-                new Defragmentation(
-                        stores.keys(),
-                        compaction::finished,
-                        environment.executors().defragmentation(),
-                        environment.nanoTime(),
-                        // A client that has its response may rely on the space that there is now.
-                        durations.andThen(nanos -> guards.refreshStateSize())),
+                new Defragmentation(stores.keys(), compaction::finished, thread, clock, ended),
                 new HashService(stores.keys().hasher(), headers, node.guard, environment),
                 scope.backups,
-                new RevisionTimes(stores.keys()::revision, environment.nanoTime()),
+                new RevisionTimes(stores.keys()::revision, clock),
                 new QuotaWarning(
                         stores.engine(),
                         guards::quotaBytes,
@@ -279,17 +272,11 @@ public final class Tenant {
 
     private KvService createKv() {
         var responses = new ResponseBuilder(messages(), environment.executors().workers());
-        return new KvService(
-                new KvReader(stores.keys(), responses, node.guard, headers, node.stats()),
-                new KvWriter(
-                        stores.keys(),
-                        proposer,
-                        responses,
-                        settings.proposals().requestBytesMax(),
-                        new LargeResponseWarning(environment)),
-                reads,
-                guards.admission(),
-                settings::kvLimits);
+        var reader = new KvReader(stores.keys(), responses, node.guard, headers, node.stats());
+        int bytesMax = settings.proposals().requestBytesMax();
+        var warning = new LargeResponseWarning(environment);
+        var writer = new KvWriter(stores.keys(), proposer, responses, bytesMax, warning);
+        return new KvService(reader, writer, reads, guards.admission(), settings::kvLimits);
     }
 
     private Indexes createIndexes() {
@@ -300,18 +287,12 @@ public final class Tenant {
     }
 
     private LeaseService createLeases() {
+        var workers = environment.executors().workers();
+        var clock = node.replication.leaseClock();
+        var reader = new LeaseReader(stores.engine(), stores.leases(), clock, headers, workers);
+        var grants = new LeaseGrants(settings.leaseTtlSecondsMin(), environment.randomLongs());
         return new LeaseService(
-                new LeaseReader(
-                        stores.engine(),
-                        stores.leases(),
-                        node.replication.leaseClock(),
-                        headers,
-                        environment.executors().workers()),
-                new LeaseGrants(settings.leaseTtlSecondsMin(), environment.randomLongs()),
-                proposer,
-                reads,
-                guards.admission(),
-                scope.leasesMax);
+                reader, grants, proposer, reads, guards.admission(), scope.leasesMax);
     }
 
     /** No later entry of the log has changed a tenant besides "default". */

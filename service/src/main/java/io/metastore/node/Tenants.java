@@ -199,13 +199,11 @@ public final class Tenants {
         long goneSeconds =
                 node.environment.wallMillis().getAsLong() / 1000 - tenant.getPlacedUnixSeconds();
         if (tenant.getPlace() == TenantPlace.GONE && goneSeconds >= GONE_SECONDS) {
+            var which = TenantRecord.newBuilder().setName(tenant.getName());
             var change =
                     TenantChange.newBuilder()
                             .setAction(TenantChange.Action.DISCARD)
-                            .setValues(
-                                    TenantRecord.newBuilder()
-                                            .setName(tenant.getName())
-                                            .setIdSeed(tenant.getIdSeed()))
+                            .setValues(which.setIdSeed(tenant.getIdSeed()))
                             .setExpectedPlace(TenantPlace.GONE)
                             .setExpectedGeneration(tenant.getGeneration());
             node.proposals()
@@ -253,13 +251,11 @@ public final class Tenants {
             } else if (usage.storedBytes() >= quota
                     && usage.bytes() < quota
                     && tenant.record().getPlace() != TenantPlace.GONE) {
+                String counted = ByteSize.text(usage.storedBytes());
+                String now = ByteSize.text(usage.bytes());
                 obstacles.add(
                         "the tenant %1$s would be full, because it would count %2$s instead of %3$s: compact it, or raise its quota of %4$s with \"metastore tenant set %1$s --quota\""
-                                .formatted(
-                                        tenant.name(),
-                                        ByteSize.text(usage.storedBytes()),
-                                        ByteSize.text(usage.bytes()),
-                                        ByteSize.text(quota)));
+                                .formatted(tenant.name(), counted, now, ByteSize.text(quota)));
             }
         }
         return obstacles;

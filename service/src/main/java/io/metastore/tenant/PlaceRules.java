@@ -43,11 +43,9 @@ public record PlaceRules(TenantRecord tenant, StandbyState mode, boolean strict)
     /** The record after a step of a move. */
     public TenantRecord placed(Register register, TenantRecord values) {
         TenantPhase from = phase();
-        boolean begins =
-                values.getPlace() == TenantPlace.LEAVING
-                        || (strict
-                                && values.getPlace() == TenantPlace.HERE
-                                && !values.getOtherCluster().isEmpty());
+        boolean returns =
+                values.getPlace() == TenantPlace.HERE && !values.getOtherCluster().isEmpty();
+        boolean begins = values.getPlace() == TenantPlace.LEAVING || (strict && returns);
         require(
                 !begins || register.named(tenant.getName() + TenantNames.RESTORE) == null,
                 TenantNames.restoring(tenant.getName()));

@@ -85,12 +85,8 @@ public final class TenantRules {
         int number = register.history().getLastNumber() + 1;
         TenantRecord tenant = change.getValues().toBuilder().setNumber(number).build();
         // A copy gets its users later.
-        check(
-                register,
-                tenant,
-                !change.getRootPassword().isEmpty()
-                        || change.getAwaitsData()
-                        || tenant.getPlace() == TenantPlace.COPYING);
+        boolean awaitsData = change.getAwaitsData() || tenant.getPlace() == TenantPlace.COPYING;
+        check(register, tenant, !change.getRootPassword().isEmpty() || awaitsData);
         checkQuota(register, tenant, change.getQuotasBytesMax());
         return tenant;
     }

@@ -172,11 +172,9 @@ public final class Standbys {
     static void addToken(MetaStoreCluster cluster, PodTemplateSpec pod) {
         if (cluster.getSpec().standby() != null) {
             List<String> args = pod.getSpec().getContainers().get(0).getArgs();
-            args.replaceAll(
-                    flag ->
-                            flag.startsWith("--initial-cluster-token=")
-                                    ? flag + "/" + cluster.getMetadata().getUid()
-                                    : flag);
+            String token = "--initial-cluster-token=";
+            String uid = cluster.getMetadata().getUid();
+            args.replaceAll(flag -> flag.startsWith(token) ? flag + "/" + uid : flag);
         }
     }
 }

@@ -51,12 +51,9 @@ public final class VerifyJobs {
     }
 
     private static ResourceRequirements resources(ContinuousBackup settings) {
-        return Objects.requireNonNullElseGet(
-                settings.verifyOrDefault().resources(),
-                () ->
-                        new ResourceRequirementsBuilder(ToolJobs.smallResources())
-                                .addToLimits("memory", new Quantity("1Gi"))
-                                .build());
+        var usual = new ResourceRequirementsBuilder(ToolJobs.smallResources());
+        usual.addToLimits("memory", new Quantity("1Gi"));
+        return Objects.requireNonNullElseGet(settings.verifyOrDefault().resources(), usual::build);
     }
 
     /** Most claims can be mounted on only one node. */

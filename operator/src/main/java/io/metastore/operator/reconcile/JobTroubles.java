@@ -82,13 +82,11 @@ public final class JobTroubles {
     private String words(Job job, UnaryOperator<String> part) {
         Stream<String> said =
                 job.getStatus().getConditions().stream().map(JobCondition::getMessage);
-        return printed(pods(job).stream().flatMap(JobTroubles::states))
-                .map(part)
-                .orElseGet(
-                        () ->
-                                firstText(said).map(text -> text + "; ").orElse("")
-                                        + "see job "
-                                        + job.getMetadata().getName());
+        String hint =
+                firstText(said).map(text -> text + "; ").orElse("")
+                        + "see job "
+                        + job.getMetadata().getName();
+        return printed(pods(job).stream().flatMap(JobTroubles::states)).map(part).orElse(hint);
     }
 
     private static Optional<String> printed(Stream<ContainerState> states) {

@@ -34,12 +34,9 @@ public final class TracingMapping {
         resource.put("service.name", values.text("distributed-tracing-service-name"));
         values.given("distributed-tracing-instance-id")
                 .ifPresent(id -> resource.put("service.instance.id", id));
-        return Optional.of(
-                new TracingSettings(
-                        collector(values.text(ADDRESS)),
-                        resource,
-                        values.text("name"),
-                        values.count("distributed-tracing-sampling-rate")));
+        var collector = collector(values.text(ADDRESS));
+        var rate = values.count("distributed-tracing-sampling-rate");
+        return Optional.of(new TracingSettings(collector, resource, values.text("name"), rate));
     }
 
     private static URI collector(String address) {

@@ -226,13 +226,9 @@ final class TenantAgent implements EachTenant.Job, Feed.Receiver {
         Base base = state.getBase();
         long age = platform.wallMillis() - base.getTimeMillis();
         long every = all.settings.baseEvery().toMillis();
-        return !state.hasBase()
-                || status.isDamaged(base)
-                || age < -DRIFT_MILLIS_MAX
-                || age
-                        >= (state.getPosition().getRevision() > base.getRevision()
-                                ? every
-                                : Math.max(every, all.settings.keep().toMillis()));
+        boolean changed = state.getPosition().getRevision() > base.getRevision();
+        long due = changed ? every : Math.max(every, all.settings.keep().toMillis());
+        return !state.hasBase() || status.isDamaged(base) || age < -DRIFT_MILLIS_MAX || age >= due;
     }
 
     private boolean wantsSnapshot() {

@@ -317,12 +317,9 @@ final class FeedReader implements AutoCloseable {
             var asked =
                     site.send(
                             AuthGrpc.getAuthStatusMethod(), AuthStatusRequest.getDefaultInstance());
+            var request = ListIndexesRequest.getDefaultInstance();
             var indexes =
-                    asksForIndexes
-                            ? site.send(
-                                    AdminGrpc.getListIndexesMethod(),
-                                    ListIndexesRequest.getDefaultInstance())
-                            : null;
+                    asksForIndexes ? site.send(AdminGrpc.getListIndexesMethod(), request) : null;
             ResponseHeader now = current();
             AuthStatusResponse auth = site.await(asked, site.timeoutMillis());
             if (indexes != null) {

@@ -55,12 +55,11 @@ public final class FollowerStatus implements Health, Epoch.Observer {
 
     /** How far the first copy has come. */
     public static String loaded(StandbyState state) {
+        String loaded = ByteSize.text(state.getLoadedBytes());
+        String all = ByteSize.text(state.getBaseBytes());
         return state.getBaseBytes() == 0
                 ? "waiting for the snapshot"
-                : "loaded %s of %s"
-                        .formatted(
-                                ByteSize.text(state.getLoadedBytes()),
-                                ByteSize.text(state.getBaseBytes()));
+                : "loaded %s of %s".formatted(loaded, all);
     }
 
     /** Null until it has responded. */

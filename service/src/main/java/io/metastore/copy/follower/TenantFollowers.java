@@ -193,13 +193,12 @@ public final class TenantFollowers implements EachTenant.Work, AutoCloseable {
                             ? copy != null && !TenantFacts.isPrimary(copy)
                             : state.getMode() != Mode.PRIMARY;
             if (closed && changed && !Objects.equals(tenant.getSettings(), copied)) {
+                var settings = tenant.getSettings().toBuilder().setCopied(true);
+                settings.setByHostOnly(settings.getByHostOnly());
                 var request =
                         SetTenantRequest.newBuilder()
                                 .setName(name)
-                                .setSettings(
-                                        tenant.getSettings().toBuilder()
-                                                .setByHostOnly(tenant.getSettings().getByHostOnly())
-                                                .setCopied(true))
+                                .setSettings(settings)
                                 .setOvercommit(true)
                                 .build();
                 target.another().call(TenantsGrpc.getSetTenantMethod(), request);
@@ -219,12 +218,11 @@ public final class TenantFollowers implements EachTenant.Work, AutoCloseable {
             follower = newFollower();
             copied = null;
             status.seen(StandbyStatusResponse.getDefaultInstance());
+            var limits = TenantSettings.newBuilder().setLimits(tenant.getSettings().getLimits());
             var request =
                     AddTenantRequest.newBuilder()
                             .setName(name)
-                            .setSettings(
-                                    TenantSettings.newBuilder()
-                                            .setLimits(tenant.getSettings().getLimits()))
+                            .setSettings(limits)
                             .setAwaitsData(knowsIdle() || tenant.getAwaitsData())
                             .setOvercommit(true)
                             .build();

@@ -62,13 +62,11 @@ final class OldStates {
     void slabGivenUp(long since) {
         if (any) {
             synchronized (this) {
+                long slab = (long) Slabs.SLAB_BYTES;
                 open.entrySet().stream()
                         .filter(one -> one.getValue().slabsBegun() >= since)
                         .reduce((older, newer) -> newer)
-                        .ifPresent(
-                                one ->
-                                        slabBytes.merge(
-                                                one.getKey(), (long) Slabs.SLAB_BYTES, Long::sum));
+                        .ifPresent(one -> slabBytes.merge(one.getKey(), slab, Long::sum));
             }
         }
     }

@@ -129,11 +129,10 @@ public final class Allowances implements Proposer {
     private Command allowed(Command command) {
         if ((command.hasLeaseRevoke() || command.hasLeaseExpiry())
                 && stores.level().isAtLeast(Level.LEDGER)) {
-            return command.toBuilder()
-                    .setAllowance(
-                            Allowance.newBuilder()
-                                    .setRevokedBytesMax(Budget.SHARES * member.writeBytesMax()))
-                    .build();
+            var allowance =
+                    Allowance.newBuilder()
+                            .setRevokedBytesMax(Budget.SHARES * member.writeBytesMax());
+            return command.toBuilder().setAllowance(allowance).build();
         }
         boolean keeps = RequestCosts.keptValues(command) > 0;
         TenantRecord tenant =

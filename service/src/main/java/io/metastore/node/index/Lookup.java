@@ -82,12 +82,11 @@ public final class Lookup {
             return null;
         }
         var changed = new ChangedKeys();
+        long first = Math.min(revision, state.revision());
+        long last = Math.max(revision, state.revision());
         var unused =
                 txn.visitHistory(
-                        Math.min(revision, state.revision()),
-                        Math.max(revision, state.revision()),
-                        changed::areFew,
-                        (kind, stored) -> changed.add(stored));
+                        first, last, changed::areFew, (kind, stored) -> changed.add(stored));
         return changed.areFew() ? new Candidates(state.rows(), terms, changed.keys) : null;
     }
 

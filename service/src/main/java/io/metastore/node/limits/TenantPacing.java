@@ -85,16 +85,8 @@ public final class TenantPacing implements Pacing {
 
     @Override
     public void limitsChanged() {
-        Stream.of(
-                        writes,
-                        writtenBytes,
-                        importedBytes,
-                        reads,
-                        readBytes,
-                        keepAlives,
-                        wholeReads,
-                        compactions)
-                .forEach(TokenBucket::forgive);
+        Stream.of(writes, writtenBytes, importedBytes, compactions).forEach(TokenBucket::forgive);
+        Stream.of(reads, readBytes, keepAlives, wholeReads).forEach(TokenBucket::forgive);
     }
 
     @Override

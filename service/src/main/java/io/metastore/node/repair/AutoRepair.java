@@ -126,13 +126,9 @@ public final class AutoRepair {
     public void start(Supplier<RepairRequest> ownRequest) {
         if (enabled) {
             timer.every(TICK_MILLIS, this::reportSilence);
-            var own =
-                    new RepairRequester(
-                            cluster,
-                            leadership,
-                            new PeerRequestSender(consensus),
-                            ownRequest,
-                            new RepairRefusals(environment.events()::happened, timer::nanoTime));
+            var refusals = new RepairRefusals(environment.events()::happened, timer::nanoTime);
+            var sender = new PeerRequestSender(consensus);
+            var own = new RepairRequester(cluster, leadership, sender, ownRequest, refusals);
             environment.background().every(TICK_MILLIS, own::tick);
         }
     }

@@ -64,18 +64,16 @@ public final class StandbyService {
 
     public CompletionStage<StandbyStatusResponse> changeMode(
             ChangeModeRequest request, Caller caller) {
-        return caller.changing(
-                request,
-                PermissionCheck::root,
-                () -> {
-                    check(request);
-                    // Never 0, which is the epoch of a new cluster.
-                    var change =
-                            ModeChange.newBuilder()
-                                    .setRequest(request)
-                                    .setEpoch(randomLongs.getAsLong() | 1);
-                    return propose(Command.newBuilder().setModeChange(change), caller);
-                });
+        return caller.changing(request, PermissionCheck::root, () -> changed(request, caller));
+    }
+
+    private CompletionStage<StandbyStatusResponse> changed(
+            ChangeModeRequest request, Caller caller) {
+        check(request);
+        // Never 0, which is the epoch of a new cluster.
+        var change =
+                ModeChange.newBuilder().setRequest(request).setEpoch(randomLongs.getAsLong() | 1);
+        return propose(Command.newBuilder().setModeChange(change), caller);
     }
 
     private void check(ChangeModeRequest request) {

@@ -43,13 +43,8 @@ public final class StandbyStatus {
         this.stores = stores;
         this.ofDefault = ofDefault;
         this.clusterId = clusterId;
-        this.importBytesMax =
-                () ->
-                        Math.max(
-                                1,
-                                Math.min(
-                                        IMPORT_BYTES_MAX,
-                                        requestBytesMax.getAsInt() - OVERHEAD_BYTES));
+        IntSupplier room = () -> requestBytesMax.getAsInt() - OVERHEAD_BYTES;
+        this.importBytesMax = () -> Math.max(1, Math.min(IMPORT_BYTES_MAX, room.getAsInt()));
         this.wallMillis = wallMillis;
     }
 
@@ -164,13 +159,10 @@ public final class StandbyStatus {
         if (state.getMode() == Mode.STANDBY) {
             return LogLine.info(who + " is a standby of " + state.getPrimary());
         }
+        String forced = "%s is the primary by force; what %s has after revision %d is lost";
+        long revision = state.getPromotion().getRevision();
         return state.getPromotion().getForced()
-                ? LogLine.warn(
-                        "%s is the primary by force; what %s has after revision %d is lost"
-                                .formatted(
-                                        who,
-                                        state.getPrimary(),
-                                        state.getPromotion().getRevision()))
+                ? LogLine.warn(forced.formatted(who, state.getPrimary(), revision))
                 : LogLine.info(who + " is the primary");
     }
 }

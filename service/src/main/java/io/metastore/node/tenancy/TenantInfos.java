@@ -27,6 +27,8 @@ public final class TenantInfos {
     public static TenantInfo.Builder of(Tenant tenant, boolean brief) {
         TenantRecord record = tenant.record();
         StandbyState standby = tenant.callers().gate().standby();
+        var alarms =
+                tenant.guards().alarms().raised().stream().map(alarm -> alarm.getAlarm().name());
         TenantInfo.Builder info =
                 TenantInfo.newBuilder()
                         .setName(record.getName())
@@ -42,11 +44,7 @@ public final class TenantInfos {
                         .setAuthEnabled(tenant.hasAuthentication())
                         .setAwaitsData(StandbyStore.awaitsData(tenant.callers().gate().standby()))
                         .setMode(standby.getMode().name().toLowerCase(Locale.ROOT))
-                        .addAllAlarms(
-                                tenant.guards().alarms().raised().stream()
-                                        .map(alarm -> alarm.getAlarm().name())
-                                        .distinct()
-                                        .toList());
+                        .addAllAlarms(alarms.distinct().toList());
         TenantSettings.Builder settings =
                 info.getSettingsBuilder().setOpen(record.getOpen()).setLimits(record.getLimits());
         settings.getHostsBuilder().addAllValues(record.getHostsList());

@@ -137,13 +137,8 @@ record TenantInput(TenantTrust trust) {
         for (String host : hosts) {
             String problem = TenantNames.problemOfHost(host);
             if (!problem.isEmpty() || trust.isAdvertised(host)) {
-                throw invalid(
-                        "hosts",
-                        quoted(host)
-                                + " "
-                                + (problem.isEmpty()
-                                        ? "is a name of the members, whose clients would reach this tenant"
-                                        : problem));
+                String own = "is a name of the members, whose clients would reach this tenant";
+                throw invalid("hosts", quoted(host) + " " + (problem.isEmpty() ? own : problem));
             }
         }
         return hosts;

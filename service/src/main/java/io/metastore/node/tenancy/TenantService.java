@@ -115,33 +115,26 @@ public final class TenantService {
     }
 
     public CompletionStage<TenantResponse> set(SetTenantRequest request, Caller caller) {
-        return caller.changing(
-                request,
-                PermissionCheck::root,
-                () -> {
-                    TenantChange.Builder change =
-                            input.change(
-                                    TenantInput.name(request.getName()), request.getSettings());
-                    Tenant tenant = node.tenants().present().named(request.getName());
-                    long quota = change.getValues().getLimits().getQuotaBytes();
-                    // A lost digit must not stop its writes.
-                    if (tenant != null
-                            && quota > 0
-                            && quota < tenant.limits().getQuotaBytes()
-                            && quota <= tenant.guards().stateBytes()) {
-                        throw new Rejected(
-                                Rejection.CONFLICT,
-                                "quota: the tenant already takes %s, so %s would stop its writes; compact it first"
-                                        .formatted(
-                                                ByteSize.text(tenant.guards().stateBytes()),
-                                                ByteSize.text(quota)));
-                    }
-                    return propose(
-                            change.setAction(Action.SET)
-                                    .setCopied(isCopied(request.getSettings()))
-                                    .setQuotasBytesMax(quotasBytesMax(request.getOvercommit())),
-                            caller);
-                });
+        return caller.changing(request, PermissionCheck::root, () -> changed(request, caller));
+    }
+
+    private CompletionStage<TenantResponse> changed(SetTenantRequest request, Caller caller) {
+        var change = input.change(TenantInput.name(request.getName()), request.getSettings());
+        Tenant tenant = node.tenants().present().named(request.getName());
+        long quota = change.getValues().getLimits().getQuotaBytes();
+        long size = tenant == null ? 0 : tenant.guards().stateBytes();
+        // A lost digit must not stop its writes.
+        if (tenant != null
+                && quota > 0
+                && quota < tenant.limits().getQuotaBytes()
+                && quota <= size) {
+            throw new Rejected(
+                    Rejection.CONFLICT,
+                    "quota: the tenant already takes %s, so %s would stop its writes; compact it first"
+                            .formatted(ByteSize.text(size), ByteSize.text(quota)));
+        }
+        change.setAction(Action.SET).setCopied(isCopied(request.getSettings()));
+        return propose(change.setQuotasBytesMax(quotasBytesMax(request.getOvercommit())), caller);
     }
 
     public CompletionStage<TenantResponse> remove(RemoveTenantRequest request, Caller caller) {
@@ -185,15 +178,13 @@ public final class TenantService {
     }
 
     private CompletionStage<TenantResponse> placed(PlaceTenantRequest request, Caller caller) {
+        Action action = request.getDiscard() ? Action.DISCARD : Action.PLACE;
         TenantChange.Builder change =
                 request.getPlace() == TenantPlace.COPYING && !request.getDiscard()
                         ? input.copy(request)
                                 .setQuotasBytesMax(quotasBytesMax(request.getOvercommit()))
                                 .setTenantsMax(parts.settings().values().count("max-tenants"))
-                        : change(
-                                request.getDiscard() ? Action.DISCARD : Action.PLACE,
-                                request.getName(),
-                                0);
+                        : change(action, request.getName(), 0);
         change.setExpectedPlaceValue(request.getExpectedPlaceValue())
                 .setExpectedGeneration(request.getExpectedGeneration())
                 .getValuesBuilder()
@@ -210,18 +201,18 @@ public final class TenantService {
 
     public CompletionStage<ListRepeatableWritesResponse> repeatableWrites(
             ListRepeatableWritesRequest request, Caller caller) {
-        return caller.permitted(
-                request,
-                PermissionCheck::root,
-                () ->
-                        // A page from a member that is behind would lack the last writes.
-                        parts.reads()
-                                .linearizable(caller.executor())
-                                .thenCompose(point -> found(request.getName(), caller))
-                                .thenApplyAsync(
-                                        tenant -> tenant.rememberedWrites(request.getFrom()),
-                                        parts.environment().executors().workers())
-                                .whenCompleteAsync((page, failure) -> {}, caller.executor()));
+        return caller.permitted(request, PermissionCheck::root, () -> remembered(request, caller));
+    }
+
+    private CompletionStage<ListRepeatableWritesResponse> remembered(
+            ListRepeatableWritesRequest request, Caller caller) {
+        Executor workers = parts.environment().executors().workers();
+        // A page from a member that is behind would lack the last writes.
+        return parts.reads()
+                .linearizable(caller.executor())
+                .thenCompose(point -> found(request.getName(), caller))
+                .thenApplyAsync(tenant -> tenant.rememberedWrites(request.getFrom()), workers)
+                .whenCompleteAsync((page, failure) -> {}, caller.executor());
     }
 
     private static TenantChange.Builder change(Action action, String name, long seed) {
@@ -246,12 +237,11 @@ public final class TenantService {
             return 0;
         }
         // From level 8 on, what has moved away is removed when its room is needed.
+        var left = TenantRules.gone(node.tenants().present().register());
         long gone =
                 node.isAtLeast(Level.LEDGER)
                         ? 0
-                        : TenantRules.gone(node.tenants().present().register()).stream()
-                                .mapToLong(TenantRules::quota)
-                                .sum();
+                        : left.stream().mapToLong(TenantRules::quota).sum();
         return Math.max(1, cluster.quotaBytes() - cluster.defaultBytes() - gone);
     }
 
@@ -293,15 +283,12 @@ public final class TenantService {
 
     private List<String> removed(List<TenantRecord> gone, TenantRecord changed) {
         Register register = node.tenants().present().register();
+        String text =
+                "to make room, what the tenant %s had left here when it moved away has been removed";
         return gone.stream()
-                .filter(
-                        other ->
-                                register.numbered(other.getNumber()) == null
-                                        && !other.getName().equals(changed.getName()))
-                .map(
-                        other ->
-                                "to make room, what the tenant %s had left here when it moved away has been removed"
-                                        .formatted(other.getName()))
+                .filter(other -> register.numbered(other.getNumber()) == null)
+                .filter(other -> !other.getName().equals(changed.getName()))
+                .map(other -> text.formatted(other.getName()))
                 .toList();
     }
 
@@ -315,23 +302,18 @@ public final class TenantService {
             warnings.add(
                     "the tenant has neither a host name nor an authority, so only the administrator reaches it");
         }
+        String unnamed = "the certificate of this member is not for %s, so clients will reject it";
         tenant.getHostsList().stream()
                 .filter(trust::lacksName)
-                .forEach(
-                        host ->
-                                warnings.add(
-                                        "the certificate of this member is not for %s, so clients will reject it"
-                                                .formatted(host)));
+                .forEach(host -> warnings.add(unnamed.formatted(host)));
         Register register = node.tenants().present().register();
+        String shared =
+                "the tenant %s has the same authority, so the same clients can reach both; those that use no host name stay where they are";
         tenant.getAuthoritiesList().stream()
                 .flatMap(authority -> register.withAuthority(authority.getKeyDigest()).stream())
                 .filter(other -> other.getNumber() != tenant.getNumber())
                 .findFirst()
-                .ifPresent(
-                        other ->
-                                warnings.add(
-                                        "the tenant %s has the same authority, so the same clients can reach both; those that use no host name stay where they are"
-                                                .formatted(other.getName())));
+                .ifPresent(other -> warnings.add(shared.formatted(other.getName())));
         return warnings;
     }
 

@@ -132,14 +132,13 @@ public final class TenantTrust {
      * Whether a client that asks for this name, in small letters, means the cluster and no tenant.
      */
     public boolean isOfMembers(String name) {
+        var certified = clients.stream().flatMap(own -> CertificateNames.hosts(own.own()).stream());
         return name.isEmpty()
                 || name.indexOf(':') >= 0
                 || name.matches("[0-9.]+")
                 || listedNames.contains(name)
                 || isAdvertised(name)
-                || clients.stream()
-                        .flatMap(own -> CertificateNames.hosts(own.own()).stream())
-                        .anyMatch(name::equalsIgnoreCase);
+                || certified.anyMatch(name::equalsIgnoreCase);
     }
 
     boolean isAdvertised(String name) {

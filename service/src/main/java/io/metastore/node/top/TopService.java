@@ -16,6 +16,7 @@ import io.metastore.node.runtime.Stages;
 import io.metastore.node.runtime.TaskScheduler;
 import io.metastore.node.traffic.Measurement;
 import io.metastore.node.traffic.Traffic;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,6 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /**
  * Lets all members count their traffic and watch themselves for an interval, and adds up what they
@@ -124,15 +124,13 @@ public final class TopService {
 
     private CompletableFuture<TopResponse> ask(Member member, TopRequest request, int millis) {
         long timeoutMillis = millis + RESPONSE_MILLIS_MAX;
-        CompletableFuture<TopResponse> report =
-                peers.top(member.getID(), request, timeoutMillis)
-                        .exceptionally(
-                                failure ->
-                                        only(
-                                                PeerRequestSender.isUnknownRequest(failure)
-                                                        ? State.UNSUPPORTED
-                                                        : State.UNREACHABLE))
-                        .toCompletableFuture();
+        Function<Throwable, State> state =
+                failure ->
+                        PeerRequestSender.isUnknownRequest(failure)
+                                ? State.UNSUPPORTED
+                                : State.UNREACHABLE;
+        var asked = peers.top(member.getID(), request, timeoutMillis).toCompletableFuture();
+        var report = asked.exceptionally(failure -> only(state.apply(failure)));
         // The threads of the peer connections, which count that timeout, may wait for the disk.
         reserve.after(
                 timeoutMillis + RESERVE_MILLIS, () -> report.complete(only(State.UNREACHABLE)));
@@ -141,16 +139,13 @@ public final class TopService {
 
     private List<MemberLoad> named(List<Member> members, List<TopResponse> reports) {
         long leaderId = leader.getAsLong();
-        return IntStream.range(0, members.size())
-                .mapToObj(
-                        i ->
-                                reports.get(i).getMembers(0).toBuilder()
-                                        .setId(members.get(i).getID())
-                                        .setName(members.get(i).getName())
-                                        .setLeader(members.get(i).getID() == leaderId)
-                                        .build())
-                .sorted(Comparator.comparing(MemberLoad::getName))
-                .toList();
+        List<MemberLoad> loads = new ArrayList<>();
+        for (int i = 0; i < members.size(); i++) {
+            Member member = members.get(i);
+            var load = reports.get(i).getMembers(0).toBuilder().setName(member.getName());
+            loads.add(load.setId(member.getID()).setLeader(member.getID() == leaderId).build());
+        }
+        return loads.stream().sorted(Comparator.comparing(MemberLoad::getName)).toList();
     }
 
     private Optional<CompletableFuture<TopResponse>> begin(TopRequest request) {

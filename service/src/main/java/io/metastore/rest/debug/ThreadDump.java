@@ -25,13 +25,9 @@ final class ThreadDump {
         }
         for (ThreadInfo thread : all) {
             long cpuNanos = Math.max(0, threads.getThreadCpuTime(thread.getThreadId()));
-            text.append(
-                    "\n\"%s\" #%s cpu=%sms\n   java.lang.Thread.State: %s\n"
-                            .formatted(
-                                    thread.getThreadName(),
-                                    thread.getThreadId(),
-                                    TimeUnit.NANOSECONDS.toMillis(cpuNanos),
-                                    thread.getThreadState()));
+            text.append("\n\"%s\" #%s".formatted(thread.getThreadName(), thread.getThreadId()));
+            text.append(" cpu=%sms\n".formatted(TimeUnit.NANOSECONDS.toMillis(cpuNanos)));
+            text.append("   java.lang.Thread.State: %s\n".formatted(thread.getThreadState()));
             stack(thread, text);
         }
         return text.toString();

@@ -77,12 +77,9 @@ final class SpanDelivery implements SpanExporter {
     private synchronized void failed(int count) {
         if (warnings.takeTurn()) {
             warned = true;
-            log.accept(
-                    LogLine.warn(
-                            "the trace collector at "
-                                    + address
-                                    + " takes no spans, so they are lost; check that it runs and"
-                                    + " serves OTLP over gRPC without TLS"));
+            String text =
+                    "the trace collector at %s takes no spans, so they are lost; check that it runs and serves OTLP over gRPC without TLS";
+            log.accept(LogLine.warn(text.formatted(address)));
         }
         counts.failed().add(count);
     }

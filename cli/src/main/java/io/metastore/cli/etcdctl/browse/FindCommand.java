@@ -72,13 +72,10 @@ public final class FindCommand {
         } catch (QueryException wrong) {
             throw new CommandFailure("--" + wrong.part() + " " + wrong.reason());
         }
+        int most = arguments.isGiven("prefix") ? 1 : 2;
+        String usage = "find needs the text to search for, or conditions with -l or --where";
         List<String> words =
-                arguments.words(
-                        count ->
-                                count == 1
-                                        || (count == 2 && !arguments.isGiven("prefix"))
-                                        || (count == 0 && !query.isEmpty()),
-                        "find needs the text to search for, or conditions with -l or --where");
+                arguments.words(count -> count <= most && (count > 0 || !query.isEmpty()), usage);
         words.stream().limit(1).map(Numbers::bytes).forEach(search::setText);
         words.stream().skip(1).map(Numbers::bytes).forEach(search::setPrefix);
         this.call = call;
@@ -87,11 +84,8 @@ public final class FindCommand {
     }
 
     public static Command command() {
-        return Command.of(
-                        "find",
-                        "[text] [prefix]",
-                        "Lists the keys that contain a text, or whose values meet conditions.",
-                        call -> new FindCommand(call).run())
+        String summary = "Lists the keys that contain a text, or whose values meet conditions.";
+        return Command.of("find", "[text] [prefix]", summary, call -> new FindCommand(call).run())
                 .with(
                         Flag.text("prefix", "", "Only search keys with this prefix."),
                         Flag.bool("values", "Search the values for the text too."),

@@ -54,11 +54,9 @@ The exit code is 1 after a fault, and also if a member could not be checked. The
     }
 
     public static Command command() {
+        String summary = "Checks that no read is stale and no write is lost, at all members.";
         return Command.of(
-                        "consistency",
-                        "",
-                        "Checks that no read is stale and no write is lost, at all members.",
-                        call -> new CheckConsistencyCommand(call).run())
+                        "consistency", "", summary, call -> new CheckConsistencyCommand(call).run())
                 .explained(DETAILS)
                 .with(
                         Flag.duration("duration", "1m", "How long to check."),

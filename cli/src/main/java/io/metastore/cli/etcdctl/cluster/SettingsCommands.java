@@ -41,20 +41,14 @@ public final class SettingsCommands {
     private SettingsCommands() {}
 
     public static Command settings() {
+        String shows = "Shows the settings in effect that do not have their defaults.";
         Command show =
-                Command.of(
-                                "show",
-                                "",
-                                "Shows the settings in effect that do not have their defaults.",
-                                SettingsCommands::show)
+                Command.of("show", "", shows, SettingsCommands::show)
                         .with(Members.CLUSTER)
                         .examples("settings show", "settings show --cluster -w json");
+        String reloads = "Lets members read their configuration files again.";
         Command reload =
-                Command.of(
-                                "reload",
-                                "",
-                                "Lets members read their configuration files again.",
-                                SettingsCommands::reload)
+                Command.of("reload", "", reloads, SettingsCommands::reload)
                         .explained(RELOAD)
                         .with(Members.CLUSTER)
                         .examples("settings reload", "settings reload --cluster -w json");
@@ -67,11 +61,8 @@ public final class SettingsCommands {
 
     public static Command logLevel() {
         Flag duration = Flag.duration("for", "10m", "How long the level lasts, at most 24h.");
-        return Command.of(
-                        "log-level",
-                        "[level]",
-                        "Shows the log level of members, or changes it for some time.",
-                        SettingsCommands::changeLevel)
+        String summary = "Shows the log level of members, or changes it for some time.";
+        return Command.of("log-level", "[level]", summary, SettingsCommands::changeLevel)
                 .explained(LEVEL)
                 .with(Members.CLUSTER, duration)
                 .examples("log-level --cluster", "log-level debug --for 10m", "log-level info");

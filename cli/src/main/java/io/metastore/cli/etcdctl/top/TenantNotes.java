@@ -9,12 +9,12 @@ import io.metastore.api.tenant.TenantLoad;
 import io.metastore.api.tenant.TenantsGrpc;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.command.RpcErrors;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Sums up the tenants that need attention. */
 final class TenantNotes {
@@ -46,20 +46,18 @@ final class TenantNotes {
     }
 
     static List<String> of(List<TenantInfo> all) {
-        return Stream.of(
-                        note(all, "full", one -> one.getAlarmsList().contains("NOSPACE")),
-                        note(all, "held back by a limit", one -> isHeldBack(one.getLoad())),
-                        note(
-                                all,
-                                "behind their primary",
-                                one -> one.getLagMillis() >= BEHIND_MILLIS),
-                        note(all, "waiting for data", one -> one.getMode().equals("loading")),
-                        note(
-                                all,
-                                "without a backup",
-                                one -> TenantFacts.isPrimary(one) && !one.getLoad().getBackedUp()))
-                .flatMap(Optional::stream)
-                .toList();
+        List<String> notes = new ArrayList<>();
+        note(all, "full", one -> one.getAlarmsList().contains("NOSPACE")).ifPresent(notes::add);
+        note(all, "held back by a limit", one -> isHeldBack(one.getLoad())).ifPresent(notes::add);
+        note(all, "behind their primary", one -> one.getLagMillis() >= BEHIND_MILLIS)
+                .ifPresent(notes::add);
+        note(all, "waiting for data", one -> one.getMode().equals("loading")).ifPresent(notes::add);
+        note(
+                        all,
+                        "without a backup",
+                        one -> TenantFacts.isPrimary(one) && !one.getLoad().getBackedUp())
+                .ifPresent(notes::add);
+        return notes;
     }
 
     private static boolean isHeldBack(TenantLoad load) {

@@ -59,11 +59,8 @@ public final class TopCommand {
     private TopCommand() {}
 
     public static Command command() {
-        return Command.of(
-                        NAME,
-                        "[prefix]",
-                        "Shows how each member is, and the busiest clients, prefixes and keys.",
-                        TopCommand::run)
+        String summary = "Shows how each member is, and the busiest clients, prefixes and keys.";
+        return Command.of(NAME, "[prefix]", summary, TopCommand::run)
                 .explained(DETAILS)
                 .with(
                         Flag.PREFIX,

@@ -152,15 +152,12 @@ public final class LatestChanges {
                         .formatted(
                                 deleted.isEmpty() ? "write" : "deletion",
                                 beginning(latest.key, latest.revision)));
+        String hint = "To bring back only the deleted namespace, run: undo %s --namespace %s";
         marks.descendingMap().values().stream()
                 .map(row -> Namespace.KEY.matcher(row.key.toStringUtf8()))
                 .filter(Matcher::matches)
                 .findFirst()
-                .ifPresent(
-                        key ->
-                                call.note(
-                                        "To bring back only the deleted namespace, run: undo %s --namespace %s"
-                                                .formatted(key.group(1), key.group(2))));
+                .ifPresent(key -> call.note(hint.formatted(key.group(1), key.group(2))));
     }
 
     private static void print(Invocation call, Row row, boolean deletion) {

@@ -53,11 +53,8 @@ Keys get their leases back if these still exist. A key that somebody changes mea
     }
 
     public static Command command(Supplier<Backups> backups) {
-        return Command.of(
-                        NAME,
-                        "<prefix>",
-                        "Lists the latest changes below a prefix, or takes them back.",
-                        call -> new UndoCommand(call, backups).run())
+        String summary = "Lists the latest changes below a prefix, or takes them back.";
+        return Command.of(NAME, "<prefix>", summary, call -> new UndoCommand(call, backups).run())
                 .explained(DETAILS)
                 .with(
                         TimeFlags.BEFORE,

@@ -95,21 +95,18 @@ public record Pool(PoolFile file, ConnectionOptions credentials) {
                     cluster, CompletableFuture.supplyAsync(() -> list(cluster, brief), ownThread));
         }
         var survey = new Survey(new LinkedHashMap<>(), new LinkedHashMap<>());
-        asked.forEach(
-                (cluster, response) -> {
-                    try {
-                        survey.listings().put(cluster, response.join());
-                    } catch (CompletionException e) {
-                        if (!(e.getCause() instanceof ExplainedFailure failure)) {
-                            throw e.getCause() instanceof RuntimeException cause ? cause : e;
-                        }
-                        survey.failures()
-                                .put(
-                                        cluster,
-                                        String.valueOf(failure.getMessage())
-                                                .replace(" Use --endpoints to name another.", ""));
-                    }
-                });
+        for (var one : asked.entrySet()) {
+            try {
+                survey.listings().put(one.getKey(), one.getValue().join());
+            } catch (CompletionException e) {
+                if (!(e.getCause() instanceof ExplainedFailure failure)) {
+                    throw e.getCause() instanceof RuntimeException cause ? cause : e;
+                }
+                String reason = String.valueOf(failure.getMessage());
+                String hint = " Use --endpoints to name another.";
+                survey.failures().put(one.getKey(), reason.replace(hint, ""));
+            }
+        }
         return survey;
     }
 

@@ -80,15 +80,13 @@ public record PoolFile(
                             : haproxy == null ? null : ADDRESS.matcher(haproxy.bind());
             boolean given = address != null && address.matches();
             String host = address != null && given ? address.group(1) : "";
+            boolean wildcard = host.matches("|0\\.0\\.0\\.0|\\[::]");
+            String reached =
+                    haproxy != null && !top.has("address") && wildcard ? "127.0.0.1" : host;
+            int port = address != null && given ? Integer.parseInt(address.group(2)) : CLIENT_PORT;
+            String command = top.has("address-command") ? top.scalar("address-command").text() : "";
             return new PoolFile(
-                    path,
-                    clusters(top.section("clusters")),
-                    haproxy != null && !top.has("address") && host.matches("|0\\.0\\.0\\.0|\\[::]")
-                            ? "127.0.0.1"
-                            : host,
-                    address != null && given ? Integer.parseInt(address.group(2)) : CLIENT_PORT,
-                    top.has("address-command") ? top.scalar("address-command").text() : "",
-                    haproxy);
+                    path, clusters(top.section("clusters")), reached, port, command, haproxy);
         } catch (IOException e) {
             throw new ToolUsageException("cannot read the pool " + Reasons.of(path, e));
         }
@@ -233,13 +231,10 @@ public record PoolFile(
     public Cluster cluster(String flag, String name) {
         Cluster cluster = clusters.get(name);
         if (cluster == null) {
+            String named = (flag.isEmpty() ? "" : "--" + flag + ": ") + path;
+            String known = String.join(", ", clusters.keySet());
             throw new ToolUsageException(
-                    "%s%s has no cluster \"%s\", only %s"
-                            .formatted(
-                                    flag.isEmpty() ? "" : "--" + flag + ": ",
-                                    path,
-                                    name,
-                                    String.join(", ", clusters.keySet())));
+                    "%s has no cluster \"%s\", only %s".formatted(named, name, known));
         }
         return cluster;
     }

@@ -48,12 +48,11 @@ public record TenantCalls(String tenant) implements ClientInterceptor {
         }
         var headers = new Metadata();
         headers.put(OwnHeaders.TENANT, tenant);
+        String elsewhere = OwnHeaders.TENANT_SERVICE + name;
         MethodDescriptor<Q, A> guarded =
                 tenant.equals(TenantNames.DEFAULT)
                         ? method
-                        : method.toBuilder()
-                                .setFullMethodName(OwnHeaders.TENANT_SERVICE + name)
-                                .build();
+                        : method.toBuilder().setFullMethodName(elsewhere).build();
         return MetadataUtils.newAttachHeadersInterceptor(headers)
                 .interceptCall(guarded, options, next);
     }

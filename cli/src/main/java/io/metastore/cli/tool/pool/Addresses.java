@@ -1,5 +1,6 @@
 package io.metastore.cli.tool.pool;
 
+import com.google.common.base.Joiner;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.Console;
@@ -12,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 
 /** Makes the host names of tenants lead to their clusters: with HAProxy, a command, or both. */
 public record Addresses(PoolFile pool, String command, Duration patience, Console console) {
@@ -83,21 +83,12 @@ public record Addresses(PoolFile pool, String command, Duration patience, Consol
         // Standard output is for the result.
         var builder = new ProcessBuilder("sh", "-c", "exec >&2 </dev/null\n" + command).inheritIO();
         PoolFile.Cluster members = pool.clusters().get(cluster);
-        builder.environment()
-                .putAll(
-                        Map.of(
-                                "METASTORE_TENANT",
-                                tenant,
-                                "METASTORE_HOSTS",
-                                String.join(",", hosts),
-                                "METASTORE_CLUSTER",
-                                cluster,
-                                "METASTORE_CLUSTER_ENDPOINTS",
-                                members == null
-                                        ? ""
-                                        : members.endpoints().stream()
-                                                .map(Object::toString)
-                                                .collect(Collectors.joining(","))));
+        List<?> endpoints = members == null ? List.of() : members.endpoints();
+        Map<String, String> variables = builder.environment();
+        variables.put("METASTORE_TENANT", tenant);
+        variables.put("METASTORE_HOSTS", String.join(",", hosts));
+        variables.put("METASTORE_CLUSTER", cluster);
+        variables.put("METASTORE_CLUSTER_ENDPOINTS", Joiner.on(',').join(endpoints));
         try {
             console.err().printf("Running the address command for %s.%n", tenant).flush();
             Process process = builder.start();

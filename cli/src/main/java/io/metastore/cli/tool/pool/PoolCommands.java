@@ -70,28 +70,22 @@ public final class PoolCommands {
      * @param drain needs libraries that this module lacks
      */
     public static Command command(Command drain) {
-        return Command.group(
-                        "pool",
-                        "Leads the host names of tenants to the clusters of a pool.",
-                        Command.of(
-                                        "haproxy",
-                                        "<pool file>",
-                                        "Prints a configuration for HAProxy.",
-                                        PoolCommands::haproxy)
-                                .explained(
-                                        "It also creates the map of host names, if that is missing. Repeat it, and reload HAProxy, when members or clusters change.")
-                                .examples("pool haproxy pool.yaml > haproxy.cfg"),
-                        drain,
-                        Command.of(
-                                        "sync",
-                                        "<pool file>",
-                                        "Makes each host name lead to the cluster that has its tenant.",
-                                        PoolCommands::sync)
-                                .explained(
-                                        "The commands for tenants do that themselves. Use it for a new HAProxy, or after a change without --pool.")
-                                .with(Addresses.COMMAND)
-                                .with(ConnectionFlags.OF_TOOLS)
-                                .examples("pool sync pool.yaml"))
+        String prints = "Prints a configuration for HAProxy.";
+        String leads = "Makes each host name lead to the cluster that has its tenant.";
+        Command haproxy =
+                Command.of("haproxy", "<pool file>", prints, PoolCommands::haproxy)
+                        .explained(
+                                "It also creates the map of host names, if that is missing. Repeat it, and reload HAProxy, when members or clusters change.")
+                        .examples("pool haproxy pool.yaml > haproxy.cfg");
+        Command sync =
+                Command.of("sync", "<pool file>", leads, PoolCommands::sync)
+                        .explained(
+                                "The commands for tenants do that themselves. Use it for a new HAProxy, or after a change without --pool.")
+                        .with(Addresses.COMMAND)
+                        .with(ConnectionFlags.OF_TOOLS)
+                        .examples("pool sync pool.yaml");
+        String summary = "Leads the host names of tenants to the clusters of a pool.";
+        return Command.group("pool", summary, haproxy, drain, sync)
                 .explained(
                         "A pool is several clusters that share the tenants. See metastore tenant add --pool, and metastore tenant move.");
     }

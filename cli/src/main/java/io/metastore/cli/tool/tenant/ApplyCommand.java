@@ -69,11 +69,8 @@ final class ApplyCommand {
     }
 
     static Command command() {
-        return Command.of(
-                        "apply",
-                        "",
-                        "Adds and changes tenants until they are as a file lists them.",
-                        ApplyCommand::run)
+        String summary = "Adds and changes tenants until they are as a file lists them.";
+        return Command.of("apply", "", summary, ApplyCommand::run)
                 .explained(
                         "The file is what tenant list -w json writes, or the same in YAML. A setting that it lacks stays. A missing tenant for which it shows keys or users serves nobody until tenant restore has filled it.")
                 .with(
@@ -176,13 +173,11 @@ final class ApplyCommand {
     /** Finds the host names that the cluster would reject. */
     private void foresee(List<ListedTenant> listed, Map<String, TenantInfo> present) {
         Map<String, String> owners = new HashMap<>();
-        unlisted.forEach(
-                name ->
-                        present.getOrDefault(name, TenantInfo.getDefaultInstance())
-                                .getSettings()
-                                .getHosts()
-                                .getValuesList()
-                                .forEach(host -> owners.put(host, name)));
+        for (String name : unlisted) {
+            var settings =
+                    present.getOrDefault(name, TenantInfo.getDefaultInstance()).getSettings();
+            settings.getHosts().getValuesList().forEach(host -> owners.put(host, name));
+        }
         for (ListedTenant tenant : listed) {
             TenantInfo found = present.getOrDefault(tenant.name(), TenantInfo.getDefaultInstance());
             TenantSettings wanted = tenant.settings();

@@ -5,6 +5,7 @@ import io.metastore.api.TenantLimit;
 import io.metastore.api.TenantPhase;
 import io.metastore.api.tenant.ListTenantsResponse;
 import io.metastore.api.tenant.TenantInfo;
+import io.metastore.api.tenant.TenantLoad;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.Form;
@@ -55,33 +56,21 @@ final class PoolListing {
 
     private static String json(Survey survey, Comparator<TenantInfo> order, List<String> problems) {
         List<ClusterJson> clusters = new ArrayList<>();
-        survey.listings()
-                .forEach(
-                        (name, listing) ->
-                                clusters.add(
-                                        new ClusterJson(
-                                                name,
-                                                listing.getQuotaBytes(),
-                                                TenantFacts.promisedBytes(listing),
-                                                listing.getTenantsList().stream()
-                                                        .sorted(order)
-                                                        .map(TenantJson::of)
-                                                        .toList(),
-                                                listing.getMissingList())));
+        for (var cluster : survey.listings().entrySet()) {
+            var told = cluster.getValue();
+            var tenants = told.getTenantsList().stream().sorted(order).map(TenantJson::of).toList();
+            long promised = TenantFacts.promisedBytes(told);
+            long quota = told.getQuotaBytes();
+            clusters.add(
+                    new ClusterJson(
+                            cluster.getKey(), quota, promised, tenants, told.getMissingList()));
+        }
         return JsonText.line(new PoolJson(clusters, problems));
     }
 
     private static String tables(Survey survey, Comparator<TenantInfo> order) {
-        var clusters =
-                new TextTable(
-                        "cluster",
-                        "tenants",
-                        "size",
-                        "their quotas",
-                        "quota",
-                        "writes/s",
-                        "reads/s",
-                        "watchers");
+        String headings = "cluster,tenants,size,their quotas,quota,writes/s,reads/s,watchers";
+        var clusters = new TextTable(headings.split(",", -1));
         survey.listings().forEach((name, listing) -> addRow(listing, clusters, name));
         survey.failures()
                 .keySet()
@@ -89,30 +78,22 @@ final class PoolListing {
         Comparator<Survey.Claim> byTenant = Comparator.comparing(Survey.Claim::tenant, order);
         List<Survey.Claim> claims =
                 survey.claims().values().stream().flatMap(List::stream).sorted(byTenant).toList();
-        return claims.isEmpty()
-                ? clusters.toString()
-                : TenantText.table(
-                                claims.stream().map(Survey.Claim::tenant).toList(),
-                                claims.stream().map(Survey.Claim::cluster).toList())
-                        + clusters;
+        var tenants = claims.stream().map(Survey.Claim::tenant).toList();
+        var homes = claims.stream().map(Survey.Claim::cluster).toList();
+        return (claims.isEmpty() ? "" : TenantText.table(tenants, homes)) + clusters;
     }
 
     private static void addRow(ListTenantsResponse listing, TextTable clusters, String name) {
         List<TenantInfo> all = listing.getTenantsList();
+        List<TenantLoad> loads = all.stream().map(TenantInfo::getLoad).toList();
         clusters.row(
                 name,
                 all.stream().filter(tenant -> TenantPhase.of(tenant).holdsQuota()).count(),
                 ByteSize.text(all.stream().mapToLong(TenantInfo::getSizeBytes).sum()),
                 TenantText.limit(TenantLimit.QUOTA_BYTES, TenantFacts.promisedBytes(listing)),
                 TenantText.limit(TenantLimit.QUOTA_BYTES, listing.getQuotaBytes()),
-                TenantText.rate(
-                        all.stream()
-                                .mapToDouble(tenant -> tenant.getLoad().getWritesPerSecond())
-                                .sum()),
-                TenantText.rate(
-                        all.stream()
-                                .mapToDouble(tenant -> tenant.getLoad().getReadsPerSecond())
-                                .sum()),
-                all.stream().mapToLong(tenant -> tenant.getLoad().getWatchers()).sum());
+                TenantText.rate(loads.stream().mapToDouble(TenantLoad::getWritesPerSecond).sum()),
+                TenantText.rate(loads.stream().mapToDouble(TenantLoad::getReadsPerSecond).sum()),
+                loads.stream().mapToLong(TenantLoad::getWatchers).sum());
     }
 }

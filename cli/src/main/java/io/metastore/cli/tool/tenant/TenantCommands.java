@@ -1,5 +1,6 @@
 package io.metastore.cli.tool.tenant;
 
+import com.google.common.collect.Iterables;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
@@ -36,6 +37,7 @@ import io.metastore.cli.tool.connection.TenantCalls;
 import io.metastore.cli.tool.pool.Addresses;
 import io.metastore.pool.Survey;
 import io.metastore.result.TenantJson;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
@@ -75,63 +77,54 @@ public final class TenantCommands {
      * @param move likewise
      */
     public static Command command(Command restore, Command move) {
-        return Command.group(
-                        "tenant",
-                        "Manages tenants: many separate stores in one cluster.",
-                        Command.of("add", "<name>", "Adds an empty tenant.", TenantCommands::add)
-                                .explained(
-                                        "A tenant with an authority admits only its certificates. One with only a host name needs a root password, or --open.")
-                                .with(TenantFlags.all(true))
-                                .with(
-                                        Flag.text(
-                                                "root-password-file",
-                                                "A file with a password. The tenant begins with the user root and with authentication."))
-                                .examples(
-                                        "# For a control plane that has an authority for etcd's clients:",
-                                        "tenant add acme --authority acme-ca.crt --quota 1GiB --writes-per-second 500",
-                                        "# For clients with passwords:",
-                                        "tenant add shop --host shop.store.example.com --root-password-file pw",
-                                        "# Look into it:",
-                                        "ls --tenant shop"),
-                        Command.of(
-                                        "list",
-                                        "",
-                                        "Lists the tenants with their sizes and loads.",
-                                        TenantCommands::list)
-                                .with(Flag.choice("sort", "name", Order.class, "What comes first."))
-                                .examples("tenant list --sort size", "tenant list -w json"),
-                        Command.of(
-                                        "show",
-                                        "<name>",
-                                        "Shows a tenant with its limits.",
-                                        TenantCommands::show)
-                                .examples("tenant show acme"),
-                        Command.of(
-                                        "set",
-                                        "<name>",
-                                        "Changes the host names, authorities or limits of a tenant.",
-                                        TenantCommands::set)
-                                .explained(
-                                        "What is not given stays. A higher quota also clears the tenant's alarm NOSPACE. Taking a host name or an authority away closes the tenant's connections.")
-                                .with(TenantFlags.all(false))
-                                .examples(
-                                        "tenant set acme --quota 4GiB",
-                                        "# While clients change to a new authority:",
-                                        "tenant set acme --authority old-ca.crt,new-ca.crt"),
-                        Command.of(
-                                        "remove",
-                                        "<name>",
-                                        "Deletes a tenant with all its data.",
-                                        TenantCommands::remove)
-                                .explained(
-                                        "It asks first; without a terminal, it needs --yes. Only a backup brings the data back.")
-                                .with(YES)
-                                .examples(
-                                        "snapshot save acme.db --tenant acme",
-                                        "tenant remove acme"),
-                        ApplyCommand.command(),
-                        restore,
-                        move)
+        String lists = "Lists the tenants with their sizes and loads.";
+        String sets = "Changes the host names, authorities or limits of a tenant.";
+        String removes = "Deletes a tenant with all its data.";
+        String summary = "Manages tenants: many separate stores in one cluster.";
+        Command add =
+                Command.of("add", "<name>", "Adds an empty tenant.", TenantCommands::add)
+                        .explained(
+                                "A tenant with an authority admits only its certificates. One with only a host name needs a root password, or --open.")
+                        .with(TenantFlags.all(true))
+                        .with(
+                                Flag.text(
+                                        "root-password-file",
+                                        "A file with a password. The tenant begins with the user root and with authentication."))
+                        .examples(
+                                "# For a control plane that has an authority for etcd's clients:",
+                                "tenant add acme --authority acme-ca.crt --quota 1GiB --writes-per-second 500",
+                                "# For clients with passwords:",
+                                "tenant add shop --host shop.store.example.com --root-password-file pw",
+                                "# Look into it:",
+                                "ls --tenant shop");
+        Command list =
+                Command.of("list", "", lists, TenantCommands::list)
+                        .with(Flag.choice("sort", "name", Order.class, "What comes first."))
+                        .examples("tenant list --sort size", "tenant list -w json");
+        Command show =
+                Command.of(
+                                "show",
+                                "<name>",
+                                "Shows a tenant with its limits.",
+                                TenantCommands::show)
+                        .examples("tenant show acme");
+        Command set =
+                Command.of("set", "<name>", sets, TenantCommands::set)
+                        .explained(
+                                "What is not given stays. A higher quota also clears the tenant's alarm NOSPACE. Taking a host name or an authority away closes the tenant's connections.")
+                        .with(TenantFlags.all(false))
+                        .examples(
+                                "tenant set acme --quota 4GiB",
+                                "# While clients change to a new authority:",
+                                "tenant set acme --authority old-ca.crt,new-ca.crt");
+        Command remove =
+                Command.of("remove", "<name>", removes, TenantCommands::remove)
+                        .explained(
+                                "It asks first; without a terminal, it needs --yes. Only a backup brings the data back.")
+                        .with(YES)
+                        .examples("snapshot save acme.db --tenant acme", "tenant remove acme");
+        Command apply = ApplyCommand.command();
+        return Command.group("tenant", summary, add, list, show, set, remove, apply, restore, move)
                 .with(CLUSTER, Addresses.COMMAND)
                 .with(Form.FLAG)
                 .with(ConnectionFlags.OF_TOOLS)
@@ -148,14 +141,9 @@ public final class TenantCommands {
         /** Makes the addresses follow a change of the host names. */
         void rename(String tenant, List<String> before, List<String> after) {
             if (addresses != null) {
-                List<String> former =
-                        before.stream()
-                                .filter(host -> !after.contains(host))
-                                .filter(
-                                        host ->
-                                                List.of("", name)
-                                                        .contains(addresses.clusterOf(host)))
-                                .toList();
+                List<String> former = new ArrayList<>(before);
+                former.removeAll(after);
+                former.removeIf(host -> !List.of("", name).contains(addresses.clusterOf(host)));
                 addresses.follow(tenant, former, "");
                 addresses.follow(tenant, after, name);
             }
@@ -218,20 +206,16 @@ public final class TenantCommands {
                         "--host: %s leads to the cluster %s, which does not respond"
                                 .formatted(host, cluster));
             }
-            survey.claims().values().stream()
-                    .flatMap(List::stream)
-                    .filter(
-                            claim ->
-                                    claim.hasTheData()
-                                            && !claim.tenant().getName().equals(name)
-                                            && hosts(claim.tenant()).contains(host))
-                    .forEach(
-                            claim -> {
-                                String other = claim.tenant().getName();
-                                throw new ToolFailure(
-                                        "--host: %s belongs to the tenant %s in the cluster %s"
-                                                .formatted(host, other, claim.cluster()));
-                            });
+            for (Survey.Claim claim : Iterables.concat(survey.claims().values())) {
+                String other = claim.tenant().getName();
+                if (claim.hasTheData()
+                        && !other.equals(name)
+                        && hosts(claim.tenant()).contains(host)) {
+                    throw new ToolFailure(
+                            "--host: %s belongs to the tenant %s in the cluster %s"
+                                    .formatted(host, other, claim.cluster()));
+                }
+            }
         }
     }
 
@@ -342,14 +326,10 @@ public final class TenantCommands {
         Home home = home(call, survey -> placeFor(call, survey, request.build()));
         TenantResponse added = add(home, request.build());
         long quota = added.getTenant().getSettings().getLimits().getQuotaBytes();
-        return print(
-                call,
-                added,
-                "Added the tenant %s%s with a quota of %s.\n"
-                        .formatted(
-                                request.getName(),
-                                home.name().isEmpty() ? "" : " to the cluster " + home.name(),
-                                TenantText.limit(TenantLimit.QUOTA_BYTES, quota)));
+        String where = home.name().isEmpty() ? "" : " to the cluster " + home.name();
+        String size = TenantText.limit(TenantLimit.QUOTA_BYTES, quota);
+        String text = "Added the tenant %s%s with a quota of %s.\n";
+        return print(call, added, text.formatted(request.getName(), where, size));
     }
 
     private static int set(Invocation call) {
@@ -386,13 +366,8 @@ public final class TenantCommands {
     }
 
     private static TenantResponse get(Invocation call, Home home) {
-        return send(
-                home.options(),
-                tenants ->
-                        tenants.getTenant(
-                                GetTenantRequest.newBuilder()
-                                        .setName(call.arguments().word(0))
-                                        .build()));
+        var request = GetTenantRequest.newBuilder().setName(call.arguments().word(0)).build();
+        return send(home.options(), tenants -> tenants.getTenant(request));
     }
 
     private static int show(Invocation call) {
@@ -446,13 +421,9 @@ public final class TenantCommands {
 
     private static int remove(Invocation call) {
         String named = call.arguments().text(CLUSTER.name());
+        String name = call.arguments().word(0);
         Home home =
-                home(
-                        call,
-                        survey ->
-                                named.isEmpty()
-                                        ? survey.removable(call.arguments().word(0)).cluster()
-                                        : named);
+                home(call, survey -> named.isEmpty() ? survey.removable(name).cluster() : named);
         TenantInfo tenant = get(call, home).getTenant();
         if (!TenantPhase.of(tenant).isRemovable()) {
             throw new ToolFailure(TenantNames.moving(tenant.getName()));

@@ -97,24 +97,11 @@ public final class TenantText {
      */
     static String table(List<TenantInfo> tenants, List<String> clusters) {
         List<List<Object>> rows = new ArrayList<>();
-        rows.add(
-                List.of(
-                        "name",
-                        "reached by",
-                        "keys",
-                        "size",
-                        "quota",
-                        "used",
-                        "writes/s",
-                        "reads/s",
-                        "watchers",
-                        "state"));
+        String headings = "name,reached by,keys,size,quota,used,writes/s,reads/s,watchers,state";
+        rows.add(List.of((Object[]) headings.split(",", -1)));
         for (TenantInfo tenant : tenants) {
-            List<String> ways =
-                    new ArrayList<>(
-                            tenant.getSettings().getHosts().getValuesList().stream()
-                                    .limit(1)
-                                    .toList());
+            var hosts = tenant.getSettings().getHosts().getValuesList();
+            List<String> ways = new ArrayList<>(hosts.stream().limit(1).toList());
             if (tenant.getAuthorityNamesCount() > 0) {
                 ways.add(tenant.getSettings().getByHostOnly() ? "by host only" : "certificate");
             }

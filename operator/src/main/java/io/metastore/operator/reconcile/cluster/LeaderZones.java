@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * Gives each member the priority of its zone, which is known only when its pod has a node. The
@@ -43,13 +42,11 @@ record LeaderZones(KubernetesClient client) {
                 }
             }
         } catch (KubernetesClientException e) {
+            String needs = "the operator must be allowed to get nodes and to patch pods: ";
             return Optional.of(
                     e.getCode() == HttpURLConnection.HTTP_FORBIDDEN
                             ? Finding.fails(
-                                    CONDITION,
-                                    "Forbidden",
-                                    "the operator must be allowed to get nodes and to patch pods: "
-                                            + e.getStatus().getMessage())
+                                    CONDITION, "Forbidden", needs + e.getStatus().getMessage())
                             : Finding.unknown(
                                     CONDITION, "ZonesUnknown", String.valueOf(e.getMessage())));
         }
@@ -104,30 +101,25 @@ record LeaderZones(KubernetesClient client) {
                     "no healthy voting member is in these zones, and some members are missing");
         }
         if (best.isEmpty()) {
-            return Finding.fails(
-                    CONDITION,
-                    "NoMemberInZones",
+            var places =
+                    zones.values().stream().map(zone -> zone.isEmpty() ? "no zone" : zone).toList();
+            String text =
                     "no healthy voting member is in %s; by the label %s of their nodes, the pods are in: %s"
                             .formatted(
                                     String.join(" or ", wanted),
                                     ZONE_LABEL,
-                                    zones.values().stream()
-                                            .map(zone -> zone.isEmpty() ? "no zone" : zone)
-                                            .collect(Collectors.joining(", "))));
+                                    String.join(", ", places));
+            return Finding.fails(CONDITION, "NoMemberInZones", text);
         }
         if (best.get().equals(zones.get(leader.get().ordinal()))) {
             return Finding.holds(CONDITION, "InZone", "the leader is in " + best.get());
         }
-        return observation.leader().filter(report -> report.duties().hasPriority()).isEmpty()
-                ? Finding.fails(
-                        CONDITION,
-                        "ProgramTooOld",
-                        "the program of the members has no priorities; specify a newer image")
-                : Finding.lacks(
-                        CONDITION,
-                        "AwaitingMove",
-                        ("the leadership moves to %s when a member there has kept up for 30 seconds,"
-                                        + " or ten minutes after a move by hand")
-                                .formatted(best.get()));
+        if (observation.leader().filter(report -> report.duties().hasPriority()).isEmpty()) {
+            String cause = "the program of the members has no priorities; specify a newer image";
+            return Finding.fails(CONDITION, "ProgramTooOld", cause);
+        }
+        String text =
+                "the leadership moves to %s when a member there has kept up for 30 seconds, or ten minutes after a move by hand";
+        return Finding.lacks(CONDITION, "AwaitingMove", text.formatted(best.get()));
     }
 }

@@ -95,12 +95,8 @@ final class Promotions {
                         ? isPrimary(report) && JobState.of(job) == JobState.COMPLETE
                         : primary;
         if (done) {
-            return new Progress(
-                    wanted,
-                    Finding.holds(
-                            CONDITION,
-                            "Primary",
-                            "the cluster is the primary; send its clients here"));
+            String text = "the cluster is the primary; send its clients here";
+            return new Progress(wanted, Finding.holds(CONDITION, "Primary", text));
         }
         if (job != null && !outdated) {
             return follow(job, wanted, handled, report);
@@ -109,12 +105,8 @@ final class Promotions {
             return new Progress(wanted, stale(report));
         }
         if (job != null || (abort != null && !inReserve) || report.isEmpty()) {
-            return new Progress(
-                    null,
-                    Finding.unknown(
-                            CONDITION,
-                            "Waiting",
-                            "waiting for a leader, and for earlier jobs to end"));
+            String text = "waiting for a leader, and for earlier jobs to end";
+            return new Progress(null, Finding.unknown(CONDITION, "Waiting", text));
         }
         Images pinned = images.pinnedTo(cluster.getStatus().image());
         Set<String> entries = PrimarySecret.read(client, cluster).entries();
@@ -170,30 +162,21 @@ final class Promotions {
                             handled == null || report.isEmpty()
                                     ? running(name, "")
                                     : stale(report));
-            case FAILED ->
-                    new Progress(
-                            wanted,
-                            Finding.fails(
-                                    CONDITION,
-                                    "PromotionFailed",
-                                    "%s. %s".formatted(troubles.lastWords(job), AGAIN)));
-            case RUNNING ->
-                    new Progress(
-                            handled,
-                            report.filter(known -> known.stage() == ModeReport.Stage.Sealed)
-                                            .isPresent()
-                                    ? new Finding(
-                                            CONDITION,
-                                            "Unknown",
-                                            "StopEtcd",
-                                            "etcd rejects writes, and the standby has all its data. Send the clients here and stop all members of etcd"
-                                                    + " now, or remove spec.standby.promote to undo the switch",
-                                            true)
-                                    : running(
-                                            name,
-                                            troubles.obstacle(job)
-                                                    .map(cause -> ", but cannot start: " + cause)
-                                                    .orElse("")));
+            case FAILED -> {
+                String cause = troubles.lastWords(job) + ". " + AGAIN;
+                yield new Progress(wanted, Finding.fails(CONDITION, "PromotionFailed", cause));
+            }
+            case RUNNING -> {
+                if (report.filter(known -> known.stage() == ModeReport.Stage.Sealed).isPresent()) {
+                    String text =
+                            "etcd rejects writes, and the standby has all its data. Send the clients here and stop all members of etcd"
+                                    + " now, or remove spec.standby.promote to undo the switch";
+                    yield new Progress(
+                            handled, new Finding(CONDITION, "Unknown", "StopEtcd", text, true));
+                }
+                var obstacle = troubles.obstacle(job).map(cause -> ", but cannot start: " + cause);
+                yield new Progress(handled, running(name, obstacle.orElse("")));
+            }
         };
     }
 

@@ -65,13 +65,9 @@ public record Separation(String status, String reason, String message) {
                         .filter(condition -> condition.getStatus().equals("False"))
                         .map(Condition::getLastTransitionTime);
         Instant end = since.map(Instant::parse).orElse(now).plus(GRACE);
-        return now.isBefore(end)
-                ? new Separation(
-                        "False",
-                        "AwaitingClients",
-                        ("%s until %s, so that clients can load their renewed certificates; set"
-                                        + " tls.clients to Cluster as soon as they have")
-                                .formatted(OPEN, end))
-                : DONE;
+        String text =
+                "%s until %s, so that clients can load their renewed certificates; set tls.clients to Cluster as soon as they have"
+                        .formatted(OPEN, end);
+        return now.isBefore(end) ? new Separation("False", "AwaitingClients", text) : DONE;
     }
 }

@@ -82,15 +82,11 @@ public class SiteKeeper {
                 report.map(known -> Following.of(cluster, known, () -> followerTrouble(cluster)))
                         .orElse(noLeader);
         Optional<ModeReport> behind = report.filter(known -> known.mode() == Mode.Standby);
-        var status =
-                new StandbyStatus(
-                        mode,
-                        report.map(ModeReport::primary)
-                                .filter(urls -> !urls.isEmpty())
-                                .orElse(null),
-                        behind.map(known -> known.lagMillis() / 1000.0).orElse(null),
-                        behind.map(ModeReport::lagRevisions).orElse(null),
-                        progress.handled());
+        String primary =
+                report.map(ModeReport::primary).filter(urls -> !urls.isEmpty()).orElse(null);
+        Double seconds = behind.map(known -> known.lagMillis() / 1000.0).orElse(null);
+        Long revisions = behind.map(ModeReport::lagRevisions).orElse(null);
+        var status = new StandbyStatus(mode, primary, seconds, revisions, progress.handled());
         var state = new SiteState(Optional.of(status), tenants, List.of(following));
         return progress.finding().map(state::with).orElse(state);
     }

@@ -132,12 +132,8 @@ public class TenantExtras {
             return;
         }
         String deleted = secret.getMetadata().getDeletionTimestamp();
-        boolean held =
-                wanted
-                        && (deleted == null
-                                || Instant.parse(deleted)
-                                        .plus(NAMESPACE_LAG_MAX)
-                                        .isAfter(clock.instant()));
+        Instant since = clock.instant().minus(NAMESPACE_LAG_MAX);
+        boolean held = wanted && (deleted == null || Instant.parse(deleted).isAfter(since));
         String finalizer = "metastore.io/kamaji-" + tenant.getMetadata().getName();
         if (held
                 ? deleted == null && secret.addFinalizer(finalizer)

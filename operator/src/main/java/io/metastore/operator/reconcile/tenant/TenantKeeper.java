@@ -88,11 +88,9 @@ public class TenantKeeper {
     }
 
     Optional<MetaStoreCluster> cluster(MetaStoreTenant tenant, String name) {
-        return Optional.ofNullable(
-                        client.resources(MetaStoreCluster.class)
-                                .inNamespace(tenant.clusterNamespace())
-                                .withName(name)
-                                .get())
+        var clusters =
+                client.resources(MetaStoreCluster.class).inNamespace(tenant.clusterNamespace());
+        return Optional.ofNullable(clusters.withName(name).get())
                 .filter(cluster -> !cluster.isMarkedForDeletion());
     }
 
@@ -110,15 +108,13 @@ public class TenantKeeper {
                             "NoTls",
                             "the cluster has no spec.tls, and certificates tell tenants apart; create one that has"));
         }
+        String text =
+                "tenants need level %d, and the cluster is at %d; upgrade it, and set its spec.upgrade.finish";
         return Optional.ofNullable(cluster.getStatus())
                 .map(ClusterStatus::level)
                 .filter(level -> level < TenantsSpec.LEVEL)
-                .map(
-                        level ->
-                                new TenantObstacle(
-                                        "UpgradeNotFinished",
-                                        "tenants need level %d, and the cluster is at %d; upgrade it, and set its spec.upgrade.finish"
-                                                .formatted(TenantsSpec.LEVEL, level)));
+                .map(level -> text.formatted(TenantsSpec.LEVEL, level))
+                .map(cause -> new TenantObstacle("UpgradeNotFinished", cause));
     }
 
     Link link(MetaStoreCluster cluster, MetaStoreTenant tenant) {

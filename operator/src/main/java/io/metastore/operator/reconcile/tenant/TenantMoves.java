@@ -111,13 +111,8 @@ public class TenantMoves {
     }
 
     Progress advance(MetaStoreTenant tenant, String to) {
-        Job job =
-                client.batch()
-                        .v1()
-                        .jobs()
-                        .inNamespace(tenant.clusterNamespace())
-                        .withName(MoveJobs.name(tenant))
-                        .get();
+        var jobs = client.batch().v1().jobs().inNamespace(tenant.clusterNamespace());
+        Job job = jobs.withName(MoveJobs.name(tenant)).get();
         Holding source = places.at(tenant.home(), tenant);
         var move = new Move(tenant, Optional.ofNullable(job), source, places.at(to, tenant));
         if (move.isTakenOver() || (move.goesForward() && move.isHandingOver())) {
@@ -162,14 +157,10 @@ public class TenantMoves {
                     "clients wait, because %s does not respond in the handover"
                             .formatted(move.target().name()));
         }
+        Action action = move.goesForward() ? Action.MOVE : Action.ABORT;
         return troubles.obstacle(job)
                 .map(cause -> move.isStuck("MoveWaits", doesNotStart(move, cause)))
-                .orElseGet(
-                        () ->
-                                move.says(
-                                        doing(
-                                                move,
-                                                move.goesForward() ? Action.MOVE : Action.ABORT)));
+                .orElseGet(() -> move.says(doing(move, action)));
     }
 
     private static String doesNotStart(TenantMoves.Move move, String cause) {
@@ -259,14 +250,12 @@ public class TenantMoves {
 
     private Progress failed(Move move) {
         Job job = move.job().orElseThrow();
-        return move.isStuck(
-                "MoveFailed",
-                "the move to %s is tried again: %s"
-                        .formatted(
-                                move.target().name(),
-                                JobState.of(job) == JobState.FAILED
-                                        ? troubles.firstError(job)
-                                        : "it has been undone; see the events"));
+        String cause =
+                JobState.of(job) == JobState.FAILED
+                        ? troubles.firstError(job)
+                        : "it has been undone; see the events";
+        String text = "the move to %s is tried again: %s";
+        return move.isStuck("MoveFailed", text.formatted(move.target().name(), cause));
     }
 
     private Progress start(Move move, Action action) {
@@ -285,12 +274,11 @@ public class TenantMoves {
     }
 
     private static Finding doing(Move move, Action action) {
+        String target = move.target().name();
+        String undoing = "the move to %s is being undone".formatted(target);
         return action == Action.MOVE
-                ? moving(move.source().name(), move.target().name())
-                : Finding.lacks(
-                        TenantPass.APPLIED,
-                        "Undoing",
-                        "the move to %s is being undone".formatted(move.target().name()));
+                ? moving(move.source().name(), target)
+                : Finding.lacks(TenantPass.APPLIED, "Undoing", undoing);
     }
 
     static Finding moving(String from, String to) {

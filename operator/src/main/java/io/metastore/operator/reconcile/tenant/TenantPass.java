@@ -219,22 +219,17 @@ public final class TenantPass {
     }
 
     private Authority authorityIn(String given) {
+        String missing = "spec.authority: there is no secret " + given;
         Secret secret =
                 certificates
                         .find(tenant.getMetadata().getNamespace(), given)
-                        .orElseThrow(
-                                () ->
-                                        new TenantObstacle(
-                                                "BadAuthority",
-                                                "spec.authority: there is no secret " + given));
+                        .orElseThrow(() -> new TenantObstacle("BadAuthority", missing));
+        String incomplete =
+                "spec.authority: the secret %s needs the certificate of a CA in tls.crt, and its RSA or ECDSA key in tls.key"
+                        .formatted(given);
         return certificates
                 .authorityIn(secret)
-                .orElseThrow(
-                        () ->
-                                new TenantObstacle(
-                                        "BadAuthority",
-                                        "spec.authority: the secret %s needs the certificate of a CA in tls.crt, and its RSA or ECDSA key in tls.key"
-                                                .formatted(given)));
+                .orElseThrow(() -> new TenantObstacle("BadAuthority", incomplete));
     }
 
     private MetaStoreCluster allowedCluster() {

@@ -42,13 +42,9 @@ public class TenantPlaces {
     /** Whether the pool of a cluster lists this name. */
     boolean lists(MetaStoreCluster of, String name) {
         String pool = of.getSpec().pool();
-        MetaStorePool found =
-                pool == null
-                        ? null
-                        : client.resources(MetaStorePool.class)
-                                .inNamespace(of.getMetadata().getNamespace())
-                                .withName(pool)
-                                .get();
+        var pools =
+                client.resources(MetaStorePool.class).inNamespace(of.getMetadata().getNamespace());
+        MetaStorePool found = pool == null ? null : pools.withName(pool).get();
         return found != null && found.wantedClusters().contains(name);
     }
 

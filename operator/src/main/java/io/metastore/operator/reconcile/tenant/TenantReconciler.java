@@ -81,12 +81,10 @@ public final class TenantReconciler
 
     private static Set<ResourceID> tenantsOf(
             Names cluster, EventSourceContext<MetaStoreTenant> context) {
+        String name = cluster.cluster();
         return context.getPrimaryCache()
-                .list(
-                        tenant ->
-                                (tenant.clusterName().equals(cluster.cluster())
-                                                || tenant.home().equals(cluster.cluster()))
-                                        && tenant.clusterNamespace().equals(cluster.namespace()))
+                .list(tenant -> tenant.clusterNamespace().equals(cluster.namespace()))
+                .filter(tenant -> tenant.clusterName().equals(name) || tenant.home().equals(name))
                 .map(ResourceID::fromResource)
                 .collect(Collectors.toSet());
     }

@@ -27,11 +27,9 @@ public final class BackupExportCommand {
     private BackupExportCommand() {}
 
     public static Command command() {
-        return Command.of(
-                        "export",
-                        "[location] [prefix]",
-                        "Prints the keys with a prefix from a continuous backup, as lines of JSON.",
-                        BackupExportCommand::run)
+        String summary =
+                "Prints the keys with a prefix from a continuous backup, as lines of JSON.";
+        return Command.of("export", "[location] [prefix]", summary, BackupExportCommand::run)
                 .explained(
                         LocationOptions.DESCRIPTION
                                 + " Without a prefix, all keys are printed. To bring keys back, see metastore undo --help.")

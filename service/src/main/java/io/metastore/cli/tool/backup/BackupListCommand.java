@@ -68,11 +68,9 @@ public final class BackupListCommand {
     private BackupListCommand() {}
 
     public static Command command() {
-        return Command.of(
-                        "list",
-                        "<location>",
-                        "Shows the times and revisions that a continuous backup can restore, and the gaps.",
-                        BackupListCommand::run)
+        String summary =
+                "Shows the times and revisions that a continuous backup can restore, and the gaps.";
+        return Command.of("list", "<location>", summary, BackupListCommand::run)
                 .explained(
                         "It finds missing files, but reads only a few; backup verify reads all. The exit code is 1 if it finds damage. "
                                 + LocationOptions.DESCRIPTION)
@@ -151,15 +149,8 @@ public final class BackupListCommand {
     }
 
     private static String table(List<Span> spans) {
-        var table =
-                new TextTable(
-                        "timeline",
-                        "from",
-                        "until",
-                        "first revision",
-                        "last revision",
-                        "bases",
-                        "gap before");
+        String headings = "timeline,from,until,first revision,last revision,bases,gap before";
+        var table = new TextTable(headings.split(",", -1));
         for (Span span : spans) {
             table.row(
                     span.first().getTimeline(),

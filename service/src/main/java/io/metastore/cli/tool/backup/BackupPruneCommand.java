@@ -28,11 +28,8 @@ public final class BackupPruneCommand {
         Flag keep =
                 Flag.text("keep", "How far back from the newest point a restore must be possible.")
                         .mandatory();
-        return Command.of(
-                        "prune",
-                        "<location>",
-                        "Deletes what a continuous backup does not need for --keep.",
-                        BackupPruneCommand::run)
+        String summary = "Deletes what a continuous backup does not need for --keep.";
+        return Command.of("prune", "<location>", summary, BackupPruneCommand::run)
                 .explained(
                         "The newest base always stays. It works on a full disk, and while an agent runs. Gaps do not count as kept time. Without --tenant, it prunes each tenant too. "
                                 + LocationOptions.DESCRIPTION)

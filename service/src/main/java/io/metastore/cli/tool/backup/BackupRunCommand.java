@@ -35,11 +35,9 @@ public final class BackupRunCommand {
     private BackupRunCommand() {}
 
     public static Command command() {
-        return Command.of(
-                        "run",
-                        "<location>",
-                        "Keeps a continuous backup of a MetaStore or etcd cluster, until it is stopped.",
-                        BackupRunCommand::run)
+        String summary =
+                "Keeps a continuous backup of a MetaStore or etcd cluster, until it is stopped.";
+        return Command.of("run", "<location>", summary, BackupRunCommand::run)
                 .explained(
                         "It stores a snapshot from time to time, and all changes in between. It changes nothing in the cluster. With authentication, its user needs the role root. Of several agents with the same location, one writes and the others stand by. "
                                 + LocationOptions.DESCRIPTION)

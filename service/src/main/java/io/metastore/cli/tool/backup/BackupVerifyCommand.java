@@ -77,11 +77,9 @@ public final class BackupVerifyCommand {
                 Flag.text(
                         "max-age",
                         "Fail if the newest point is older than this, as it is when the agent has died.");
-        return Command.of(
-                        "verify",
-                        "<location>",
-                        "Proves that a continuous backup can be restored.",
-                        call -> new BackupVerifyCommand(call, "").run())
+        String summary = "Proves that a continuous backup can be restored.";
+        Command.Action action = call -> new BackupVerifyCommand(call, "").run();
+        return Command.of("verify", "<location>", summary, action)
                 .explained(
                         "It loads each base, replays the changes after it, and compares all keys with the next base. Without --tenant, it does so for each tenant, also for removed ones. The exit code is 1 if something is wrong. "
                                 + LocationOptions.DESCRIPTION)
@@ -137,13 +135,12 @@ public final class BackupVerifyCommand {
 
     /** Empty without a point. */
     private String age() {
+        String age = GoDuration.text(Duration.ofSeconds(Math.abs(ageSeconds)));
+        String when = age + (ageSeconds < 0 ? " in the future" : " ago");
         return newest == null
                 ? ""
-                : "newest point is %s, %s %s"
-                        .formatted(
-                                Times.show(newest, ZoneId.systemDefault()),
-                                GoDuration.text(Duration.ofSeconds(Math.abs(ageSeconds))),
-                                ageSeconds < 0 ? "in the future" : "ago");
+                : "newest point is %s, %s"
+                        .formatted(Times.show(newest, ZoneId.systemDefault()), when);
     }
 
     /** Returns the tenants that it has looked at, and adds their problems. */
@@ -242,13 +239,11 @@ public final class BackupVerifyCommand {
     private void add(Verification.Result result) {
         results.add(result);
         if (form == Form.simple && result.problem().isEmpty()) {
+            String equal = result.compared() ? ", equal to the replay before it" : "";
+            long base = result.base().getRevision();
             String text =
                     "%sbase at revision %d%s: replayed to revision %d\n"
-                            .formatted(
-                                    label,
-                                    result.base().getRevision(),
-                                    result.compared() ? ", equal to the replay before it" : "",
-                                    result.lastRevision());
+                            .formatted(label, base, equal, result.lastRevision());
             context.console().print(text);
         }
     }

@@ -100,12 +100,9 @@ public final class UndoBackups implements Backups {
             left -= segment.header().getPosition().getRevision() <= upTo ? 1 : 0;
         }
         if (!list.isFull() && second > 0) {
-            terminal.note(
-                    "The backup was read back to %s, %s."
-                            .formatted(
-                                    Times.show(
-                                            Instant.ofEpochSecond(second), ZoneId.systemDefault()),
-                                    left == 0 ? "and a higher --limit reads further" : reason));
+            String oldest = Times.show(Instant.ofEpochSecond(second), ZoneId.systemDefault());
+            String why = left == 0 ? "and a higher --limit reads further" : reason;
+            terminal.note("The backup was read back to %s, %s.".formatted(oldest, why));
         }
         return true;
     }

@@ -85,12 +85,8 @@ final class DemoClients {
     private void putPod(int port, int number) throws IOException, InterruptedException {
         String app = List.of("web", "api", "worker").get(number % 3);
         String name = app + "-" + number;
-        String pod =
-                POD.formatted(
-                        name,
-                        app,
-                        random.nextInt(3),
-                        random.nextInt(8) == 0 ? "Pending" : "Running");
+        String phase = random.nextInt(8) == 0 ? "Pending" : "Running";
+        String pod = POD.formatted(name, app, random.nextInt(3), phase);
         send(
                 port,
                 number % 2 == 0 ? "shop" : "billing",

@@ -64,11 +64,8 @@ public final class DemoCommand {
     }
 
     public static Command command() {
-        return Command.of(
-                        "demo",
-                        "",
-                        "Runs a small cluster to try things on, until Ctrl-C.",
-                        DemoCommand::run)
+        String summary = "Runs a small cluster to try things on, until Ctrl-C.";
+        return Command.of("demo", "", summary, DemoCommand::run)
                 .explained(
                         "It has three members, three busy tenants, a continuous backup, and a folder that somebody has deleted. It listens only on 127.0.0.1, without TLS or users, and leaves no file behind.")
                 .examples("demo");

@@ -144,15 +144,12 @@ public final class TenantRestoreCommand {
                                 .formatted(ByteSize.text(base.bytes()), ByteSize.text(quota)));
             }
             if (tenant.getKeys() > 0) {
+                String has = TenantText.size(tenant);
+                String size = ByteSize.text(base.bytes());
                 TenantCommands.confirm(
                         call,
                         "This replaces the tenant %s (%s, at revision %d) with revision %d of the backup (%s)."
-                                .formatted(
-                                        name,
-                                        TenantText.size(tenant),
-                                        tenant.getRevision(),
-                                        base.revision(),
-                                        ByteSize.text(base.bytes())));
+                                .formatted(name, has, tenant.getRevision(), base.revision(), size));
             }
             TenantResponse.Builder restored = replace(base).toBuilder();
             TenantInfo now = restored.getTenant();
@@ -298,13 +295,9 @@ public final class TenantRestoreCommand {
             boolean full =
                     e.getCause() instanceof StatusRuntimeException sent
                             && noSpace.equals(sent.getStatus().getDescription());
-            return afterFailure(
-                    copy,
-                    full
-                            ? new ExplainedFailure(
-                                    "the backup does not fit into the quota of the tenant, or beside it into that of the cluster",
-                                    e)
-                            : e);
+            String cause =
+                    "the backup does not fit into the quota of the tenant, or beside it into that of the cluster";
+            return afterFailure(copy, full ? new ExplainedFailure(cause, e) : e);
         }
     }
 

@@ -79,13 +79,11 @@ public final class MistakenFile {
             if (packing.matches(head)) {
                 boolean remote = ObjectLocation.isMeant(name);
                 String local = remote ? name.substring(name.lastIndexOf('/') + 1) : name;
+                String command = packing.command().formatted(ShellWord.quote(local));
+                String verb = remote ? "download and unpack" : "unpack";
                 throw new ToolFailure(
                         "%s is %s; %s it, and name the snapshot that it contains: %s"
-                                .formatted(
-                                        name,
-                                        packing.what(),
-                                        remote ? "download and unpack" : "unpack",
-                                        packing.command().formatted(ShellWord.quote(local))));
+                                .formatted(name, packing.what(), verb, command));
             }
         }
         if (head.startsWith(FORMAT) || COPY.matcher(full).matches()) {

@@ -70,13 +70,9 @@ final class AllTenants {
             Predicate<TenantInfo> concerned) {
         try {
             if (options.tenant().isEmpty()) {
-                warn(
-                        console,
-                        "this concerns only the tenant default; --all-tenants includes",
-                        cluster.tenants().stream()
-                                .filter(concerned)
-                                .map(TenantInfo::getName)
-                                .toList());
+                var names = cluster.tenants().stream().filter(concerned).map(TenantInfo::getName);
+                String text = "this concerns only the tenant default; --all-tenants includes";
+                warn(console, text, names.toList());
             }
         } catch (ExplainedFailure notAllowed) {
             // Only root and observers may know the tenants.

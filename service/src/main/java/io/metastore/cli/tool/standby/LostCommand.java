@@ -56,11 +56,8 @@ final class LostCommand {
     }
 
     static Command command() {
-        return Command.of(
-                        "lost",
-                        "",
-                        "Prints the keys that an old primary has and its successor lacks.",
-                        StandbyCommands.waiting(LostCommand::run))
+        String summary = "Prints the keys that an old primary has and its successor lacks.";
+        return Command.of("lost", "", summary, StandbyCommands.waiting(LostCommand::run))
                 .explained(
                         "These are the keys that --from wrote after the last revision that reached --endpoints. The lines are those of export. The old primary needs no majority, and is not changed.")
                 .with(
@@ -145,11 +142,10 @@ final class LostCommand {
         if (context.console().out().checkError()) {
             throw new ToolFailure("cannot write to standard output");
         }
+        String hint = events || deletions == 0 ? "" : ", which --events shows";
         String deleted =
                 history
-                        ? deletions
-                                + " deletions"
-                                + (events || deletions == 0 ? "" : ", which --events shows")
+                        ? deletions + " deletions" + hint
                         : "deletions that have been compacted are unknown";
         note(
                 "revisions %d to %d: %d %s; %s"

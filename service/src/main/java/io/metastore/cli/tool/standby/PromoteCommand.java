@@ -47,11 +47,9 @@ final class PromoteCommand {
     }
 
     static Command command() {
-        return Command.of(
-                        "promote",
-                        "",
-                        "Makes a standby the primary, because the site of its primary is gone.",
-                        StandbyCommands.waiting(call -> new PromoteCommand(call).run()))
+        String summary = "Makes a standby the primary, because the site of its primary is gone.";
+        Command.Action action = StandbyCommands.waiting(call -> new PromoteCommand(call).run());
+        return Command.of("promote", "", summary, action)
                 .explained(
                         "Changes that have not arrived are lost. The revision jumps ahead and is compacted, so clients read everything again. While the primary runs, use standby switch.")
                 .with(

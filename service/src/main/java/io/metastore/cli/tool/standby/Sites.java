@@ -63,11 +63,9 @@ record Sites(
         }
         Set<String> left = new TreeSet<>(names(source, true));
         names(target, false).forEach(left::remove);
-        AllTenants.warn(
-                console,
-                "these tenants stay at %s, because they have no standby (see standby follow --all-tenants)"
-                        .formatted(source),
-                left);
+        String text =
+                "these tenants stay at %s, because they have no standby (see standby follow --all-tenants)";
+        AllTenants.warn(console, text.formatted(source), left);
     }
 
     private static List<String> names(ClusterClient cluster, boolean primaries) {

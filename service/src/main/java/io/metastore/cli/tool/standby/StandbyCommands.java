@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** The group {@code standby}, and its command {@code status}. */
 public final class StandbyCommands {
@@ -100,16 +99,15 @@ public final class StandbyCommands {
 
     private static String text(StandbyStatusResponse status, Form form) {
         Map<String, String> facts = StandbyText.facts(status);
-        return form == Form.table
-                ? TextTable.of(
-                        List.of(List.copyOf(facts.keySet()), List.copyOf(facts.values())), false)
-                : facts.entrySet().stream()
-                        .map(
-                                fact ->
-                                        "%-9s %s\n"
-                                                .formatted(
-                                                        fact.getKey() + ":",
-                                                        ControlCharacters.escaped(fact.getValue())))
-                        .collect(Collectors.joining());
+        if (form == Form.table) {
+            return TextTable.of(
+                    List.of(List.copyOf(facts.keySet()), List.copyOf(facts.values())), false);
+        }
+        var text = new StringBuilder();
+        for (var fact : facts.entrySet()) {
+            String value = ControlCharacters.escaped(fact.getValue());
+            text.append("%-9s %s\n".formatted(fact.getKey() + ":", value));
+        }
+        return text.toString();
     }
 }

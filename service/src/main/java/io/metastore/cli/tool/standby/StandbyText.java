@@ -70,14 +70,11 @@ final class StandbyText {
         }
         if (state.hasPromotion()) {
             Promotion promotion = state.getPromotion();
+            String how = state.getPrimary() + (promotion.getForced() ? ", by force" : "");
+            long revision = promotion.getRevision();
             facts.put(
                     "promoted",
-                    "%s at revision %d of %s%s"
-                            .formatted(
-                                    time(promotion),
-                                    promotion.getRevision(),
-                                    state.getPrimary(),
-                                    promotion.getForced() ? ", by force" : ""));
+                    "%s at revision %d of %s".formatted(time(promotion), revision, how));
         }
         return facts;
     }

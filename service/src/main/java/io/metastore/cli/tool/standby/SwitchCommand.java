@@ -248,11 +248,9 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
             return ExitCode.OK;
         }
         confirm();
-        var reminder =
-                new ExitHook(
-                        () ->
-                                console.error(
-                                        "interrupted; writes may be blocked. Repeat the command, or undo it with --abort"));
+        String advice =
+                "interrupted; writes may be blocked. Repeat the command, or undo it with --abort";
+        var reminder = new ExitHook(() -> console.error(advice));
         try (reminder;
                 WorkDirectory directory = WorkOption.open(flags)) {
             long revision = change.run(flags.duration("timeout"), directory.path()).getRevision();

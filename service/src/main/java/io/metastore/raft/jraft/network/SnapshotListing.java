@@ -69,14 +69,12 @@ record SnapshotListing(SnapshotMeta position, List<File> files) {
         var message = LocalSnapshotPbMeta.newBuilder().setMeta(position);
         for (File file : files) {
             var size = UnknownFieldSet.Field.newBuilder().addVarint(file.bytes()).build();
+            var unknown = UnknownFieldSet.newBuilder().addField(SIZE_FIELD, size).build();
             message.addFiles(
                     LocalSnapshotPbMeta.File.newBuilder()
                             .setName(file.name())
                             .setMeta(LocalFileMeta.getDefaultInstance())
-                            .setUnknownFields(
-                                    UnknownFieldSet.newBuilder()
-                                            .addField(SIZE_FIELD, size)
-                                            .build()));
+                            .setUnknownFields(unknown));
         }
         return message.build().toByteString();
     }

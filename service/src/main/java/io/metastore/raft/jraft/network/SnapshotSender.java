@@ -18,11 +18,7 @@ public interface SnapshotSender {
         long timeoutMillis = TimeUnit.MINUTES.toMillis(10);
         return (memberId, request) -> {
             var part = new CompletableFuture<GetFileResponse>();
-            transport.send(
-                    memberId,
-                    PeerRequests.GET_FILE,
-                    request,
-                    timeoutMillis,
+            var receiver =
                     new AnswerReceiver<GetFileResponse>() {
                         @Override
                         public void answered(GetFileResponse response) {
@@ -33,7 +29,8 @@ public interface SnapshotSender {
                         public void failed(RequestFailure failure) {
                             part.completeExceptionally(failure);
                         }
-                    });
+                    };
+            transport.send(memberId, PeerRequests.GET_FILE, request, timeoutMillis, receiver);
             return part;
         };
     }

@@ -94,14 +94,12 @@ public final class Transfers {
         private String text(String verb) {
             long total = transfer.totalBytes();
             int shift = Math.max(total, transfer.bytes()) < 1 << 20 ? 10 : 20;
-            return "%s a snapshot %s member %x: %d%s %s"
-                    .formatted(
-                            verb,
-                            transfer.sending() ? "to" : "from",
-                            transfer.memberId(),
-                            roundedUp(transfer.bytes(), shift),
-                            total == 0 ? "" : " of " + roundedUp(total, shift),
-                            shift == 10 ? "KiB" : "MiB");
+            String amount =
+                    roundedUp(transfer.bytes(), shift)
+                            + (total == 0 ? "" : " of " + roundedUp(total, shift));
+            String way = transfer.sending() ? "to" : "from";
+            return "%s a snapshot %s member %x: %s %s"
+                    .formatted(verb, way, transfer.memberId(), amount, shift == 10 ? "KiB" : "MiB");
         }
 
         private static long roundedUp(long bytes, int shift) {

@@ -24,12 +24,10 @@ final class LogMove {
     static SegmentLog copy(LogStorage from, Path directory) throws IOException {
         SegmentLog to = null;
         try {
+            long first = from.getFirstLogIndex();
             to =
                     SegmentLog.create(
-                            directory,
-                            from.getFirstLogIndex(),
-                            SegmentLog.SEGMENT_BYTES,
-                            SegmentLog.Sync.DATA);
+                            directory, first, SegmentLog.SEGMENT_BYTES, SegmentLog.Sync.DATA);
             long last = from.getLastLogIndex();
             while (to.endIndex() <= last) {
                 to.append(read(from, to.endIndex(), last));

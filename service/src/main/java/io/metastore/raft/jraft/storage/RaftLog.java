@@ -81,12 +81,10 @@ public final class RaftLog implements LogStorage {
             return database().init(options);
         }
         try {
+            var list = scanned.list();
             segments =
                     SegmentLog.open(
-                            directory,
-                            scanned.list(),
-                            SegmentLog.SEGMENT_BYTES,
-                            SegmentLog.Sync.DATA);
+                            directory, list, SegmentLog.SEGMENT_BYTES, SegmentLog.Sync.DATA);
             LogMove.removeDatabase(directory);
         } catch (IOException e) {
             return fail(e);
