@@ -1,6 +1,5 @@
 package io.metastore.app;
 
-import io.grpc.BindableService;
 import io.metastore.api.EtcdVersion;
 import io.metastore.app.config.CurrentConfig;
 import io.metastore.app.config.NodeConfig;
@@ -17,6 +16,7 @@ import io.metastore.connection.SilenceLimits;
 import io.metastore.console.ConsoleSettings;
 import io.metastore.events.SlowWork;
 import io.metastore.grpc.GrpcMethods;
+import io.metastore.grpc.GrpcServices;
 import io.metastore.grpc.interceptor.CallRules;
 import io.metastore.grpc.interceptor.CertificateUsers;
 import io.metastore.http.HttpAccess;
@@ -40,8 +40,6 @@ import io.micrometer.prometheus.PrometheusMeterRegistry;
 import io.quarkus.grpc.GlobalInterceptor;
 import io.quarkus.vertx.http.runtime.VertxHttpRecorder;
 import io.vertx.core.Vertx;
-import jakarta.enterprise.inject.Any;
-import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
@@ -118,11 +116,11 @@ final class HttpProducer {
             PrometheusMeterRegistry registry,
             CurrentConfig config,
             NodeHistograms histograms,
-            @Any Instance<BindableService> services) {
+            GrpcServices services) {
         SlowWork slow = slowRequests("answering a request", config);
         return new RpcMetrics(
                 registry,
-                services.stream()
+                services.all().stream()
                         .map(service -> service.bindService().getServiceDescriptor())
                         .toList(),
                 config.get().values().text("metrics").equals("extensive"),

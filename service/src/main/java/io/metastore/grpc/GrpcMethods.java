@@ -119,17 +119,10 @@ public final class GrpcMethods {
     }
 
     private List<BindableService> services(Calls calls, Tenant tenant) {
-        return List.of(
-                new KvGrpcService(calls, tenant),
-                new WatchGrpcService(calls, tenant),
-                new LeaseGrpcService(calls, tenant),
-                new AuthGrpcService(calls, tenant),
-                new LockGrpcService(calls, tenant),
-                new ElectionGrpcService(calls, tenant),
-                new RaftKvGrpcService(calls, tenant),
-                new ClusterGrpcService(calls, tenant),
-                new MaintenanceGrpcService(calls, node, tenant),
-                new AdminGrpcService(calls, node, tenant));
+        List<BindableService> services =
+                new ArrayList<>(new ServiceTables(calls, tenant).all(node));
+        services.add(new AdminGrpcService(calls, node, tenant));
+        return services;
     }
 
     private static <Q, A> ServerMethodDefinition<Q, A> refused(

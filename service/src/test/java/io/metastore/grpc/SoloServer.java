@@ -22,6 +22,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.ext.web.Router;
 import java.lang.reflect.Field;
+import java.util.ArrayList;
 import java.util.List;
 
 /** A member without a disk that clients reach over gRPC. It starts in milliseconds. */
@@ -69,7 +70,7 @@ public final class SoloServer implements AutoCloseable {
         return new SoloServer(
                 member,
                 List.of(
-                        new TenantsGrpcService(calls, tenants),
+                        new ServiceTables(calls, member.node().tenant()).tenants(tenants),
                         new AdminGrpcService(calls, member.node(), member.node().tenant())));
     }
 
@@ -92,17 +93,11 @@ public final class SoloServer implements AutoCloseable {
     static List<BindableService> services(Node node) {
         Tenant tenant = node.tenant();
         Calls calls = new Calls(tenant);
-        return List.of(
-                new KvGrpcService(calls, tenant),
-                new AdminGrpcService(calls, node, tenant),
-                new SettingsGrpcService(calls, FlagSettings.service()),
-                new AuthGrpcService(calls, tenant),
-                new ClusterGrpcService(calls, tenant),
-                new LeaseGrpcService(calls, tenant),
-                new WatchGrpcService(calls, tenant),
-                new LockGrpcService(calls, tenant),
-                new ElectionGrpcService(calls, tenant),
-                new MaintenanceGrpcService(calls, node, tenant));
+        List<BindableService> services =
+                new ArrayList<>(new ServiceTables(calls, tenant).all(node));
+        services.add(new AdminGrpcService(calls, node, tenant));
+        services.add(new SettingsGrpcService(calls, FlagSettings.service()));
+        return services;
     }
 
     static ServerInterceptor credentials(Node node) {
