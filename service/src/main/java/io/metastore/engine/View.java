@@ -25,6 +25,11 @@ public interface View {
      */
     Cursor scan(Keyspace keyspace, byte[] from, byte @Nullable [] to, Direction direction);
 
+    /** Like a scan of {@link Keyspace#LATEST}, with the values of {@link #getMetadata}. */
+    default Cursor scanMetadata(byte[] from, byte @Nullable [] to, Direction direction) {
+        return scan(Keyspace.LATEST, from, to, direction);
+    }
+
     /** What a function reads from each row with {@code from <= key < to}, in ascending order. */
     default <T> List<T> list(
             Keyspace keyspace, byte[] from, byte @Nullable [] to, Function<Cursor, T> read) {

@@ -1,6 +1,7 @@
 package io.metastore.mvcc;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
@@ -43,6 +44,22 @@ record LatestVersions(View view) implements Versions {
             boolean wanted = true;
             while (wanted && cursor.next()) {
                 wanted = visitor.test(Records.parse(cursor.value()));
+            }
+        }
+    }
+
+    @Override
+    public void visitKeys(KeyRange range, Direction direction, Predicate<KeyValue> visitor) {
+        if (range.isEmpty() || range.isSingle()) {
+            visit(range, direction, visitor);
+            return;
+        }
+        try (Cursor cursor = view.scanMetadata(range.from(), range.to(), direction)) {
+            boolean wanted = true;
+            while (wanted && cursor.next()) {
+                ByteString key = UnsafeByteOperations.unsafeWrap(cursor.key());
+                wanted =
+                        visitor.test(Records.parse(cursor.value()).toBuilder().setKey(key).build());
             }
         }
     }

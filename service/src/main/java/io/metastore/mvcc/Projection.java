@@ -9,12 +9,16 @@ import io.metastore.api.mvccpb.KeyValue;
 final class Projection {
     private Projection() {}
 
+    static boolean needsValues(RangeRequest request) {
+        return !request.getKeysOnly() || request.getSortTarget() == SortTarget.VALUE;
+    }
+
     /**
      * Removes the value if neither the response nor its sort order needs it. The result then no
      * longer refers to the row it was read from, so that the row can be collected.
      */
     static KeyValue early(RangeRequest request, KeyValue version) {
-        if (!request.getKeysOnly() || request.getSortTarget() == SortTarget.VALUE) {
+        if (needsValues(request)) {
             return version;
         }
         ByteString key = ByteString.copyFrom(version.getKey().asReadOnlyByteBuffer());

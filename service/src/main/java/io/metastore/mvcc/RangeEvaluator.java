@@ -5,6 +5,7 @@ import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.mvcc.row.KeyRange;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
@@ -40,7 +41,12 @@ final class RangeEvaluator {
         }
         long max = scanMax(request);
         WantedVersions wanted = new WantedVersions(request, room);
-        versions.visit(range, RangeOrder.direction(request), version -> wanted.add(version) != max);
+        Predicate<KeyValue> visitor = version -> wanted.add(version) != max;
+        if (Projection.needsValues(request)) {
+            versions.visit(range, RangeOrder.direction(request), visitor);
+        } else {
+            versions.visitKeys(range, RangeOrder.direction(request), visitor);
+        }
         long seen = wanted.seen();
         long count = max == 0 || seen < max ? seen : counter.applyAsLong(range);
         List<KeyValue> sorted = wanted.sorted();

@@ -16,6 +16,11 @@ sealed interface Versions permits LatestVersions, PastVersions {
      */
     void visit(KeyRange range, Direction direction, Predicate<KeyValue> visitor);
 
+    /** Like {@link #visit}, but the versions may lack their values. */
+    default void visitKeys(KeyRange range, Direction direction, Predicate<KeyValue> visitor) {
+        visit(range, direction, visitor);
+    }
+
     /** The number of live keys in {@code range}. */
     long count(KeyRange range);
 

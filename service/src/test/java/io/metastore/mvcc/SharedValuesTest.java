@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.metastore.api.etcdserverpb.RangeRequest;
+import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.datadir.MemberFiles;
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
@@ -23,6 +25,7 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.function.Consumer;
@@ -154,6 +157,30 @@ final class SharedValuesTest {
         assertThatThrownBy(() -> latest("once")).isInstanceOf(EngineException.class);
         assertThatThrownBy(store::defragment).isInstanceOf(EngineException.class);
         assertThat(latest("twice")).hasSizeGreaterThan(VALUE_BYTES);
+    }
+
+    @Test
+    void a_list_of_keys_reads_no_value() {
+        atLevel = true;
+        put("a");
+        put("b");
+        put("a");
+        var all = RangeRequest.newBuilder().setKey(bytes("a")).setRangeEnd(bytes("z")).build();
+        List<KeyValue> expected =
+                range(all).stream().map(kv -> kv.toBuilder().clearValue().build()).toList();
+        try (WriteBatch batch = engine.begin()) {
+            batch.delete(Keyspace.HISTORY, HistoryKey.of(3, 0, ChangeKind.PUT));
+            batch.commit();
+        }
+
+        assertThatThrownBy(() -> range(all)).isInstanceOf(EngineException.class);
+        assertThat(range(all.toBuilder().setKeysOnly(true).build())).hasSize(2).isEqualTo(expected);
+    }
+
+    private List<KeyValue> range(RangeRequest request) {
+        try (ReadTxn txn = store.read()) {
+            return txn.range(request, bytes -> {}).getKvsList();
+        }
     }
 
     private byte @Nullable [] latest(String key) {

@@ -75,6 +75,12 @@ final class RocksDbSnapshot implements Snapshot {
         return database.withValues(keyspace, options, rows);
     }
 
+    @Override
+    public Cursor scanMetadata(byte[] from, byte @Nullable [] to, Direction direction) {
+        enter();
+        return open(database.metadataFamily(), new Bounds(from, to, direction, skipsMax));
+    }
+
     private Cursor open(ColumnFamilyHandle family, Bounds bounds) {
         return DatabaseCursor.open(database, family, snapshot, bounds, uses::leave);
     }
