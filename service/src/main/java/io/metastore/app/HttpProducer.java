@@ -46,6 +46,7 @@ import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
@@ -118,16 +119,13 @@ final class HttpProducer {
             NodeHistograms histograms,
             GrpcServices services) {
         SlowWork slow = slowRequests("answering a request", config);
-        return new RpcMetrics(
-                registry,
+        LongConsumer warn = nanos -> slow.took(nanos).ifPresent(line -> line.to(LOG));
+        var served =
                 services.all().stream()
-                        .map(service -> service.bindService().getServiceDescriptor())
-                        .toList(),
-                config.get().values().text("metrics").equals("extensive"),
-                new RpcMetrics.Timing(
-                        histograms,
-                        System::nanoTime,
-                        nanos -> slow.took(nanos).ifPresent(line -> line.to(LOG))));
+                        .map(service -> service.bindService().getServiceDescriptor());
+        boolean extensive = config.get().values().text("metrics").equals("extensive");
+        var timing = new RpcMetrics.Timing(histograms, System::nanoTime, warn);
+        return new RpcMetrics(registry, served.toList(), extensive, timing);
     }
 
     static SlowWork slowRequests(String what, CurrentConfig config) {
@@ -188,14 +186,12 @@ final class HttpProducer {
     @Produces
     @Singleton
     HttpRoutes routes(NodeConfig config, HealthRoutes health, GatewayHandler gateway, Node node) {
+        var origins = Set.copyOf(config.values().list("cors"));
+        boolean served = config.values().flag("enable-grpc-gateway");
         return new HttpRoutes(
-                new HttpAccess(
-                        Set.copyOf(config.values().list("cors")),
-                        Set.copyOf(config.values().list("host-whitelist"))),
+                new HttpAccess(origins, Set.copyOf(config.values().list("host-whitelist"))),
                 health,
-                config.values().flag("enable-grpc-gateway")
-                        ? Optional.of(gateway)
-                        : Optional.empty(),
+                served ? Optional.of(gateway) : Optional.empty(),
                 new VersionHandler(EtcdVersion.RELEASE, EtcdVersion.CLUSTER),
                 new VariablesHandler(() -> RaftVariables.of(node)));
     }

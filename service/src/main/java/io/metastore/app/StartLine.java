@@ -18,17 +18,13 @@ final class StartLine {
         String storage = node.member().storage().name().toLowerCase(Locale.ROOT);
         List<URI> clients = node.urls().listenClientOrHttp();
         List<URI> peers = node.urls().listenPeer();
+        String text = "%s is starting: MetaStore %s, data in %s (%s), clients on %s, peers on %s";
+        String version = ThisProgram.version();
         return LogLine.info(
-                        "%s is starting: MetaStore %s, data in %s (%s), clients on %s, peers on %s"
-                                .formatted(
-                                        name,
-                                        ThisProgram.version(),
-                                        directory,
-                                        storage,
-                                        text(clients),
-                                        text(peers)))
+                        text.formatted(
+                                name, version, directory, storage, text(clients), text(peers)))
                 .fact("name", name)
-                .fact("version", ThisProgram.version())
+                .fact("version", version)
                 .fact("data-dir", directory)
                 .fact("storage", storage)
                 .fact("listen-client-urls", clients)

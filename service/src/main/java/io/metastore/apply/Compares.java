@@ -47,12 +47,11 @@ final class Compares {
                 record -> {
                     read.accept(record);
                     found[0] = true;
-                    holds[0] =
-                            holds(
-                                    compare,
-                                    ofValue
-                                            ? order(compare, record)
-                                            : order(compare, KeyMetadata.of(record)));
+                    var order =
+                            ofValue
+                                    ? order(compare, record)
+                                    : order(compare, KeyMetadata.of(record));
+                    holds[0] = holds(compare, order);
                     return holds[0];
                 });
         if (found[0]) {

@@ -12,6 +12,7 @@ import io.metastore.mvcc.MvccStore;
 import io.metastore.standby.StandbyStore;
 import io.metastore.tenant.TenantStore;
 import java.util.List;
+import java.util.function.IntFunction;
 
 /**
  * The initial state of a restored cluster.
@@ -38,31 +39,28 @@ public record RestoredState(
 
     static RestoredState of(Engine engine) {
         var store = new MvccStore(engine);
+        var tenants = TenantStore.read(engine).all();
+        var alarms = AlarmRows.all(engine).stream().map(AlarmMember::getAlarm).distinct().sorted();
         return new RestoredState(
                 store.revision(),
                 store.compactRevision(),
                 engine.count(Keyspace.LATEST, new byte[0], null),
-                AlarmRows.all(engine).stream()
-                        .map(AlarmMember::getAlarm)
-                        .distinct()
-                        .sorted()
-                        .toList(),
-                TenantStore.read(engine).all().size(),
+                alarms.toList(),
+                tenants.size(),
                 awaiting(engine),
-                TenantStore.read(engine).all().stream()
+                tenants.stream()
                         .filter(tenant -> tenant.getPlace() == TenantPlace.LEAVING)
                         .map(TenantRecord::getName)
                         .toList());
     }
 
     static List<String> awaiting(Engine engine) {
+        IntFunction<Engine> rows = tenant -> new TenantEngine(engine, tenant, () -> {});
         return TenantStore.read(engine).all().stream()
                 .filter(
-                        tenant ->
+                        one ->
                                 StandbyStore.awaitsData(
-                                        StandbyStore.read(
-                                                new TenantEngine(
-                                                        engine, tenant.getNumber(), () -> {}))))
+                                        StandbyStore.read(rows.apply(one.getNumber()))))
                 .map(TenantRecord::getName)
                 .toList();
     }

@@ -47,14 +47,9 @@ final class LagEvents {
         Lag lag = behind.computeIfAbsent(id, first -> new Lag(now, false));
         if (!lag.told() && now.millisSince(lag.since()) >= BEHIND_MILLIS_MAX) {
             behind.put(id, new Lag(lag.since(), true));
-            lines.add(
-                    line(
-                                    LogLine.warn(
-                                            "%s does not keep up: it is %d entries behind the leader"
-                                                    .formatted(names.of(id), entries)),
-                                    id)
-                            .fact("behind", entries)
-                            .event("member-behind"));
+            String text = "%s does not keep up: it is %d entries behind the leader";
+            var warning = LogLine.warn(text.formatted(names.of(id), entries));
+            lines.add(line(warning, id).fact("behind", entries).event("member-behind"));
         }
     }
 

@@ -42,6 +42,7 @@ import io.metastore.turns.Budget;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 
 /**
  * One member: the log, its part in the cluster, and the {@linkplain Tenant tenants} that the log
@@ -210,15 +211,13 @@ public final class Node implements AutoCloseable {
                 Math.max(
                         messages.bytesMax() / Budget.SHARES,
                         2L * settings.proposals().requestBytesMax());
+        ToLongFunction<Tenant> users = other -> other.stores.auth().state().memoryBytes();
         return new Allowances.Member(
                 identity().memberId(),
                 writeBytesMax,
                 Runtime.getRuntime().maxMemory(),
                 () -> tenant().guards(),
-                () ->
-                        tenants().all().stream()
-                                .mapToLong(other -> other.stores.auth().state().memoryBytes())
-                                .sum());
+                () -> tenants().all().stream().mapToLong(users).sum());
     }
 
     boolean isRecovering() {

@@ -199,16 +199,11 @@ public final class RestRoutes {
     }
 
     private RestHandler handler(RouteTable routes) {
-        return new RestHandler(
-                routes,
-                browsers,
-                scopes,
-                observers,
+        int bytesMax = settings.requestBytesMax();
+        var facts =
                 new RestHandler.MemberFacts(
-                        settings.requestBytesMax(),
-                        settings.certificateUsers(),
-                        revision(),
-                        largeWork));
+                        bytesMax, settings.certificateUsers(), revision(), largeWork);
+        return new RestHandler(routes, browsers, scopes, observers, facts);
     }
 
     /** A recovering member does not know the revision of the store, and says 0. */

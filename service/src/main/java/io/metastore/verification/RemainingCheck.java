@@ -12,7 +12,7 @@ import java.util.concurrent.Executor;
  * wrong leader would otherwise gain a majority. Unlike the other checks, this one needs a hash of
  * every member that remains.
  */
-public final class RemainingCheck {
+public record RemainingCheck(ClusterHashes hashes) {
     /** What a comparison has found. */
     public enum Result {
         EQUAL,
@@ -22,12 +22,6 @@ public final class RemainingCheck {
     }
 
     private static final int ATTEMPTS = 5;
-
-    private final ClusterHashes hashes;
-
-    public RemainingCheck(ClusterHashes hashes) {
-        this.hashes = hashes;
-    }
 
     /**
      * Runs the check, which never fails. It compares the hashes of the last compaction, which alone

@@ -202,15 +202,12 @@ public final class BenchCommand {
 
     private static Command load(
             String name, String summary, double defaultRate, Function<Loads, Loads.Plan> kind) {
-        return Command.of(
-                name,
-                "",
-                summary,
+        Command.Action run =
                 call -> {
                     Loads.Plan plan = kind.apply(new Loads(call.arguments(), call.context()));
-                    return new LoadRun(
-                                    call.context(), new LoadOptions(call.arguments(), defaultRate))
-                            .run(name, plan::on);
-                });
+                    var options = new LoadOptions(call.arguments(), defaultRate);
+                    return new LoadRun(call.context(), options).run(name, plan::on);
+                };
+        return Command.of(name, "", summary, run);
     }
 }

@@ -24,12 +24,10 @@ final class DiagnoseCommand {
      * @param program the name that the user has called
      */
     static Command command(String program) {
-        return Command.of(
-                        "diagnose",
-                        "[file]",
-                        "Writes the status, versions, health, hashes, alarms, metrics, settings, latest events and figures of all"
-                                + " members to a ZIP file. It contains no keys, values or passwords.",
-                        call -> run(call, program))
+        String summary =
+                "Writes the status, versions, health, hashes, alarms, metrics, settings, latest events and figures of all"
+                        + " members to a ZIP file. It contains no keys, values or passwords.";
+        return Command.of("diagnose", "[file]", summary, call -> run(call, program))
                 .with(
                         Flag.text(LOG, "", "Also include the end of this log file."),
                         Flag.duration(

@@ -143,14 +143,11 @@ public final class Arguments {
     }
 
     private Flag withLetter(char letter, String letters) {
+        String unknown = "unknown shorthand flag: '%s' in -%s".formatted(letter, letters);
         return flags.values().stream()
                 .filter(flag -> flag.letter() == letter && letter != ' ')
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                new CommandFailure(
-                                        "unknown shorthand flag: '%s' in -%s"
-                                                .formatted(letter, letters)));
+                .orElseThrow(() -> new CommandFailure(unknown));
     }
 
     private void set(Flag flag, String value) {

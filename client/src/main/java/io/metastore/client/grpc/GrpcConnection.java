@@ -158,14 +158,10 @@ public final class GrpcConnection implements Connection {
                 .thenCompose(
                         page -> {
                             pages.add(page);
+                            var next = request.toBuilder().setRevision(page.getRevision());
                             return page.getNext().isEmpty()
                                     ? CompletableFuture.completedFuture(Responses.search(pages))
-                                    : searchOn(
-                                            request.toBuilder()
-                                                    .setRevision(page.getRevision())
-                                                    .setFrom(page.getNext())
-                                                    .build(),
-                                            pages);
+                                    : searchOn(next.setFrom(page.getNext()).build(), pages);
                         });
     }
 

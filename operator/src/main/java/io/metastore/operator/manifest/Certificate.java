@@ -37,25 +37,18 @@ public final class Certificate extends CustomResource<Certificate.Spec, Void>
             MetaStoreCluster cluster, Issuer issuer, CertificateProfile profile) {
         Certificate certificate = new Certificate();
         certificate.setMetadata(Owner.metadata(cluster, profile.secret()));
+        boolean user = profile.hosts().isEmpty();
+        var hosts = user ? OwnClients.hostsOfUser(cluster) : profile.hosts();
+        var usages =
+                user
+                        ? List.of("digital signature", "client auth")
+                        : List.of("digital signature", "server auth", "client auth");
+        var key = new TreeMap<>(Map.of("algorithm", "ECDSA", "encoding", "PKCS8"));
+        var signer = new TreeMap<>(Map.of("group", "cert-manager.io"));
+        signer.put("kind", issuer.kindOrDefault().name());
+        signer.put("name", String.valueOf(issuer.name()));
         certificate.setSpec(
-                new Spec(
-                        profile.secret(),
-                        profile.commonName(),
-                        profile.hosts().isEmpty()
-                                ? OwnClients.hostsOfUser(cluster)
-                                : profile.hosts(),
-                        profile.hosts().isEmpty()
-                                ? List.of("digital signature", "client auth")
-                                : List.of("digital signature", "server auth", "client auth"),
-                        new TreeMap<>(Map.of("algorithm", "ECDSA", "encoding", "PKCS8")),
-                        new TreeMap<>(
-                                Map.of(
-                                        "group",
-                                        "cert-manager.io",
-                                        "kind",
-                                        issuer.kindOrDefault().name(),
-                                        "name",
-                                        String.valueOf(issuer.name())))));
+                new Spec(profile.secret(), profile.commonName(), hosts, usages, key, signer));
         return certificate;
     }
 }

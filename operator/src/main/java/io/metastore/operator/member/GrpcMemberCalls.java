@@ -71,6 +71,8 @@ public final class GrpcMemberCalls implements MemberCalls {
                         .withDeadlineAfter(QUESTION_MILLIS_MAX, TimeUnit.MILLISECONDS)
                         .status(StatusRequest.getDefaultInstance());
         Optional<VersionResponse> version = version(channel);
+        var known = version.orElse(VersionResponse.getDefaultInstance());
+        var levels = new MemberLevels(known.getLevel(), known.getProgram().getHighestLevel());
         return new MemberReport(
                 status.getHeader().getClusterId(),
                 status.getHeader().getMemberId(),
@@ -79,11 +81,8 @@ public final class GrpcMemberCalls implements MemberCalls {
                 status.getRaftAppliedIndex(),
                 status.getDbSize(),
                 status.getVersion(),
-                version.map(
-                        told ->
-                                new MemberLevels(
-                                        told.getLevel(), told.getProgram().getHighestLevel())),
-                duties(status, version.orElse(VersionResponse.getDefaultInstance())));
+                version.map(told -> levels),
+                duties(status, known));
     }
 
     private static Optional<VersionResponse> version(ManagedChannel channel) {

@@ -5,7 +5,7 @@ import io.metastore.operator.plan.Decision.Blocked;
 import io.metastore.operator.plan.Decision.Reason;
 import io.metastore.operator.plan.Decision.Wait;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.StringJoiner;
 
 /** Rules for members that are down or have wrong data. */
 final class Repair {
@@ -60,23 +60,19 @@ final class Repair {
         if (state.corrupt().isEmpty()) {
             return Optional.empty();
         }
-        String named =
-                state.memberList().stream()
-                        .filter(member -> state.corrupt().contains(member.id()))
-                        .map(
-                                member ->
-                                        "member %x%s"
-                                                .formatted(
-                                                        member.id(),
-                                                        member.ordinal() == Member.FOREIGN
-                                                                ? ""
-                                                                : " in pod " + member.ordinal()))
-                        .collect(Collectors.joining(" and "));
+        var named = new StringJoiner(" and ");
+        for (Member member : state.memberList()) {
+            if (state.corrupt().contains(member.id())) {
+                String pod =
+                        member.ordinal() == Member.FOREIGN ? "" : " in pod " + member.ordinal();
+                named.add("member %x%s".formatted(member.id(), pod));
+            }
+        }
         return Optional.of(
                 new Wait(
                         Reason.Corrupt,
                         "the alarm CORRUPT blocks writes: "
-                                + (named.isEmpty()
+                                + (named.length() == 0
                                         ? "no majority has the same data. Decide which data is right, remove the other members, and run metastore alarm disarm"
                                         : "the data of "
                                                 + named
@@ -85,16 +81,12 @@ final class Repair {
 
     /** A pod that is not serving can be restarted with a new template, even without a quorum. */
     static Optional<Decision> brokenPod(ObservedState state) {
+        String text = "restart pod %d, which is down, with the new template";
         return state.pods().stream()
                 .filter(pod -> !pod.terminating() && pod.isDown())
                 .filter(pod -> !state.hasCurrentTemplate(pod) && !mayHoldMajority(state, pod))
                 .findFirst()
-                .map(
-                        pod ->
-                                new Act(
-                                        new Step.RestartPod(pod),
-                                        "restart pod %d, which is down, with the new template"
-                                                .formatted(pod.ordinal())));
+                .map(pod -> new Act(new Step.RestartPod(pod), text.formatted(pod.ordinal())));
     }
 
     /**

@@ -137,17 +137,15 @@ final class Start {
                     Reason.QuorumLost,
                     "the members have no majority, although their pods respond. If that lasts, see their logs, their load and the network between them");
         }
+        String running =
+                waiting.isEmpty() ? "" : "pods that run and wait for it: " + waiting + "; ";
+        String text =
+                "the members have no majority; %sunresponsive"
+                        + " pods, by number: %s. If that lasts, restore them with their volumes. If the"
+                        + " volumes are lost, create a new cluster from a backup"
+                        + " with spec.restore";
         return new Wait(
-                Reason.QuorumLost,
-                ("the members have no majority; %sunresponsive"
-                                + " pods, by number: %s. If that lasts, restore them with their volumes. If the"
-                                + " volumes are lost, create a new cluster from a backup"
-                                + " with spec.restore")
-                        .formatted(
-                                waiting.isEmpty()
-                                        ? ""
-                                        : "pods that run and wait for it: " + waiting + "; ",
-                                silent.isEmpty() ? "none" : silent));
+                Reason.QuorumLost, text.formatted(running, silent.isEmpty() ? "none" : silent));
     }
 
     private static String ordinals(ObservedState state, Predicate<Pod> which) {

@@ -38,13 +38,11 @@ public record Presented(
     static Presented with(ServerCall<?, ?> call, Metadata headers, CertificateUsers users) {
         boolean gateway = headers.containsKey(FROM_GATEWAY);
         String certificate = users.areOn() && !gateway ? certificateName(call) : null;
+        String authority = Objects.requireNonNullElse(call.getAuthority(), "");
+        var trace = current().origin().trace();
         return new Presented(
                 Credentials.of(headers.get(TOKEN), headers.get(AUTHORIZATION), certificate),
-                new Origin(
-                        address(call),
-                        gateway ? "gateway" : "grpc",
-                        current().origin().trace(),
-                        Objects.requireNonNullElse(call.getAuthority(), "")),
+                new Origin(address(call), gateway ? "gateway" : "grpc", trace, authority),
                 headers.containsKey(OwnHeaders.ACCEPT_STANDBY),
                 headers.containsKey(OwnHeaders.ONE_TENANT)
                         || headers.containsKey(OwnHeaders.TENANT));

@@ -3,6 +3,7 @@ package io.metastore.http.health;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -59,16 +60,12 @@ public final class NodeChecks {
     }
 
     private static NodeCheck reading(String name, Supplier<CompletionStage<Void>> read) {
-        return new NodeCheck(
-                name,
-                false,
-                () ->
-                        read.get()
-                                .handle(
-                                        (done, failure) ->
-                                                failure == null
-                                                        ? CheckResult.passed()
-                                                        : CheckResult.failed(reason(failure))));
+        BiFunction<Object, Throwable, CheckResult> judge =
+                (done, failure) ->
+                        failure == null
+                                ? CheckResult.passed()
+                                : CheckResult.failed(reason(failure));
+        return new NodeCheck(name, false, () -> read.get().handle(judge));
     }
 
     private static NodeCheck testing(String name, BooleanSupplier test, String reason) {

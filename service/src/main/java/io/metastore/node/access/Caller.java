@@ -141,16 +141,12 @@ public final class Caller implements Executor {
     /** Fails unless this caller has the role root. Only a refusal is recorded. */
     CompletionStage<Caller> asRoot() {
         var request = StatusRequest.getDefaultInstance();
+        var self = CompletableFuture.completedFuture(this);
         return trail.record(
                 this,
                 request,
                 false,
-                () ->
-                        run(
-                                RequestKind.STATUS,
-                                request,
-                                PermissionCheck::root,
-                                () -> CompletableFuture.completedFuture(this)));
+                () -> run(RequestKind.STATUS, request, PermissionCheck::root, () -> self));
     }
 
     /** The member itself, which may do everything. */
@@ -333,13 +329,10 @@ public final class Caller implements Executor {
      */
     public <T> CompletionStage<T> pacedRead(Function<LongConsumer, CompletionStage<T>> read) {
         Pacing pacing = rules.pacing();
+        Supplier<CompletionStage<T>> charged =
+                () -> read.apply(bytes -> pacing.chargeRead(this, bytes));
         return Failures.inStage(
-                () ->
-                        pacing.run(
-                                Empty.getDefaultInstance(),
-                                RequestKind.READ,
-                                this,
-                                () -> read.apply(bytes -> pacing.chargeRead(this, bytes))));
+                () -> pacing.run(Empty.getDefaultInstance(), RequestKind.READ, this, charged));
     }
 
     private <T> CompletionStage<T> run(

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * while they are under way. Also refuses what would fill the memory with users, or the cluster with
  * a restore. Any thread.
  */
-public final class Allowances implements Proposer {
+public record Allowances(Proposer log, Stores stores, Member member) implements Proposer {
     /** A restore leaves one part in so many of the cluster's quota to the other tenants. */
     private static final int RESERVE_FRACTION = 16;
 
@@ -56,16 +56,6 @@ public final class Allowances implements Proposer {
             LongSupplier usersBytes) {}
 
     private static final int FEW_USERS_BYTES = 32 << 10;
-
-    private final Proposer log;
-    private final Stores stores;
-    private final Member member;
-
-    public Allowances(Proposer log, Stores stores, Member member) {
-        this.log = log;
-        this.stores = stores;
-        this.member = member;
-    }
 
     @Override
     public CompletionStage<Message> submit(

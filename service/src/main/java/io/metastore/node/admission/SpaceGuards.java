@@ -9,6 +9,7 @@ import io.metastore.node.runtime.TaskScheduler;
 import io.metastore.node.state.Stores;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -61,13 +62,11 @@ public final class SpaceGuards {
      * @param tenantsBytes their sum
      */
     public void includeTenants(LongSupplier tenantsBytes) {
-        ledger =
-                new Ledger(
-                        stores.engine(),
-                        () ->
-                                stores.level().isAtLeast(Level.LEDGER)
-                                        && stores.tenants().register().isUsed(),
-                        tenantsBytes);
+        BooleanSupplier shared =
+                () ->
+                        stores.level().isAtLeast(Level.LEDGER)
+                                && stores.tenants().register().isUsed();
+        ledger = new Ledger(stores.engine(), shared, tenantsBytes);
         quota.include(ledger);
     }
 

@@ -145,9 +145,9 @@ public final class BrowseService {
                         (search, txn) -> Optional.ofNullable(search.runWithIndex(txn, lookup)))
                 .thenCompose(
                         found ->
-                                found.<CompletionStage<Found>>map(
-                                                CompletableFuture::completedFuture)
-                                        .orElseGet(alone));
+                                found.isEmpty()
+                                        ? alone.get()
+                                        : CompletableFuture.completedFuture(found.get()));
     }
 
     private <T> CompletionStage<T> search(

@@ -110,14 +110,11 @@ public final class RepeatableWrites {
         }
         TxnResponse response = identified.getAnswer();
         boolean repeated = identified.getOutcome() == Outcome.REPEATED;
-        return repeated
-                ? new Answer(
-                        response.toBuilder()
-                                .setHeader(headers.apply(response.getHeader().getRevision()))
-                                .build(),
-                        true,
-                        0)
-                : new Answer(response, false, rememberedSeconds());
+        if (!repeated) {
+            return new Answer(response, false, rememberedSeconds());
+        }
+        var header = headers.apply(response.getHeader().getRevision());
+        return new Answer(response.toBuilder().setHeader(header).build(), true, 0);
     }
 
     private long rememberedSeconds() {

@@ -132,15 +132,11 @@ public final class LeaseService {
         if (!proposals.isLeaderKnown()) {
             return CompletableFuture.failedFuture(EtcdError.NO_LEADER.exception());
         }
+        var command = Command.newBuilder().setLeaseKeepAlive(request);
         return caller.permitted(
                 request,
                 check -> check.writeLease(request.getID()),
-                caller.unlessStuck(
-                        () ->
-                                propose(
-                                        Command.newBuilder().setLeaseKeepAlive(request),
-                                        LeaseKeepAliveResponse.class,
-                                        caller)));
+                caller.unlessStuck(() -> propose(command, LeaseKeepAliveResponse.class, caller)));
     }
 
     public CompletionStage<LeaseTimeToLiveResponse> timeToLive(

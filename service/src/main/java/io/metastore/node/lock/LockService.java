@@ -52,10 +52,6 @@ public final class LockService {
         return environment
                 .kv()
                 .deleteRange(deletion, caller)
-                .thenApply(
-                        response ->
-                                UnlockResponse.newBuilder()
-                                        .setHeader(response.getHeader())
-                                        .build());
+                .thenApply(done -> UnlockResponse.newBuilder().setHeader(done.getHeader()).build());
     }
 }

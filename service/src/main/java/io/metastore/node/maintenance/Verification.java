@@ -114,13 +114,9 @@ public final class Verification {
     private CompletionStage<Void> ofAll(Function<Checks, CompletionStage<Void>> check) {
         CompletionStage<Void> all = check.apply(own);
         for (Checks tenant : tenants.get()) {
-            all =
-                    all.exceptionally(Verification::unlessWrong)
-                            .thenComposeAsync(
-                                    before ->
-                                            check.apply(tenant)
-                                                    .exceptionally(Verification::unlessWrong),
-                                    timer);
+            Function<Object, CompletionStage<Void>> next =
+                    before -> check.apply(tenant).exceptionally(Verification::unlessWrong);
+            all = all.exceptionally(Verification::unlessWrong).thenComposeAsync(next, timer);
         }
         return all;
     }

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * What has happened to the cluster, from the timelines of all members that respond. One member
  * alone would know neither what came before its start nor the backups of the others. Any thread.
  */
-public final class ClusterTimeline {
+public record ClusterTimeline(
+        Timeline timeline, ClusterView cluster, PeerHealth health, PeerRequestSender requests) {
     /**
      * The timelines of all members as one.
      *
@@ -37,19 +38,6 @@ public final class ClusterTimeline {
 
     /** The timeline is null if the member has not told it. */
     record Told(String member, @Nullable TimelineResponse timeline) {}
-
-    private final Timeline timeline;
-    private final ClusterView cluster;
-    private final PeerHealth health;
-    private final PeerRequestSender requests;
-
-    ClusterTimeline(
-            Timeline timeline, ClusterView cluster, PeerHealth health, PeerRequestSender requests) {
-        this.timeline = timeline;
-        this.cluster = cluster;
-        this.health = health;
-        this.requests = requests;
-    }
 
     /**
      * The events name no key and no client, so everybody who may see the status may see them. Only

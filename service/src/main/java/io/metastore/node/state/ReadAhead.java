@@ -19,16 +19,8 @@ import org.jboss.logging.Logger;
  * The apply thread would wait for the disk for one after the other. It changes no result. Any
  * thread.
  */
-final class ReadAhead {
+record ReadAhead(Engine engine, Executor threads) {
     private static final Logger LOG = Logger.getLogger(ReadAhead.class);
-
-    private final Engine engine;
-    private final Executor threads;
-
-    ReadAhead(Engine engine, Executor threads) {
-        this.engine = engine;
-        this.threads = threads;
-    }
 
     void appended(byte[] entry) {
         if (engine.waitsForDisk()) {

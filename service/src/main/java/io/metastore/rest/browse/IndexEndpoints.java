@@ -21,16 +21,10 @@ import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 
 /** The paths below {@code /api/v1/indexes}. Event loop. */
-public final class IndexEndpoints {
+public record IndexEndpoints(IndexService indexes) {
 
     private static final int OK = 200;
     private static final int CREATED = 201;
-
-    private final IndexService indexes;
-
-    public IndexEndpoints(IndexService indexes) {
-        this.indexes = indexes;
-    }
 
     public List<Route> routes() {
         return List.of(

@@ -43,10 +43,7 @@ final class EventMessage {
     static EventMessage changes(
             long revision, boolean complete, List<Event> events, EntryJson entries) {
         long bytes = events.stream().mapToLong(Event::getSerializedSize).sum();
-        return new EventMessage(
-                complete ? revision : 0,
-                "change",
-                bytes,
+        JsonContent content =
                 JsonContent.object(
                         json -> {
                             json.writeNumberField("revision", revision);
@@ -55,7 +52,8 @@ final class EventMessage {
                                 write(json, event, entries);
                             }
                             json.writeEndArray();
-                        }));
+                        });
+        return new EventMessage(complete ? revision : 0, "change", bytes, content);
     }
 
     private static void write(JsonGenerator json, Event event, EntryJson entries)

@@ -114,12 +114,8 @@ public final class EditCommand {
                         .setValue(value)
                         .setIgnoreLease(modRevision > 0)
                         .build();
-        return call.kv()
-                .txn(
-                        TxnRequest.newBuilder()
-                                .addCompare(unchanged)
-                                .addSuccess(RequestOp.newBuilder().setRequestPut(put))
-                                .build())
-                .getSucceeded();
+        var write = RequestOp.newBuilder().setRequestPut(put);
+        var txn = TxnRequest.newBuilder().addCompare(unchanged).addSuccess(write).build();
+        return call.kv().txn(txn).getSucceeded();
     }
 }

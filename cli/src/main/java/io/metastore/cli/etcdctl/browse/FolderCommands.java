@@ -17,11 +17,8 @@ public final class FolderCommands {
     private FolderCommands() {}
 
     public static Command ls() {
-        return Command.of(
-                        "ls",
-                        "[prefix]",
-                        "Lists the keys and folders below a prefix.",
-                        FolderCommands::list)
+        String summary = "Lists the keys and folders below a prefix.";
+        return Command.of("ls", "[prefix]", summary, FolderCommands::list)
                 .with(
                         Flag.PREFIX,
                         Flag.bool("long", "Show revision and version of each key.").or('l'))
@@ -29,11 +26,8 @@ public final class FolderCommands {
     }
 
     public static Command tree() {
-        return Command.of(
-                        "tree",
-                        "[prefix]",
-                        "Shows the folders below a prefix.",
-                        FolderCommands::showTree)
+        String summary = "Shows the folders below a prefix.";
+        return Command.of("tree", "[prefix]", summary, FolderCommands::showTree)
                 .with(Flag.PREFIX, Flag.integer("depth", DEPTH, "Number of levels."))
                 .examples("tree /registry/ --depth 2");
     }

@@ -40,11 +40,8 @@ public final class HistoryCommand {
     }
 
     public static Command command() {
-        return Command.of(
-                        "history",
-                        "<key>",
-                        "Lists the versions of a key since the last compaction, the oldest first.",
-                        HistoryCommand::run)
+        String summary = "Lists the versions of a key since the last compaction, the oldest first.";
+        return Command.of("history", "<key>", summary, HistoryCommand::run)
                 .with(
                         TimeFlags.flag(TimeFlags.SINCE, "Only the changes from this time on"),
                         TimeFlags.flag(TimeFlags.AT, "Only the changes up to this time"),

@@ -19,12 +19,10 @@ public final class SizeCommand {
     private SizeCommand() {}
 
     public static Command command() {
-        return Command.of(
-                        "du",
-                        "[prefix]",
-                        "Shows how much the keys and values in each folder take, the largest first."
-                                + " Reads all of them. Earlier versions are not included.",
-                        SizeCommand::run)
+        String summary =
+                "Shows how much the keys and values in each folder take, the largest first."
+                        + " Reads all of them. Earlier versions are not included.";
+        return Command.of("du", "[prefix]", summary, SizeCommand::run)
                 .with(Flag.PREFIX, Flag.integer("depth", 1, "Number of levels."))
                 .examples("du /registry/", "du /registry/ --depth 2 -w json");
     }

@@ -28,14 +28,9 @@ final class CompareLine {
         Matcher term = TERM.matcher(line.substring(parenthesis + 1));
         boolean complete = term.matches() && term.group(3) != null;
         if (!complete) {
-            throw invalid(
-                    "malformed comparison: %s; got %s(%s) %s %s"
-                            .formatted(
-                                    line,
-                                    target,
-                                    part(term, 1, "\"\""),
-                                    part(term, 2, ""),
-                                    "\"\""));
+            String got =
+                    "%s(%s) %s \"\"".formatted(target, part(term, 1, "\"\""), part(term, 2, ""));
+            throw invalid("malformed comparison: %s; got %s".formatted(line, got));
         }
         QuotedWords.checkEnd(line, parenthesis + 1 + term.end(3));
         Compare.Builder compare =

@@ -153,14 +153,12 @@ public final class ConnectionOptions {
     public void chooseTlsLikeEtcdctl() {
         Endpoint first = endpoints.get(0);
         boolean secure = first.usesTls() || (tls.areGiven() && !first.scheme().equals("http"));
-        endpoints =
-                endpoints.stream()
-                        .map(
-                                each ->
-                                        secure && each.isUnix()
-                                                ? new Endpoint("unixs", each.host(), 0)
-                                                : each.orWithTls(secure))
-                        .toList();
+        UnaryOperator<Endpoint> secured =
+                each ->
+                        secure && each.isUnix()
+                                ? new Endpoint("unixs", each.host(), 0)
+                                : each.orWithTls(secure);
+        endpoints = endpoints.stream().map(secured).toList();
     }
 
     /** Whether {@code --endpoints} names none. */

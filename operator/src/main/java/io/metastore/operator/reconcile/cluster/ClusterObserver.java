@@ -14,6 +14,7 @@ import io.metastore.operator.manifest.Images;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.member.MemberAddress;
 import io.metastore.operator.member.MemberEntry;
+import io.metastore.operator.member.MemberLevels;
 import io.metastore.operator.member.MemberReport;
 import io.metastore.operator.member.MemberResponse;
 import io.metastore.operator.plan.DesiredState;
@@ -24,6 +25,7 @@ import io.metastore.operator.plan.ObservedState;
 import io.metastore.operator.plan.Restore;
 import io.metastore.operator.plan.Restore.Stage;
 import io.metastore.operator.plan.Upgrade;
+import io.metastore.operator.plan.Volume;
 import io.metastore.operator.reconcile.ClusterObjects;
 import io.metastore.operator.reconcile.JobState;
 import io.metastore.operator.reconcile.JobTroubles;
@@ -32,6 +34,7 @@ import io.metastore.operator.reconcile.PodReports;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -115,12 +118,10 @@ public class ClusterObserver {
         List<Pod> capableOf(int level) {
             return reports.entrySet().stream()
                     .filter(
-                            report ->
-                                    report.getValue()
-                                            .levels()
-                                            .filter(levels -> levels.highest() >= level)
-                                            .isPresent())
-                    .map(report -> pods.get(report.getKey()))
+                            one ->
+                                    one.getValue().levels().map(MemberLevels::highest).orElse(-1)
+                                            >= level)
+                    .map(one -> pods.get(one.getKey()))
                     .toList();
         }
 
@@ -160,35 +161,26 @@ public class ClusterObserver {
                 Quantity.getAmountInBytes(
                                 new Quantity(cluster.getSpec().storageOrDefault().sizeOrDefault()))
                         .longValue();
+        var observed = new ArrayList<io.metastore.operator.plan.Pod>();
+        for (var pod : pods.entrySet()) {
+            var response = Optional.ofNullable(seen.responses().get(pod.getKey()));
+            var plain = Observations.pod(pod.getKey(), pod.getValue(), joinList, response);
+            observed.add(
+                    plain.withTemplate(Repairs.template(pod.getValue().getMetadata(), repairs)));
+        }
+        List<Volume> volumes = new ArrayList<>();
+        for (var claim : byOrdinal(objects.claims(), names.claims()).entrySet()) {
+            var pod = Optional.ofNullable(pods.get(claim.getKey()));
+            volumes.add(Observations.volume(claim.getKey(), claim.getValue(), bytes, pod));
+        }
         return new ObservedState(
                 desired(cluster, template),
                 restore(cluster, names),
                 upgrade,
                 seen.set().map(set -> fleet(set, repairs)),
                 joinList.map(Observations::joinList),
-                pods.entrySet().stream()
-                        .map(
-                                pod ->
-                                        Observations.pod(
-                                                        pod.getKey(),
-                                                        pod.getValue(),
-                                                        joinList,
-                                                        Optional.ofNullable(
-                                                                seen.responses().get(pod.getKey())))
-                                                .withTemplate(
-                                                        Repairs.template(
-                                                                pod.getValue().getMetadata(),
-                                                                repairs)))
-                        .toList(),
-                byOrdinal(objects.claims(), names.claims()).entrySet().stream()
-                        .map(
-                                claim ->
-                                        Observations.volume(
-                                                claim.getKey(),
-                                                claim.getValue(),
-                                                bytes,
-                                                Optional.ofNullable(pods.get(claim.getKey()))))
-                        .toList(),
+                observed,
+                volumes,
                 seen.entries()
                         .map(all -> all.stream().map(e -> Observations.member(e, names)).toList()),
                 names::peerUrl);

@@ -47,16 +47,14 @@ public class Journal {
     /** A member with another ID than its volume has replaced itself, maybe long ago. */
     private void recordRepair(MetaStoreCluster cluster, Step step) {
         if (step instanceof Step.MarkVolume mark && mark.volume().memberId().isPresent()) {
-            events.tell(
-                    cluster,
-                    "MemberRepaired",
-                    ("member %x has replaced member %x in pod %d. The damaged data is in data/member/corrupt-*"
-                                    + " on its volume; find the cause, and then delete it")
-                            .formatted(
-                                    mark.memberId(),
-                                    mark.volume().memberId().getAsLong(),
-                                    mark.volume().ordinal()),
-                    true);
+            var volume = mark.volume();
+            String text =
+                    "member %x has replaced member %x in pod %d. The damaged data is in data/member/corrupt-*"
+                            + " on its volume; find the cause, and then delete it";
+            String told =
+                    text.formatted(
+                            mark.memberId(), volume.memberId().getAsLong(), volume.ordinal());
+            events.tell(cluster, "MemberRepaired", told, true);
         }
     }
 

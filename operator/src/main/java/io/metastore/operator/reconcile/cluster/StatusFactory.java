@@ -58,14 +58,11 @@ public class StatusFactory {
                 .ifPresent(all::add);
         all.add(of(observation.image().verdict(), conditions));
         UpgradeFinish finish = cluster.getSpec().finishOrDefault();
-        levels.map(
-                        known ->
-                                conditions.of(
-                                        Levels.CONDITION,
-                                        known.isFinished(),
-                                        known.reason(),
-                                        known.message(finish)))
-                .ifPresent(all::add);
+        if (levels.isPresent()) {
+            Levels known = levels.get();
+            String message = known.message(finish);
+            all.add(conditions.of(Levels.CONDITION, known.isFinished(), known.reason(), message));
+        }
         backups.continuous().ifPresent(backup -> all.add(conditions.of(backup.finding())));
         backups.verified().ifPresent(verdict -> all.add(conditions.of(verdict.finding())));
         around.site().findings().stream().map(conditions::of).forEach(all::add);
@@ -102,22 +99,19 @@ public class StatusFactory {
         boolean available = quorum && !corrupt;
         String fine =
                 outcome.isSettled() ? outcome.text() : "a majority of the members is available";
+        String unserved = corrupt ? outcome.reason() : "NoQuorum";
+        String serving = available ? "QuorumServes" : unserved;
+        String reason = outcome.reason();
+        String text = outcome.text();
+        boolean degraded = outcome.isDegraded();
         return List.of(
-                conditions.of(
-                        Conditions.AVAILABLE,
-                        available,
-                        available ? "QuorumServes" : corrupt ? outcome.reason() : "NoQuorum",
-                        available ? fine : outcome.text()),
-                conditions.of(
-                        Conditions.PROGRESSING,
-                        outcome.progresses(),
-                        outcome.reason(),
-                        outcome.text()),
+                conditions.of(Conditions.AVAILABLE, available, serving, available ? fine : text),
+                conditions.of(Conditions.PROGRESSING, outcome.progresses(), reason, text),
                 conditions.of(
                         Conditions.DEGRADED,
-                        outcome.isDegraded(),
-                        outcome.isDegraded() ? outcome.reason() : "AsWanted",
-                        outcome.isDegraded() ? outcome.text() : ""));
+                        degraded,
+                        degraded ? reason : "AsWanted",
+                        degraded ? text : ""));
     }
 
     private static Condition of(ImageVerdict image, Conditions conditions) {

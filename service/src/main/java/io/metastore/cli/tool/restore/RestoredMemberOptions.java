@@ -90,15 +90,11 @@ final class RestoredMemberOptions {
                         ? ""
                         : " --initial-cluster-token " + ShellWord.quote(token);
         String log = wal == null ? "" : " --wal-dir " + ShellWord.quote(wal.toString());
+        String data = ShellWord.quote(directory.toString());
         return "  %s server --name %s --data-dir %s%s --storage %s"
-                        .formatted(
-                                ShellWord.program(),
-                                ShellWord.quote(name),
-                                ShellWord.quote(directory.toString()),
-                                log,
-                                storage)
-                + NEXT_LINE
-                // The member derives where it listens; listen-peer-urls takes no host names.
+                        .formatted(ShellWord.program(), ShellWord.quote(name), data, log, storage)
+                + NEXT_LINE // The member derives where it listens; listen-peer-urls takes no host
+                            // names.
                 + "--initial-advertise-peer-urls "
                 + urls
                 + cluster

@@ -329,15 +329,8 @@ From a continuous backup (see backup run), it restores any time or revision, wit
                                             etcd == null ? "file" : "directory",
                                             member.others(created)));
         }
-        context.console()
-                .print(
-                        "Next:%n%s%n"
-                                .formatted(
-                                        member.serverCommand(
-                                                created,
-                                                target,
-                                                walDirectory,
-                                                flags.text("storage"))));
+        String next = member.serverCommand(created, target, walDirectory, flags.text("storage"));
+        context.console().print("Next:%n%s%n".formatted(next));
     }
 
     /**

@@ -96,16 +96,12 @@ public final class SnapshotSaveCommand {
 
     private void warnOfLoading(ConnectionOptions options, Connection member) {
         try {
+            var brief = ListTenantsRequest.newBuilder().setBrief(true).build();
+            var tenants = options.limited(TenantsGrpc.newBlockingStub(member.channel()));
             List<String> names =
-                    options
-                            .limited(TenantsGrpc.newBlockingStub(member.channel()))
-                            .listTenants(ListTenantsRequest.newBuilder().setBrief(true).build())
-                            .getTenantsList()
-                            .stream()
-                            .filter(
-                                    tenant ->
-                                            tenant.getMode().equals("loading")
-                                                    && ClusterClient.isResident(tenant))
+                    tenants.listTenants(brief).getTenantsList().stream()
+                            .filter(tenant -> tenant.getMode().equals("loading"))
+                            .filter(ClusterClient::isResident)
                             .map(TenantInfo::getName)
                             .toList();
             if (!names.isEmpty()) {

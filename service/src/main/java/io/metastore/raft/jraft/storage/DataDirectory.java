@@ -106,15 +106,12 @@ public final class DataDirectory {
 
     /** Adds to a failure which directory is damaged and what to do about it. */
     CorruptLogException corrupt(Throwable cause) {
-        return new CorruptLogException(
-                "The log in "
-                        + root
-                        + " is damaged: "
-                        + cause.getMessage()
-                        + ". Nothing was changed. Remove this member from its cluster, empty the"
+        String advice =
+                ". Nothing was changed. Remove this member from its cluster, empty the"
                         + " directory and add the member again, or restore it from a backup."
-                        + " With --auto-repair, a cluster of three or more replaces it by itself.",
-                cause);
+                        + " With --auto-repair, a cluster of three or more replaces it by itself.";
+        return new CorruptLogException(
+                "The log in " + root + " is damaged: " + cause.getMessage() + advice, cause);
     }
 
     private Vote openVote() throws IOException {
