@@ -289,7 +289,8 @@ public final class Node implements AutoCloseable {
                         tenant.expirer(),
                         tenants,
                         environment),
-                environment.executors().readAhead());
+                environment.executors().readAhead(),
+                replication.disk().reserveBytes());
     }
 
     private PeerRequestHandler peerRequestHandler() {

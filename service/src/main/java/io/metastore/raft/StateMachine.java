@@ -11,6 +11,11 @@ public interface StateMachine {
     /** An entry is being written to the log, and may be committed soon. Must not block. */
     default void appended(byte[] entry) {}
 
+    /** The free space that the log must leave on its disk. Any thread. */
+    default long reserveBytes() {
+        return 0;
+    }
+
     /** Applies a committed entry. An exception stops the member for good. */
     void apply(long index, long term, byte[] entry);
 

@@ -126,7 +126,8 @@ public final class ReplicaFixture {
                                 environment.environment()),
                         new RoleTracker(leadership, clock, leases::clockMillis),
                         new Told(),
-                        Runnable::run);
+                        Runnable::run,
+                        0);
     }
 
     /** Makes this member the leader of a term, the way the library tells it. */

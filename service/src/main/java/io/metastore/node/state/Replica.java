@@ -35,6 +35,7 @@ public final class Replica implements StateMachine {
     private final RoleTracker role;
     private final Listener listener;
     private final ReadAhead readAhead;
+    private final long reserveBytes;
 
     public Replica(
             Stores stores,
@@ -42,13 +43,20 @@ public final class Replica implements StateMachine {
             StateSnapshots snapshots,
             RoleTracker role,
             Listener listener,
-            Executor readers) {
+            Executor readers,
+            long reserveBytes) {
+        this.reserveBytes = reserveBytes;
         this.stores = stores;
         this.entries = entries;
         this.snapshots = snapshots;
         this.role = role;
         this.listener = listener;
         readAhead = new ReadAhead(stores.engine(), readers);
+    }
+
+    @Override
+    public long reserveBytes() {
+        return reserveBytes;
     }
 
     @Override

@@ -16,8 +16,9 @@ final class AppliedIndex {
     private volatile long lastEntry;
 
     /**
-     * Usually one at most. The answer to a request for a read index may arrive after the request
-     * was given up, and must not replace the caller that waits for the next answer.
+     * Usually one at most, except while the member catches up. The answer to a request for a read
+     * index may arrive after the request was given up, and must not replace the caller that waits
+     * for the next answer.
      */
     private final Queue<Waiter> waiters = new ConcurrentLinkedQueue<>();
 
@@ -50,7 +51,7 @@ final class AppliedIndex {
 
     /**
      * Completes with {@code awaited} once that index has been applied, either at once or on the
-     * apply thread. Only {@link ReadIndexBatcher} waits here, once for each of its requests.
+     * apply thread.
      */
     CompletionStage<Long> await(long awaited) {
         if (index >= awaited) {

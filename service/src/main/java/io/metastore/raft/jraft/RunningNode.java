@@ -120,7 +120,7 @@ final class RunningNode implements AutoCloseable {
                         config.absenceBytesMax(),
                         System::nanoTime,
                         log::writtenBytes,
-                        directory.log().toFile()::getUsableSpace,
+                        () -> directory.log().toFile().getUsableSpace() - machine.reserveBytes(),
                         observer);
         options.replicators().onProgress(snapshotDelay::matched);
         this.commitNotifier = new CommitIndexNotifier(options.replicators()::sendHeartbeat);
@@ -135,6 +135,7 @@ final class RunningNode implements AutoCloseable {
         this.readIndexes = new ReadIndexes(config, node, driver, status::leaderId, network.calls());
         new RaftHandlers(
                         node,
+                        driver.appliedIndex()::await,
                         voteFile::getTerm,
                         this::refusal,
                         network.threads(),

@@ -34,6 +34,7 @@ final class SnapshotDelay implements SnapshotFileService.Listener {
     private static final class Member {
         private int attempts;
         private long snapshotBytes;
+        private long copyingSinceBytes;
         private long matchIndex;
         private long progressNanos;
 
@@ -63,7 +64,7 @@ final class SnapshotDelay implements SnapshotFileService.Listener {
 
     /**
      * @param writtenBytes all that has been written to the log
-     * @param freeBytes the free space on its disk
+     * @param freeBytes the free space on its disk, without the reserve
      */
     SnapshotDelay(
             long absenceBytesMax,
@@ -81,6 +82,9 @@ final class SnapshotDelay implements SnapshotFileService.Listener {
     @Override
     public synchronized void began(long memberId, long snapshotBytes) {
         Member member = member(memberId);
+        if (!member.copies || member.givenUp) {
+            member.copyingSinceBytes = writtenBytes.getAsLong();
+        }
         member.copies = true;
         member.givenUp = false;
         member.attempts++;
@@ -143,13 +147,14 @@ final class SnapshotDelay implements SnapshotFileService.Listener {
     }
 
     private boolean givesUp(long memberId, Member member, long keptBytes) {
+        long sinceCopy = Math.min(keptBytes, writtenBytes.getAsLong() - member.copyingSinceBytes);
         String reason;
         if (member.attempts == 0
                 && nanoTime.getAsLong() - member.progressNanos >= ABSENCE_NANOS_MAX) {
             reason = "it makes no progress";
         } else if (!member.copies && keptBytes > absenceBytesMax) {
             reason = "that is more than catch-up-log-bytes";
-        } else if (member.copies && keptBytes > Math.max(KEPT_BYTES_MIN, member.snapshotBytes)) {
+        } else if (member.copies && sinceCopy > Math.max(KEPT_BYTES_MIN, member.snapshotBytes)) {
             reason = "clients write faster than it receives";
         } else if (keptBytes > freeBytes.getAsLong() / FREE_FRACTION) {
             reason = "the disk has too little room";

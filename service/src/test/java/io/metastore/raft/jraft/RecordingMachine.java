@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** A state machine whose state is the list of all entries. Records every call. */
@@ -29,6 +30,8 @@ public final class RecordingMachine implements StateMachine {
 
     /** Entries are applied when this is complete. */
     volatile CompletableFuture<Void> mayApply = CompletableFuture.completedFuture(null);
+
+    final AtomicInteger appended = new AtomicInteger();
 
     RecordingMachine() {
         this(() -> {});
@@ -71,6 +74,11 @@ public final class RecordingMachine implements StateMachine {
         entries.add(text);
         indexes.add(index);
         events.add("apply " + text);
+    }
+
+    @Override
+    public void appended(byte[] entry) {
+        appended.incrementAndGet();
     }
 
     @Override

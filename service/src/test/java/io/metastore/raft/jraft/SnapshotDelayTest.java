@@ -154,6 +154,17 @@ class SnapshotDelayTest implements ConsensusObserver {
     }
 
     @Test
+    void a_transfer_is_not_charged_for_the_log_that_was_kept_before_it() {
+        delay = keeping(8 * KEPT_BYTES_MIN);
+        delay.taken(100);
+        assertThat(isDelayed(true)).isTrue();
+        writtenBytes += 2 * KEPT_BYTES_MIN;
+        delay.began(2, 10);
+        assertThat(isDelayed(true)).isTrue();
+        assertThat(givenUp).isZero();
+    }
+
+    @Test
     void only_a_leader_keeps_its_log() {
         delay.began(2, 10);
         assertThat(isDelayed(false)).isFalse();

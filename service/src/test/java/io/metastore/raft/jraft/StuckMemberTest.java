@@ -9,9 +9,11 @@ import io.metastore.raft.jraft.network.PeerIds;
 import io.metastore.raft.jraft.storage.LibrarySettings;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -49,6 +51,30 @@ final class StuckMemberTest {
             Eventually.until("it catches up", () -> stuck.machine().entries().contains("after"));
             Eventually.until(
                     "it is idle", () -> stuck.consensus().activity().applyOperation() == 0);
+        }
+    }
+
+    @Test
+    @Tag("real-time")
+    void a_member_that_catches_up_takes_entries_no_faster_than_it_applies_them() {
+        var mayApply = new CompletableFuture<Void>();
+        try (TestGroup group = new TestGroup(directory, 3).start()) {
+            TestMember leader = group.leader();
+            TestMember slow = group.others(leader).get(0);
+            slow.close();
+            // Each fills a request, of which 64 may be in flight.
+            String large = "x".repeat(1 << 20);
+            IntStream.range(0, 80).forEach(entry -> leader.commit(large));
+            IntStream.range(0, 70).forEach(entry -> leader.commit("small"));
+            var taken = slow.restartApplyingAfter(mayApply).machine().appended;
+            try {
+                Eventually.until("it has the first entries", () -> taken.get() >= 60);
+                assertThat(Eventually.within(Duration.ofSeconds(1), () -> taken.get() >= 80))
+                        .isFalse();
+            } finally {
+                mayApply.complete(null);
+            }
+            Eventually.until("it catches up", () -> slow.machine().entries().size() == 150);
         }
     }
 

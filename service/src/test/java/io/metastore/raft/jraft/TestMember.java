@@ -159,6 +159,13 @@ public final class TestMember implements AutoCloseable {
         return start();
     }
 
+    TestMember restartApplyingAfter(CompletableFuture<Void> mayApply) {
+        machine = new RecordingMachine();
+        machine.mayApply = mayApply;
+        consensus = create();
+        return start();
+    }
+
     long id() {
         return config.self().id();
     }

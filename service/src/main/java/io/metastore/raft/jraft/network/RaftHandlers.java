@@ -4,9 +4,11 @@ import static io.metastore.peer.RequestFailure.NOT_HANDLED;
 
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
@@ -15,8 +17,10 @@ import com.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
 import com.google.protobuf.Message;
 import io.metastore.peer.RequestHandler.Answer;
 import io.metastore.peer.RequestHandlers;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -27,13 +31,18 @@ import org.jspecify.annotations.Nullable;
  * must stay in their order; other requests may block and have threads of their own.
  */
 public final class RaftHandlers {
+    /** A member that lacks more committed entries than this is catching up. */
+    private static final int BEHIND_ENTRIES = 64;
+
     private final NodeImpl node;
+    private final LongFunction<CompletionStage<?>> applied;
     private final LongSupplier term;
     private final Supplier<@Nullable String> obstacle;
     private final Executor threads;
     private final Executor slowThreads;
 
     /**
+     * @param applied completes when the entry with an index has been applied
      * @param term the present term
      * @param obstacle why the node can take no request now; null if it can
      * @param threads run what may block for a moment
@@ -41,11 +50,13 @@ public final class RaftHandlers {
      */
     public RaftHandlers(
             NodeImpl node,
+            LongFunction<CompletionStage<?>> applied,
             LongSupplier term,
             Supplier<@Nullable String> obstacle,
             Executor threads,
             Executor slowThreads) {
         this.node = node;
+        this.applied = applied;
         this.term = term;
         this.obstacle = obstacle;
         this.threads = threads;
@@ -86,11 +97,38 @@ public final class RaftHandlers {
         if (!isValid(sender, request.getServerId(), request.getTerm(), answer)) {
             return;
         }
+        Function<RpcRequestClosure, @Nullable Message> append =
+                done -> node.handleAppendEntriesRequest(request, paced(request, done));
         if (request.getTerm() > term.getAsLong()) {
-            later(answer, done -> node.handleAppendEntriesRequest(request, done));
+            later(answer, append);
         } else {
-            handle(answer, done -> node.handleAppendEntriesRequest(request, done));
+            handle(answer, append);
         }
+    }
+
+    /**
+     * The library keeps entries in memory until they are applied. So a member that catches up
+     * confirms them only then, and the leader's limit of requests in flight bounds that memory.
+     */
+    private RpcRequestClosure paced(AppendEntriesRequest request, RpcRequestClosure done) {
+        int count = request.getEntriesCount();
+        long last = request.getPrevLogIndex() + count;
+        // Entries of other types never reach the state machine.
+        if (count == 0
+                || request.getCommittedIndex() - last <= BEHIND_ENTRIES
+                || request.getEntries(count - 1).getType() != EntryType.ENTRY_TYPE_DATA) {
+            return done;
+        }
+        return new RpcRequestClosure(done.getRpcCtx()) {
+            @Override
+            public void sendResponse(Message response) {
+                if (response instanceof AppendEntriesResponse stored && stored.getSuccess()) {
+                    var unused = applied.apply(last).thenRun(() -> done.sendResponse(response));
+                } else {
+                    done.sendResponse(response);
+                }
+            }
+        };
     }
 
     private boolean isValid(long sender, String claimed, long requestTerm, Answer answer) {
