@@ -8,7 +8,6 @@ import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Keyspace;
-import io.metastore.engine.LongScanException;
 import io.metastore.engine.Snapshot;
 import io.metastore.engine.View;
 import io.metastore.mvcc.row.ChangeKind;
@@ -142,8 +141,6 @@ public final class ReadTxn implements ReadView, AutoCloseable {
                 while (bytes < LITTLE_BYTES && rows.next()) {
                     bytes += rows.key().length + DELETION_BYTES;
                 }
-            } catch (LongScanException manyDeleted) {
-                return false;
             }
         }
         return bytes < LITTLE_BYTES;

@@ -13,6 +13,7 @@ import io.metastore.apply.AnswerSizes;
 import io.metastore.command.Command;
 import io.metastore.command.IdentifiedAnswer;
 import io.metastore.command.RequestIdentity;
+import io.metastore.engine.LongScanException;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.mvcc.ReadTxn;
@@ -126,6 +127,8 @@ public final class KvWriter {
     private boolean isLittle(List<KeyRange> deleted) {
         try (ReadTxn txn = store.readBriefly()) {
             return txn.deletesLittle(deleted);
+        } catch (LongScanException notCached) {
+            return false;
         }
     }
 
