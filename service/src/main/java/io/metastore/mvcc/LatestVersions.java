@@ -57,9 +57,14 @@ record LatestVersions(View view) implements Versions {
         try (Cursor cursor = view.scanMetadata(range.from(), range.to(), direction)) {
             boolean wanted = true;
             while (wanted && cursor.next()) {
-                ByteString key = UnsafeByteOperations.unsafeWrap(cursor.key());
-                wanted =
-                        visitor.test(Records.parse(cursor.value()).toBuilder().setKey(key).build());
+                KeyValue row = Records.parse(cursor.value());
+                if (row.getKey().isEmpty()) {
+                    row =
+                            row.toBuilder()
+                                    .setKey(UnsafeByteOperations.unsafeWrap(cursor.key()))
+                                    .build();
+                }
+                wanted = visitor.test(row);
             }
         }
     }

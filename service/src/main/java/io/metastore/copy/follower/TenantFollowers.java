@@ -194,7 +194,7 @@ public final class TenantFollowers implements EachTenant.Work, AutoCloseable {
                             : state.getMode() != Mode.PRIMARY;
             if (closed && changed && !Objects.equals(tenant.getSettings(), copied)) {
                 var settings = tenant.getSettings().toBuilder().setCopied(true);
-                settings.setByHostOnly(settings.getByHostOnly());
+                settings.setByHostOnly(tenant.getSettings().getByHostOnly());
                 var request =
                         SetTenantRequest.newBuilder()
                                 .setName(name)

@@ -122,12 +122,10 @@ public final class TenantService {
         var change = input.change(TenantInput.name(request.getName()), request.getSettings());
         Tenant tenant = node.tenants().present().named(request.getName());
         long quota = change.getValues().getLimits().getQuotaBytes();
-        long size = tenant == null ? 0 : tenant.guards().stateBytes();
+        boolean lowers = tenant != null && quota > 0 && quota < tenant.limits().getQuotaBytes();
+        long size = tenant != null && lowers ? tenant.guards().stateBytes() : 0;
         // A lost digit must not stop its writes.
-        if (tenant != null
-                && quota > 0
-                && quota < tenant.limits().getQuotaBytes()
-                && quota <= size) {
+        if (lowers && quota <= size) {
             throw new Rejected(
                     Rejection.CONFLICT,
                     "quota: the tenant already takes %s, so %s would stop its writes; compact it first"

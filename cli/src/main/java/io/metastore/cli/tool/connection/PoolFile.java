@@ -80,13 +80,13 @@ public record PoolFile(
                             : haproxy == null ? null : ADDRESS.matcher(haproxy.bind());
             boolean given = address != null && address.matches();
             String host = address != null && given ? address.group(1) : "";
+            var clusters = clusters(top.section("clusters"));
             boolean wildcard = host.matches("|0\\.0\\.0\\.0|\\[::]");
             String reached =
                     haproxy != null && !top.has("address") && wildcard ? "127.0.0.1" : host;
             int port = address != null && given ? Integer.parseInt(address.group(2)) : CLIENT_PORT;
             String command = top.has("address-command") ? top.scalar("address-command").text() : "";
-            return new PoolFile(
-                    path, clusters(top.section("clusters")), reached, port, command, haproxy);
+            return new PoolFile(path, clusters, reached, port, command, haproxy);
         } catch (IOException e) {
             throw new ToolUsageException("cannot read the pool " + Reasons.of(path, e));
         }

@@ -91,10 +91,10 @@ final class RestoredMemberOptions {
                         : " --initial-cluster-token " + ShellWord.quote(token);
         String log = wal == null ? "" : " --wal-dir " + ShellWord.quote(wal.toString());
         String data = ShellWord.quote(directory.toString());
+        // The member derives where it listens; listen-peer-urls takes no host names.
         return "  %s server --name %s --data-dir %s%s --storage %s"
                         .formatted(ShellWord.program(), ShellWord.quote(name), data, log, storage)
-                + NEXT_LINE // The member derives where it listens; listen-peer-urls takes no host
-                            // names.
+                + NEXT_LINE
                 + "--initial-advertise-peer-urls "
                 + urls
                 + cluster
