@@ -2,7 +2,7 @@
 """Runs a program as if its disk were slow. The program keeps the process ID.
 
 Linux reports each sync, and on request each pread, to a second process, which lets it go on after the delay. No other call is slowed
-down. Reads through a mapped file, which are etcd's, do not wait.
+down. A read that continues the one before does not wait, because Linux reads ahead. Nor do reads through a mapped file, which are etcd's.
 """
 
 import argparse
@@ -43,14 +43,17 @@ def listen(seccomp: int, calls: list[int]) -> int:
     return listener
 
 
-def delay(listener: int, delays: Path, read: int, tally: int) -> None:
+def delay(listener: int, delays: Path, read: int, tally: int, ends: dict[tuple[int, int], int]) -> None:
+    """`ends` has where the last read of each thread and file has ended."""
     while True:
         notification = bytearray(NOTIFICATION_BYTES)
         # The caller may have been killed meanwhile.
         with contextlib.suppress(FileNotFoundError):
             fcntl.ioctl(listener, RECEIVE, notification)
-            number, _, _, call = struct.unpack_from("QIIi", notification)
-            time.sleep(float(delays.read_text().split()[call == read]) / 1000)
+            number, thread, _, call, _, _, file, _, count, offset = struct.unpack_from("QIIiIQQQQQ", notification)
+            if call != read or ends.get((thread, file)) != offset:
+                time.sleep(float(delays.read_text().split()[call == read]) / 1000)
+            ends[thread, file] = offset + count
             fcntl.ioctl(listener, SEND, struct.pack("QqiI", number, 0, 0, CONTINUE))
             if call != read:
                 os.write(tally, b".")
@@ -72,8 +75,9 @@ def main() -> None:
         os.execvp(options.program[0], options.program)
     libc.prctl(SET_PDEATHSIG, signal.SIGKILL, 0, 0, 0)
     libc.prctl(SET_TIMERSLACK, 1, 0, 0, 0)
+    ends: dict[tuple[int, int], int] = {}
     for _ in range(THREADS):
-        threading.Thread(target=delay, args=[listener, options.delays, read, tally]).start()
+        threading.Thread(target=delay, args=[listener, options.delays, read, tally, ends]).start()
 
 
 if __name__ == "__main__":
