@@ -286,6 +286,9 @@ class ContinuousBackupTest {
             assertThat(commands.run(List.of("undo", "k", "-y", "--rev=8", "--backup=" + place())))
                     .isOne();
             assertThat(out.toString(UTF_8)).endsWith("or add --other-cluster\n");
+            out.reset();
+            assertThat(commands.run(List.of("undo", "k", "--backup=" + place()))).isZero();
+            assertThat(out.toString(UTF_8)).contains("of another cluster");
 
             Files.writeString(place().resolve(Location.segmentName(2)), "damaged");
             assertThat(commands.run(List.of("undo", "k", "--backup=" + place())))

@@ -17,6 +17,7 @@ import io.metastore.cli.etcdctl.kv.WatchStream;
 import io.metastore.cli.output.GoQuote;
 import java.io.IOException;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -72,17 +73,17 @@ final class History {
         if (backups != null) {
             return "A higher --limit reads more of the backup.";
         }
-        var advice = new StringBuilder("If there is a continuous backup, add --backup LOCATION.");
+        var advice = new StringJoiner("\n");
+        advice.setEmptyValue("If there is a continuous backup, add --backup LOCATION.");
         for (JsonNode report : reports()) {
             String location = report.path("location").asText();
-            advice.append(
-                    "\nFrom %s to %s, the changes are in: %s"
+            advice.add(
+                    "A continuous backup has the changes since %s: %s"
                             .formatted(
                                     report.path("oldest").asText("its start"),
-                                    report.path("newest").asText("its end"),
                                     location.isEmpty()
-                                            ? "the backup of the cluster's administrator"
-                                            : "--backup " + location));
+                                            ? "ask the cluster's administrator"
+                                            : "add --backup " + location));
         }
         return advice.toString();
     }

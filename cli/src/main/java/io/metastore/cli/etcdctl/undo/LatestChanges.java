@@ -128,11 +128,15 @@ public final class LatestChanges {
         return series;
     }
 
-    void print(Invocation call) {
+    /**
+     * @param whole whether all revisions have been read
+     */
+    void print(Invocation call, boolean whole) {
         List<Row> deleted = series();
         List<Row> written = List.copyOf(writes.descendingMap().values());
         if (deleted.isEmpty() && written.isEmpty()) {
-            call.note("No changes were found below this prefix.");
+            String which = whole ? "No changes" : "No later changes";
+            call.note(which + " were found below this prefix. A leading / counts.");
             return;
         }
         if (call.output().isSimple()) {

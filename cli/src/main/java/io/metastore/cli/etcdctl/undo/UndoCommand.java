@@ -177,7 +177,7 @@ Keys get their leases back if these still exist. A key that somebody changes mea
     private long lacking(String reason) {
         if (backups == null) {
             throw new CommandFailure(
-                    "%s. Without a time, undo lists the revisions that it can take back.\n%s"
+                    "%s. With only the prefix, undo lists the revisions that it can take back.\n%s"
                             .formatted(reason, history.backupAdvice()));
         }
         call.note("using the backup, because " + reason);
@@ -203,7 +203,7 @@ Keys get their leases back if these still exist. A key that somebody changes mea
                     "The changes up to revision %d are compacted. %s"
                             .formatted(compacted, history.backupAdvice()));
         }
-        list.print(call);
+        list.print(call, compacted == 0 || backups != null);
         return ExitCodes.OK;
     }
 }

@@ -26,6 +26,7 @@ import io.metastore.copy.agent.BackupAgent;
 import io.metastore.copy.agent.Reporter;
 import io.metastore.copy.agent.TenantBackups;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -72,6 +73,8 @@ public final class BackupRunCommand {
     private static int run(Invocation call) {
         Arguments flags = call.arguments();
         String location = flags.word(0);
+        String reported =
+                location.contains("://") ? location : Path.of(location).toAbsolutePath().toString();
         var connection = ConnectionOptions.of(flags);
         var options = new LocationOptions(flags);
         var running = new AgentOptions(flags);
@@ -110,7 +113,7 @@ public final class BackupRunCommand {
                                 agent.record(tenants::roll);
                             }
                             try (var unusedReporter =
-                                    new Reporter(cluster, opened, location, status, tenants)) {
+                                    new Reporter(cluster, opened, reported, status, tenants)) {
                                 return run(agent, tenants, directory);
                             }
                         });

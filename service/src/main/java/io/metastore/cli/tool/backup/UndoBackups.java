@@ -73,6 +73,7 @@ public final class UndoBackups implements Backups {
         long left = SEGMENTS_PER_ROW * call.arguments().number("limit");
         SegmentHeader newest =
                 new PointSearch(catalog, call.arguments().number("timeline")).newest().chapter();
+        warnIfForeign(call, newest);
         long end = newest.getPosition().getRevision();
         if (end < upTo) {
             terminal.note(
@@ -138,6 +139,7 @@ public final class UndoBackups implements Backups {
     private static int replay(
             Invocation call, Catalog catalog, Point point, ToIntFunction<Past> use)
             throws IOException {
+        requireOwn(call, catalog);
         var wanted = new PointOptions(point, call.arguments().number("timeline"));
         RestorePoint found = wanted.find(catalog, call.console());
         if (found.next() != null && found.next().getRevision() > found.revision()) {
@@ -146,28 +148,34 @@ public final class UndoBackups implements Backups {
             call.terminal()
                     .alert(doubt.formatted(found.revision() + 1, found.next().getRevision()));
         }
-        requireOwn(call, catalog, found);
+        warnIfForeign(call, found.chapter());
         return withKeys(call, catalog, found, use);
     }
 
     /** A restored cluster has a new ID, but its agent goes on in the same location. */
-    private static void requireOwn(Invocation call, Catalog catalog, RestorePoint point) {
+    private static void requireOwn(Invocation call, Catalog catalog) {
+        boolean meant = call.arguments().isOn("other-cluster") || call.arguments().isOn("dry-run");
+        if (!meant && catalog.chapters().stream().noneMatch(isOwn(call))) {
+            throw new CommandFailure(
+                    "nothing was changed, because the backup is of another cluster or tenant; check --backup, --endpoints and --tenant, or add --other-cluster");
+        }
+    }
+
+    private static void warnIfForeign(Invocation call, SegmentHeader chapter) {
+        if (!isOwn(call).test(chapter)) {
+            call.terminal()
+                    .alert(
+                            "The backup is of another cluster or tenant, or of this one before it was restored.");
+        }
+    }
+
+    private static Predicate<SegmentHeader> isOwn(Invocation call) {
         var cluster = call.client().stub(ClusterGrpc::newBlockingStub);
         long id =
                 cluster.memberList(MemberListRequest.getDefaultInstance())
                         .getHeader()
                         .getClusterId();
-        Predicate<SegmentHeader> own = chapter -> chapter.getPosition().getClusterId() == id;
-        if (!own.test(point.chapter())) {
-            call.terminal()
-                    .alert(
-                            "The backup is of another cluster or tenant, or of this one before it was restored.");
-        }
-        boolean meant = call.arguments().isOn("other-cluster") || call.arguments().isOn("dry-run");
-        if (!meant && catalog.chapters().stream().noneMatch(own)) {
-            throw new CommandFailure(
-                    "nothing was changed; check --backup, --endpoints and --tenant, or add --other-cluster");
-        }
+        return chapter -> chapter.getPosition().getClusterId() == id;
     }
 
     /** Unpacks a point into {@code --work-dir}, for as long as a command uses it. */

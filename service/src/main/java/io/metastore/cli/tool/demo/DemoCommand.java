@@ -39,7 +39,7 @@ public final class DemoCommand {
               %1$s tenant list --endpoints 127.0.0.1:%2$d
               %1$s top --once --endpoints 127.0.0.1:%2$d
 
-            Stop the leader, and see another member take over:
+            Stop the leader. The table then shows the next one, and an error for the stopped member:
               kill %4$d
               %1$s endpoint status --cluster -w table --endpoints 127.0.0.1:%2$d
 
@@ -123,6 +123,7 @@ public final class DemoCommand {
                                 .formatted(ended.get()));
                 Thread.sleep(20_000);
                 processes.restart(ended.get());
+                console.print(ended.get() + " is starting again.\n");
             }
         }
     }
