@@ -83,8 +83,7 @@ public record ToolRunner(ToolContext context, Terminal terminal) {
             throw CommandFailure.arguments(
                     "unknown argument \"%s\"".formatted(words.get(names.size())));
         }
-        Stream<String> missingWords =
-                names.stream().skip(words.size()).filter(name -> name.startsWith("<"));
+        var missingWords = names.stream().skip(words.size()).filter(name -> name.startsWith("<"));
         Stream<String> missingFlags =
                 command.flags().stream()
                         .filter(flag -> flag.required() && !arguments.isGiven(flag.name()))

@@ -13,7 +13,6 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of {@code spec.pod} that a job cannot take over as they are. */
@@ -79,8 +78,7 @@ record JobOverrides(Map<String, String> labels, @Nullable Affinity affinity, Lis
         if (variable.getValue() == null || !JAVA_VARIABLE.matcher(variable.getName()).matches()) {
             return variable;
         }
-        Stream<String> options =
-                JAVA_OPTION.matcher(variable.getValue()).results().map(MatchResult::group);
+        var options = JAVA_OPTION.matcher(variable.getValue()).results().map(MatchResult::group);
         String properties =
                 options.filter(option -> option.replaceFirst("^[\"']", "").startsWith("-D"))
                         .collect(Collectors.joining(" "));

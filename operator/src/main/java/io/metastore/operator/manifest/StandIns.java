@@ -5,7 +5,6 @@ import io.metastore.api.TenantLimit;
 import io.metastore.operator.api.BackupSchedule;
 import io.metastore.operator.api.ClusterSpec;
 import io.metastore.operator.api.ClusterStatus;
-import io.metastore.operator.api.ContinuousBackup;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.MetaStoreTenant;
 import io.metastore.operator.api.TenantSpec;
@@ -56,8 +55,7 @@ public final class StandIns {
 
     /** The directory has the namespace in its name, because tenants may share a bucket. */
     private static BackupSchedule schedule(TenantSpec.Backup backup, String directory) {
-        ContinuousBackup settings =
-                Objects.requireNonNull(backup.continuous()).withDefaultDirectory(directory);
+        var settings = Objects.requireNonNull(backup.continuous()).withDefaultDirectory(directory);
         return new BackupSchedule(null, backup.claimName(), backup.s3(), null, settings, null);
     }
 }

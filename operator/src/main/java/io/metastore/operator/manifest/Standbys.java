@@ -143,8 +143,7 @@ public final class Standbys {
      * primary, and suspended, because the switch has to end first.
      */
     public static Job abort(MetaStoreCluster cluster, Job unfinished) {
-        PodTemplateSpec pod =
-                new PodTemplateSpecBuilder(unfinished.getSpec().getTemplate()).build();
+        var pod = new PodTemplateSpecBuilder(unfinished.getSpec().getTemplate()).build();
         Set<String> labels = pod.getMetadata().getLabels().keySet();
         labels.removeIf(label -> label.matches("(batch.kubernetes.io/)?(controller-uid|job-name)"));
         pod.getSpec().getContainers().get(0).getArgs().add("--abort");

@@ -40,8 +40,7 @@ public final class JobTroubles {
             // Only an event tells that the API server has rejected the pod.
             return warning(job).map(JobTroubles::start);
         }
-        Stream<Pod> pending =
-                pods.stream().filter(pod -> "Pending".equals(pod.getStatus().getPhase()));
+        var pending = pods.stream().filter(pod -> "Pending".equals(pod.getStatus().getPhase()));
         return pending.flatMap(pod -> obstacle(pod).stream()).findFirst().map(JobTroubles::start);
     }
 
@@ -80,8 +79,7 @@ public final class JobTroubles {
     }
 
     private String words(Job job, UnaryOperator<String> part) {
-        Stream<String> said =
-                job.getStatus().getConditions().stream().map(JobCondition::getMessage);
+        var said = job.getStatus().getConditions().stream().map(JobCondition::getMessage);
         String hint =
                 firstText(said).map(text -> text + "; ").orElse("")
                         + "see job "

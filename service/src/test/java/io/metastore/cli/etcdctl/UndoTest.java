@@ -305,6 +305,23 @@ final class UndoTest {
     }
 
     @Test
+    @Tag("real-time")
+    void an_object_comes_back_after_its_owner() {
+        String owned = "{\"metadata\":{\"uid\":\"%s\",\"ownerReferences\":[{\"uid\":\"%s\"}]}}";
+        Stream.of("a x", "b a", "c b", "d x")
+                .map(uids -> uids.split(" ", -1))
+                .forEach(uids -> ok("put /k/" + uids[0] + " " + owned.formatted(uids[0], uids[1])));
+        ok("del /k/ /l");
+
+        ok("undo /k/ --before 8 -y");
+
+        assertThat(ok("get /k/ --prefix --keys-only --max-mod-rev 9").lines())
+                .containsOnly("/k/a", "/k/d", "");
+        assertThat(ok("get /k/ --prefix --keys-only --min-mod-rev 11").lines())
+                .containsOnly("/k/c", "");
+    }
+
+    @Test
     void the_hint_and_the_plan_lead_to_the_beginning_of_a_deletion() {
         deleteNamespace();
 

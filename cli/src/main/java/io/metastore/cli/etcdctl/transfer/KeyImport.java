@@ -21,7 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Writes the keys of an export in their order, and tells how far it has come. Reads far ahead, so
@@ -139,8 +138,7 @@ final class KeyImport {
     }
 
     private void count(List<Entry> batch, TxnResponse response) {
-        Stream<TxnResponse> results =
-                response.getResponsesList().stream().map(ResponseOp::getResponseTxn);
+        var results = response.getResponsesList().stream().map(ResponseOp::getResponseTxn);
         long succeeded = results.filter(TxnResponse::getSucceeded).count();
         written += succeeded;
         existing += batch.size() - succeeded;

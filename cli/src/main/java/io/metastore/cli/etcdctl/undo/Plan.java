@@ -1,5 +1,7 @@
 package io.metastore.cli.etcdctl.undo;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.etcdserverpb.LeaseGrpc;
@@ -13,9 +15,11 @@ import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.output.GoQuote;
 import io.metastore.cli.tool.BackupFlags;
+import io.metastore.query.Query;
 import io.metastore.text.ByteSize;
 import io.metastore.text.Reasons;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -43,8 +47,13 @@ final class Plan {
                             "Begin although the quota seems too small, or the namespace is still being deleted."),
                     BackupFlags.WORK_DIR);
 
-    /** A change in the file. Those with a lower turn are written first. */
-    private record Step(long place, long turn) {}
+    private static final String UID = "metadata.uid";
+    private static final String OWNER = "metadata.ownerReferences[0].uid";
+    private static final Query UIDS = Query.parse("", "", UID + "," + OWNER);
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** A change in the file. Those with a lower turn are written first. The UIDs may be empty. */
+    private record Step(long place, long turn, String uid, String owner) {}
 
     private final Invocation call;
     private final History history;
@@ -155,7 +164,14 @@ final class Plan {
                 marked = old;
             }
         }
-        steps.add(new Step(file.add(change), turn));
+        String fields = change.before().map(old -> UIDS.apply(old.getValue()).fields()).orElse("");
+        var uids = JSON.readTree(fields);
+        steps.add(
+                new Step(
+                        file.add(change),
+                        turn,
+                        uids.path(UID).asText(""),
+                        uids.path(OWNER).asText("")));
         count = count.plus(change);
     }
 
@@ -206,14 +222,36 @@ final class Plan {
         }
     }
 
-    private int write(PlanFile file) throws IOException {
+    /**
+     * Owners come a wave before what they own. Kubernetes' garbage collector remembers deleted
+     * owners, and may delete an object again if it sees that before the object's owner.
+     */
+    private List<List<Step>> waves() {
         steps.sort(Comparator.comparingLong(Step::turn));
+        List<List<Step>> waves = new ArrayList<>(List.of(new ArrayList<>()));
+        Map<String, Integer> waveOf = new HashMap<>();
+        for (Step step : steps) {
+            int wave = step.owner.isEmpty() ? 0 : waveOf.getOrDefault(step.owner, -1) + 1;
+            if (wave == waves.size()) {
+                waves.add(new ArrayList<>());
+            }
+            waves.get(step.turn == Long.MAX_VALUE ? waves.size() - 1 : wave).add(step);
+            waveOf.put(step.uid, wave);
+        }
+        return waves;
+    }
+
+    private int write(PlanFile file) throws IOException {
         var writer = new PlanWriter(call);
         try {
-            for (Step step : steps) {
-                writer.add(file.read(step.place()));
+            for (List<Step> wave : waves()) {
+                Uninterruptibles.sleepUninterruptibly(
+                        Duration.ofSeconds(writer.done.equals(RestoreCount.NONE) ? 0 : 2));
+                for (Step step : wave) {
+                    writer.add(file.read(step.place()));
+                }
+                writer.flush();
             }
-            writer.flush();
         } finally {
             call.note(writer.done.summary(false));
         }

@@ -115,8 +115,7 @@ public final class PoolCommands {
                 Endpoint member = cluster.endpoints().get(i);
                 Endpoint health = cluster.health().get(i);
                 // HAProxy does not start with a name after "addr" that cannot be looked up.
-                String checked =
-                        health.host().equals(member.host()) ? "" : " addr " + health.host();
+                var checked = health.host().equals(member.host()) ? "" : " addr " + health.host();
                 text.append(serverLine(i, member, checked, health));
             }
         }

@@ -146,8 +146,7 @@ record ApplyStep(
 
     /** Each with a digest. Of a chain, the cluster keeps only the lowest. */
     private static List<String> authorities(String pem) {
-        List<X509Certificate> all =
-                PemFile.parse(Path.of("the text"), pem.getBytes(UTF_8)).certificates();
+        var all = PemFile.parse(Path.of("the text"), pem.getBytes(UTF_8)).certificates();
         var index = new AuthorityIndex(all);
         return all.stream()
                 .filter(one -> all.stream().noneMatch(lower -> index.above(lower).contains(one)))

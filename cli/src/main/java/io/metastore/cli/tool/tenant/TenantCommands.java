@@ -231,8 +231,7 @@ public final class TenantCommands {
         for (Survey.Claim claim : survey.claims(request.getName())) {
             if (claim.hasTheData()
                     || survey.failures().containsKey(claim.tenant().getOtherCluster())) {
-                String where =
-                        claim.hasTheData() ? claim.cluster() : claim.tenant().getOtherCluster();
+                var where = claim.hasTheData() ? claim.cluster() : claim.tenant().getOtherCluster();
                 throw new ToolFailure(
                         "name: the tenant %s exists already, in the cluster %s"
                                 .formatted(request.getName(), where));
@@ -352,8 +351,7 @@ public final class TenantCommands {
         Home home = home(call, choice);
         boolean renames = settings.hasHosts() && home.addresses() != null;
         List<String> before = renames ? hosts(get(call, home).getTenant()) : List.of();
-        TenantResponse changed =
-                send(home.options(), tenants -> tenants.setTenant(request.build()));
+        var changed = send(home.options(), tenants -> tenants.setTenant(request.build()));
         if (renames) {
             home.rename(request.getName(), before, hosts(changed.getTenant()));
         }
@@ -394,8 +392,7 @@ public final class TenantCommands {
         List<TenantInfo> sorted = all.getTenantsList().stream().sorted(order).toList();
         warn(call, all, "");
         if (Form.of(call.arguments()) == Form.json) {
-            ListTenantsResponse listing =
-                    all.toBuilder().clearTenants().addAllTenants(sorted).build();
+            var listing = all.toBuilder().clearTenants().addAllTenants(sorted).build();
             call.console().print(JsonText.line(TenantJson.TenantList.of(listing)));
         } else {
             call.console()
@@ -422,8 +419,7 @@ public final class TenantCommands {
     private static int remove(Invocation call) {
         String named = call.arguments().text(CLUSTER.name());
         String name = call.arguments().word(0);
-        Home home =
-                home(call, survey -> named.isEmpty() ? survey.removable(name).cluster() : named);
+        var home = home(call, survey -> named.isEmpty() ? survey.removable(name).cluster() : named);
         TenantInfo tenant = get(call, home).getTenant();
         if (!TenantPhase.of(tenant).isRemovable()) {
             throw new ToolFailure(TenantNames.moving(tenant.getName()));

@@ -45,8 +45,7 @@ final class TenantFlags {
         String replaces = withDefaults ? "" : " They replace the present ones; \"\" removes all.";
         flags.add(
                 Flag.of(Flag.Kind.LIST, "host", "Host names that lead to the tenant." + replaces));
-        String help =
-                "PEM files of the authorities whose client certificates it admits." + replaces;
+        var help = "PEM files of the authorities whose client certificates it admits." + replaces;
         flags.add(Flag.of(Flag.Kind.LIST, "authority", help));
         flags.add(
                 Flag.of(

@@ -79,8 +79,7 @@ public final class AgentObserver {
         // Rounded down, because a restore rejects a time after the newest point.
         long second = (long) Double.parseDouble(metric.get().group(1));
         String advice = "; see kubectl logs " + agent;
-        Response ready =
-                pod.flatMap(running -> get(running, "/readyz")).orElse(new Response(false, ""));
+        var ready = pod.flatMap(running -> get(running, "/readyz")).orElse(new Response(false, ""));
         Matcher trouble = TROUBLE.matcher(ready.text());
         String until = second == 0 ? null : Instant.ofEpochSecond(second).toString();
         var status = new ContinuousStatus(location, until, known(cluster, location).verification());

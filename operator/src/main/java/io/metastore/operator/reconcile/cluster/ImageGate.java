@@ -49,8 +49,7 @@ final class ImageGate {
         if (level == 0 || anyHas(capable, template)) {
             return accepted;
         }
-        String present =
-                remembered(cluster, level).or(() -> running(fleet, capable)).orElse(wanted);
+        var present = remembered(cluster, level).or(() -> running(fleet, capable)).orElse(wanted);
         if (present.equals(wanted)) {
             return accepted;
         }

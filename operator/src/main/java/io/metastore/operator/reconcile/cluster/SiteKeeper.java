@@ -44,8 +44,7 @@ public class SiteKeeper {
 
     SiteState keep(MetaStoreCluster cluster, Observation observation) {
         TenantNumbers tenants = modes.count(cluster, observation);
-        SiteState state =
-                standby(cluster, observation, tenants).with(Repairs.of(cluster, observation));
+        var state = standby(cluster, observation, tenants).with(Repairs.of(cluster, observation));
         if (tenants != null) {
             state = state.with(TenantModes.finding(tenants, state.isPrimary()));
         }
@@ -62,8 +61,7 @@ public class SiteKeeper {
                         .leader()
                         .filter(leader -> observation.entries().isPresent())
                         .flatMap(leader -> calls.mode(observation.leaderAddress()));
-        Optional<StandbyStatus> before =
-                Optional.ofNullable(cluster.getStatus()).map(ClusterStatus::standby);
+        var before = Optional.ofNullable(cluster.getStatus()).map(ClusterStatus::standby);
         Mode mode =
                 report.map(ModeReport::mode).or(() -> before.map(StandbyStatus::mode)).orElse(null);
         boolean shown =

@@ -233,8 +233,7 @@ public final class TenantPass {
     }
 
     private MetaStoreCluster allowedCluster() {
-        MetaStoreCluster cluster =
-                keeper.cluster(tenant, progress.holder()).orElseThrow(this::noCluster);
+        var cluster = keeper.cluster(tenant, progress.holder()).orElseThrow(this::noCluster);
         if (!TenantKeeper.allows(cluster, tenant)) {
             if (name != null) {
                 keeper.end(cluster, tenant);

@@ -27,8 +27,7 @@ public final class BackupExportCommand {
     private BackupExportCommand() {}
 
     public static Command command() {
-        String summary =
-                "Prints the keys with a prefix from a continuous backup, as lines of JSON.";
+        var summary = "Prints the keys with a prefix from a continuous backup, as lines of JSON.";
         return Command.of("export", "[location] [prefix]", summary, BackupExportCommand::run)
                 .explained(
                         LocationOptions.DESCRIPTION

@@ -36,7 +36,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -149,8 +148,7 @@ public final class BackupVerifyCommand {
             SortedMap<String, TenantLocations.State> tenants,
             List<String> problems)
             throws IOException {
-        Set<String> omitted =
-                Maps.filterValues(tenants, TenantLocations.State.OMITTED::equals).keySet();
+        var omitted = Maps.filterValues(tenants, TenantLocations.State.OMITTED::equals).keySet();
         if (!omitted.isEmpty()) {
             String warning = "warning: the agent runs with --no-all-tenants, and leaves out ";
             context.console().error(warning + TenantNames.some(omitted));

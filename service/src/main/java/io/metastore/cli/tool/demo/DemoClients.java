@@ -41,8 +41,7 @@ final class DemoClients {
             String[] words = setting.split(" ", -1);
             send(port, "default", "PUT /kv//config/" + words[0], words[1]);
         }
-        String deleted =
-                send(port, "default", "DELETE /api/v1/keys?prefix=/config/&expected=3", "");
+        var deleted = send(port, "default", "DELETE /api/v1/keys?prefix=/config/&expected=3", "");
         for (int number = 0; number < PODS; number++) {
             putPod(port, number);
         }
@@ -106,8 +105,7 @@ final class DemoClients {
                         .method(words[0], HttpRequest.BodyPublishers.ofString(body))
                         .headers("Metastore-Tenant", tenant, "Content-Type", "application/json")
                         .timeout(Duration.ofSeconds(30));
-        HttpResponse<String> response =
-                http.send(call.build(), HttpResponse.BodyHandlers.ofString());
+        var response = http.send(call.build(), HttpResponse.BodyHandlers.ofString());
         if (response.statusCode() >= HttpURLConnection.HTTP_MULT_CHOICE) {
             throw new IOException(request + ": " + response.body());
         }

@@ -75,8 +75,7 @@ final class ContinuousRestore {
         try (var shown = new ReplayProgress(context)) {
             RestoredDirectory.Source source =
                     room -> (engine, options) -> all.load(engine, options, room, shown.watchers());
-            RestoredState restored =
-                    fresh.create(source, new RestoreOptions(false, bump), disableAuth);
+            var restored = fresh.create(source, new RestoreOptions(false, bump), disableAuth);
             shown.clear();
             all.warnings().forEach(lack -> wanted.warn(lack, context.console()));
             return restored;

@@ -317,8 +317,7 @@ public final class TenantRestoreCommand {
                     failure);
         }
         if (now.getTenant().getClusterId() != copy.getClusterId()) {
-            String state =
-                    now.getTenant().getAwaitsData() ? "still awaits its data" : "is unchanged";
+            var state = now.getTenant().getAwaitsData() ? "still awaits its data" : "is unchanged";
             throw new ToolFailure(
                     "%s. The tenant %s %s".formatted(failure.getMessage(), name, state), failure);
         }

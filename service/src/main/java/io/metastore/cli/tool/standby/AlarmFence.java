@@ -291,8 +291,7 @@ final class AlarmFence implements Fence {
     /** Returns whether the feed is still open. It ends when its member stops. */
     private boolean copyAgain(LastChanges copy, boolean copying, List<Probe> probes)
             throws FeedBreak, IOException {
-        List<Endpoint> running =
-                probes.stream().filter(Probe::isRunning).map(Probe::endpoint).toList();
+        var running = probes.stream().filter(Probe::isRunning).map(Probe::endpoint).toList();
         if (running.isEmpty() || hasLostMajority(probes)) {
             return false;
         }

@@ -103,8 +103,7 @@ public final class DrainCommand {
             return Optional.empty();
         }
         String begun = owner.is(TenantPhase.ARRIVED) ? "" : survey.target(owner);
-        String to =
-                begun.isEmpty() ? survey.emptiest(other -> isOpen(pool, other, cluster)) : begun;
+        var to = begun.isEmpty() ? survey.emptiest(other -> isOpen(pool, other, cluster)) : begun;
         return Optional.of(MoveCommand.text(moves.move(name, to), to));
     }
 }
