@@ -8,7 +8,10 @@ import org.rocksdb.RateLimiter;
 /** The options of the database. ADR 0008 has the reasons and the measurements. */
 final class DatabaseOptions implements AutoCloseable {
     private static final long SYNC_BYTES = 1024 * 1024;
-    private static final int BACKGROUND_JOBS = 2;
+
+    /** One flush, and one merge; up to three when files pile up, as they do behind a long merge. */
+    private static final int BACKGROUND_JOBS = 4;
+
     private static final long INFO_FILES_MAX = 4;
     private static final long INFO_FILE_BYTES_MAX = 4L * 1024 * 1024;
 
