@@ -9,11 +9,12 @@ import argparse
 import contextlib
 import ctypes
 import fcntl
+import heapq
 import os
 import platform
+import select
 import signal
 import struct
-import threading
 import time
 from pathlib import Path
 
@@ -24,8 +25,7 @@ SET_MODE_FILTER, NEW_LISTENER, WAIT_KILLABLE_RECV = 1, 8, 32
 LOAD_NUMBER, JUMP_IF_EQUAL, RETURN = 0x20, 0x15, 0x06
 ALLOW, NOTIFY, CONTINUE = 0x7FFF0000, 0x7FC00000, 1
 RECEIVE, SEND, NOTIFICATION_BYTES = 0xC0502100, 0xC0182101, 80
-# As many calls can wait at once.
-THREADS = 32
+REREAD_SECONDS = 0.02
 
 libc = ctypes.CDLL(None, use_errno=True)
 
@@ -43,20 +43,30 @@ def listen(seccomp: int, calls: list[int]) -> int:
     return listener
 
 
-def delay(listener: int, delays: Path, read: int, tally: int, ends: dict[tuple[int, int], int]) -> None:
-    """`ends` has where the last read of each thread and file has ended."""
+def delay(listener: int, delays: Path, read: int, tally: int) -> None:
+    """One thread serves all calls, because it shares the cores with the program."""
+    waiting: list[tuple[float, int]] = []
+    # Where the last read of each thread and file has ended.
+    ends: dict[tuple[int, int], int] = {}
+    millis, reread = [0.0], 0.0
     while True:
-        notification = bytearray(NOTIFICATION_BYTES)
         # The caller may have been killed meanwhile.
         with contextlib.suppress(FileNotFoundError):
-            fcntl.ioctl(listener, RECEIVE, notification)
-            number, thread, _, call, _, _, file, _, count, offset = struct.unpack_from("QIIiIQQQQQ", notification)
-            if call != read or ends.get((thread, file)) != offset:
-                time.sleep(float(delays.read_text().split()[call == read]) / 1000)
-            ends[thread, file] = offset + count
-            fcntl.ioctl(listener, SEND, struct.pack("QqiI", number, 0, 0, CONTINUE))
-            if call != read:
-                os.write(tally, b".")
+            if waiting and waiting[0][0] <= time.monotonic():
+                fcntl.ioctl(listener, SEND, struct.pack("QqiI", heapq.heappop(waiting)[1], 0, 0, CONTINUE))
+            elif select.select([listener], [], [], max(0, waiting[0][0] - time.monotonic()) if waiting else None)[0]:
+                notification = bytearray(NOTIFICATION_BYTES)
+                fcntl.ioctl(listener, RECEIVE, notification)
+                number, thread, _, call, _, _, file, _, count, offset = struct.unpack_from("QIIiIQQQQQ", notification)
+                now = time.monotonic()
+                if now > reread:
+                    millis, reread = [float(word) for word in delays.read_text().split()], now + REREAD_SECONDS
+                if call == read:
+                    heapq.heappush(waiting, (now + (0 if ends.get((thread, file)) == offset else millis[1] / 1000), number))
+                    ends[thread, file] = offset + count
+                else:
+                    heapq.heappush(waiting, (now + millis[0] / 1000, number))
+                    os.write(tally, b".")
 
 
 def main() -> None:
@@ -75,9 +85,7 @@ def main() -> None:
         os.execvp(options.program[0], options.program)
     libc.prctl(SET_PDEATHSIG, signal.SIGKILL, 0, 0, 0)
     libc.prctl(SET_TIMERSLACK, 1, 0, 0, 0)
-    ends: dict[tuple[int, int], int] = {}
-    for _ in range(THREADS):
-        threading.Thread(target=delay, args=[listener, options.delays, read, tally, ends]).start()
+    delay(listener, options.delays, read, tally)
 
 
 if __name__ == "__main__":
