@@ -62,7 +62,7 @@ public final class RealLives {
                     "writes torn");
 
     private static final int MANY = 100;
-    private static final long LIFE_MILLIS_MAX = 600_000;
+    private static final int LIFE_SECONDS_MAX = 600;
 
     private final Path directory = Path.of(System.getProperty("lives.directory"));
     private final int times = Integer.getInteger("lives.times", 1);
@@ -147,19 +147,27 @@ public final class RealLives {
         }
     }
 
-    /** A step never ends if it waits for something that is not simulated. */
+    /**
+     * A step never ends if it waits for something that is not simulated. The seconds are counted,
+     * so that the process may be suspended.
+     */
     private TimerTask limit(long seed) {
         Thread carrier = Thread.currentThread();
         var limit =
                 new TimerTask() {
+                    private int seconds;
+
                     @Override
                     public void run() {
+                        if (++seconds < LIFE_SECONDS_MAX) {
+                            return;
+                        }
                         System.out.println(List.of(carrier.getStackTrace()));
                         System.out.println("seed " + seed + " hangs. " + repeat(seed));
                         Runtime.getRuntime().halt(1);
                     }
                 };
-        watchdog.schedule(limit, LIFE_MILLIS_MAX);
+        watchdog.schedule(limit, 1000, 1000);
         return limit;
     }
 

@@ -30,6 +30,12 @@ public final class SystemCalls {
         return Jvm.current() == null ? 0 : Jvm.current().machine.wallMillis().getAsLong();
     }
 
+    /** Budgets follow the heap, and a life must not depend on that of the simulation. */
+    @Replaces("java/lang/Runtime.maxMemory")
+    public static long maxMemory(Runtime unused) {
+        return 1 << 30;
+    }
+
     @Replaces("java/util/concurrent/ThreadLocalRandom.nextInt")
     public static int nextInt(ThreadLocalRandom unused, int origin, int bound) {
         return SimulatedThread.random().nextInt(origin, bound);
