@@ -38,7 +38,7 @@ from report import Report
 
 REPOSITORY = Path(__file__).resolve().parents[4]
 PRODUCTS = ["etcd", "memory", "rocksdb"]
-# The most is needed by a restore, which runs without the store.
+# The most is needed by a restore, which runs without the store. That of RocksDB keeps the files in which it has sorted the rows.
 DISK_FACTOR = 3
 
 
@@ -149,7 +149,7 @@ def smoke(setup: Setup, report: Report) -> None:
 
 def measure(setup: Setup, report: Report, options: argparse.Namespace) -> None:
     products, parts = choose(options)
-    factor = DISK_FACTOR if "backup" in parts else DISK_FACTOR - 1
+    factor = DISK_FACTOR if "backup" in parts and products != ["rocksdb"] else DISK_FACTOR - 1
     if options.size and shutil.disk_usage(setup.scratch).free < factor * options.size:
         raise Failure(f"{setup.scratch.parent} needs room for {factor} times --size; TMPDIR chooses another place")
     if products != ["etcd"]:
