@@ -9,7 +9,10 @@ import io.metastore.raft.GroupChange;
 import io.metastore.raft.GroupConfiguration;
 import io.metastore.raft.Peer;
 import io.metastore.raft.Role;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -124,6 +127,38 @@ final class GroupChangesTest {
             two.restart();
 
             Eventually.until("a leader", () -> one.leads() || two.leads());
+        }
+    }
+
+    @Test
+    void a_line_in_the_peers_file_introduces_a_voter_that_nobody_else_is_left_to_name()
+            throws IOException {
+        List<Peer> peers = TestGroup.peers(4);
+        List<Peer> founders = peers.subList(0, 3);
+        Peer fourth = peers.get(3);
+        try (var one = impatient(TestMember.config(peers.get(0), founders, at(1)));
+                var two = impatient(TestMember.config(peers.get(1), founders, at(2)));
+                var away = impatient(TestMember.config(peers.get(2), founders, at(3)));
+                var added = impatient(TestMember.config(fourth, List.of(), peers, at(4)))) {
+            List<TestMember> old = List.of(one.start(), two.start());
+            away.start().close();
+            old.forEach(member -> member.consensus().reachAt(List.of(fourth)));
+            added.start();
+            TestMember leader = TestGroup.leaderOf(old);
+            change(leader, GroupChange.Kind.ADD_VOTER, 4);
+            TestMember removed = leader == one ? two : one;
+            change(leader, GroupChange.Kind.REMOVE_VOTER, removed.id());
+            old.forEach(TestMember::close);
+
+            Files.writeString(
+                    at(3).resolve("peers"),
+                    "%016x %d %s%n".formatted(4, fourth.port(), fourth.host()),
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND);
+            away.restart();
+
+            Eventually.until("a leader", added::leads);
+            added.commit("a");
         }
     }
 
