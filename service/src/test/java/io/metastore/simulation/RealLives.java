@@ -35,11 +35,17 @@ public final class RealLives {
                     plan(3, 5, 150, StandbySite::new, 0),
                     MEMBERS,
                     FAULTS.withFeatures(),
-                    MEMBERS.withFeatures());
+                    MEMBERS.withFeatures(),
+                    new Plan(3, 5, 300, 18_000, Repair::drawn),
+                    plan(3, 5, 150, LateHandOvers::new, 0));
 
-    /** The seeds of the gate. Those that have found a fault follow the first line. */
+    /** Seeds below 1,000 choose among the first plans, so that the kept ones keep their lives. */
+    private static final int FIRST_PLANS = 8;
+
+    /** The seeds of the gate. Those with a comment have found a fault. */
     private static final long[] FIXED = {
-        3, 1, 6, 10, 17, 13, // A removed member runs on if it does not know the leader.
+        3, 1, 6, 10, 17, 1008, 1029, // With a lease, the last one has a stale read.
+        13, // A removed member runs on if it does not know the leader.
         249, // A voter with an empty log refuses each pre-vote.
         345, // An only voter that steps down while it adds a second one calls no election.
     };
@@ -92,9 +98,7 @@ public final class RealLives {
         logToTrace();
         var lives = new RealLives();
         if (arguments.length == 0) {
-            Result first = lives.live(FIXED[0]);
             lives.run(FIXED, true);
-            lives.requireSame(FIXED[0], first, 1);
         } else {
             long first = Long.parseLong(arguments[0]);
             long count = arguments.length > 1 ? Long.parseLong(arguments[1]) : 1;
@@ -106,7 +110,7 @@ public final class RealLives {
         for (long seed : seeds) {
             try {
                 Result result = live(seed);
-                requireSame(seed, result, times - 1);
+                requireSame(seed, result, Math.max(times - 1, seed == FIXED[0] ? 1 : 0));
                 result.counts().forEach((what, count) -> totals.merge(what, count, Long::sum));
                 System.out.printf(
                         "seed %d: %d steps, %d entries, %d answers, digest %016x%n",
@@ -115,13 +119,14 @@ public final class RealLives {
                 report(seed, failure);
                 if (Workaround.out() != null) {
                     System.out.println(
-                            "The simulation misses " + Workaround.out() + ", as it should.");
+                            "So " + Workaround.out() + " is needed, if this seed passes with it.");
                     return;
                 }
             }
         }
         System.out.println(totals);
-        Acknowledged.require(Workaround.out() == null, "no seed misses %s", Workaround.out());
+        Acknowledged.require(
+                Workaround.out() == null, "no seed fails without %s", Workaround.out());
         Acknowledged.require(failures == 0, "%d of %d seeds fail", failures, seeds.length);
         for (String what : EXERCISED) {
             Acknowledged.require(!enough || totals.containsKey(what), "no life had: %s", what);
@@ -133,7 +138,9 @@ public final class RealLives {
             Result again = live(seed);
             if (!again.equals(first)) {
                 throw new SimulationFailure(
-                        "seed %d gives %s and then %s".formatted(seed, first, again), null);
+                        "seed %d gives %s and then %s; set TIMES to repeat it"
+                                .formatted(seed, first, again),
+                        null);
             }
         }
     }
@@ -141,7 +148,8 @@ public final class RealLives {
     private Result live(long seed) throws IOException {
         TimerTask limit = limit(seed);
         try (var hosts = new RealHosts(directory)) {
-            return Simulation.run(seed, PLANS.get((int) (seed % PLANS.size())), hosts, trace);
+            int plans = seed < 1000 ? FIRST_PLANS : PLANS.size();
+            return Simulation.run(seed, PLANS.get((int) (seed % plans)), hosts, trace);
         } finally {
             limit.cancel();
         }

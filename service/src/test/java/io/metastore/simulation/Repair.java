@@ -8,12 +8,15 @@ import io.metastore.node.Node;
 import io.metastore.peer.RepairRequest;
 import io.metastore.peer.RepairResponse;
 import io.metastore.peer.RepairResponse.Verdict;
+import io.metastore.raft.Consensus;
 import io.metastore.raft.GroupConfiguration;
 import io.metastore.simulation.process.Lane;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -62,10 +65,30 @@ final class Repair implements Script {
     private boolean crashed;
     private boolean responseLost;
 
+    /** The real consensus answers later, so this has its last answer. */
+    private Optional<Set<Long>> realVoters = Optional.empty();
+
+    private boolean askingVoters;
+
     Repair(Cluster cluster, Scene scene) {
         this.cluster = cluster;
         this.scene = scene;
         this.lane = cluster.scheduler().lane(cluster.world(), "script");
+    }
+
+    /** A repair whose scene the seed chooses. */
+    static Repair drawn(Cluster cluster) {
+        SplittableRandom random = cluster.scheduler().lane(cluster.world(), "scene").random();
+        return new Repair(
+                cluster,
+                new Scene(
+                        any(Damage.values(), random),
+                        any(Step.values(), random),
+                        any(Crash.values(), random)));
+    }
+
+    private static <T> T any(T[] all, SplittableRandom random) {
+        return all[random.nextInt(all.length)];
     }
 
     @Override
@@ -126,14 +149,29 @@ final class Repair implements Script {
         };
     }
 
-    private static Optional<Set<Long>> voters(SimulatedMember leader) {
-        return leader.consensus()
+    private Optional<Set<Long>> voters(SimulatedMember leader) {
+        if (!(leader.host() instanceof RealHost host)) {
+            return voters(leader.consensus()).toCompletableFuture().join();
+        }
+        if (!askingVoters) {
+            askingVoters = true;
+            leader.thread("check")
+                    .execute(() -> voters(host.consensus()).thenAccept(this::answeredVoters));
+        }
+        return realVoters;
+    }
+
+    private static CompletionStage<Optional<Set<Long>>> voters(Consensus consensus) {
+        return consensus
                 .configuration()
                 .handle(
                         (group, failure) ->
-                                Optional.ofNullable(group).map(GroupConfiguration::voters))
-                .toCompletableFuture()
-                .join();
+                                Optional.ofNullable(group).map(GroupConfiguration::voters));
+    }
+
+    private void answeredVoters(Optional<Set<Long>> voters) {
+        realVoters = voters;
+        askingVoters = false;
     }
 
     private void ask() {
@@ -192,6 +230,9 @@ final class Repair implements Script {
         SimulatedMember leader = leader().orElseThrow();
         Set<Long> all =
                 cluster.members().stream().map(SimulatedMember::id).collect(Collectors.toSet());
+        askingVoters = false;
+        voters(leader);
+        cluster.scheduler().runFor(ASK_MILLIS);
         require(
                 voters(leader).equals(Optional.of(all)),
                 "%s: voters are %s",

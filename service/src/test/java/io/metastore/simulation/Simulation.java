@@ -163,10 +163,13 @@ final class Simulation {
         }
         script.stop();
         int answersBefore = answers();
+        long entriesBefore = cluster.order().index();
         scheduler.runFor(HEALING_MILLIS);
         clients.forEach(Client::stop);
         scheduler.runFor(SETTLING_MILLIS);
         Acknowledged.require(answers() > answersBefore, "no answers after the faults");
+        Acknowledged.require(
+                cluster.order().index() > entriesBefore, "no entries after the faults");
         checkSettled(cluster);
         script.check();
         told.forEach(Acknowledged::checkRefused);

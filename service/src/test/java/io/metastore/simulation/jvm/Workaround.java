@@ -10,7 +10,7 @@ import org.objectweb.asm.tree.MethodNode;
 
 /**
  * A workaround of docs/developing/upstream.md that can be taken out, to see that the simulation
- * misses it. In its class, the calls of one method then return true or 1.
+ * then fails. In its class, the calls of one method then return true or 1.
  */
 public enum Workaround {
     VOTE_CHECKSUM("storage/Vote", "checksum"),
