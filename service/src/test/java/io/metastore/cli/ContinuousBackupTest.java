@@ -303,6 +303,12 @@ class ContinuousBackupTest {
                     .as("%s", out)
                     .isZero();
             assertThat(out.toString(UTF_8)).contains("where its timeline begins");
+
+            Path empty = place().resolveSibling("empty");
+            Location.create(new DirectoryShelf(empty), null);
+            assertThat(commands.run(List.of("undo", "k", "-y", "--rev=8", "--backup=" + empty)))
+                    .isOne();
+            assertThat(out.toString(UTF_8)).contains("there is no base yet");
         }
     }
 

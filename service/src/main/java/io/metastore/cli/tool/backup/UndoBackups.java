@@ -29,6 +29,7 @@ import io.metastore.text.Times;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 
@@ -155,7 +156,8 @@ public final class UndoBackups implements Backups {
     /** A restored cluster has a new ID, but its agent goes on in the same location. */
     private static void requireOwn(Invocation call, Catalog catalog) {
         boolean meant = call.arguments().isOn("other-cluster") || call.arguments().isOn("dry-run");
-        if (!meant && catalog.chapters().stream().noneMatch(isOwn(call))) {
+        List<SegmentHeader> chapters = catalog.chapters();
+        if (!meant && !chapters.isEmpty() && chapters.stream().noneMatch(isOwn(call))) {
             throw new CommandFailure(
                     "nothing was changed, because the backup is of another cluster or tenant; check --backup, --endpoints and --tenant, or add --other-cluster");
         }
