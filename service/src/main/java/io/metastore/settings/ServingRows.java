@@ -30,7 +30,7 @@ final class ServingRows {
             # SHORT_FORMS
             storage|choice memory/rocksdb|memory|EFFECTIVE|Storage engine: memory keeps the data in memory, rocksdb on disk. It can change between starts and differ between members.
             rocksdb-memory-bytes|int 0|0|EFFECTIVE|Memory for RocksDB's caches and write buffers, at least 64 MiB; 0 means a quarter of the machine's memory. From 512 MiB on, RocksDB uses about 1.5 more bytes per key.
-            catch-up-log-bytes|int 0|8589934592|EFFECTIVE|Bytes by which a leader with --storage rocksdb lets its log grow for a member that is away, so that it needs no copy of the data. It keeps none with 0, or with a snapshot-count below 10000.
+            catch-up-log-bytes|int 0|8589934592|EFFECTIVE|Bytes by which a leader with --storage rocksdb lets its log grow for a member that is away, so that it needs no copy of the data; for at most 10 minutes, and while the disk has room. It keeps none with 0, or with a snapshot-count below 10000.
             read-mode|choice index/lease|index|EFFECTIVE|How the leader confirms its leadership before a linearizable read: index asks a majority, lease relies on the clocks of the members.
             override-file|path||EFFECTIVE|YAML file with reloadable settings, which override all other sources. The member reloads by itself when the file changes. A missing file counts as empty.
             leader-priority|int 0 1000000|1|RELOADABLE|The leader hands over to a voter with a higher number that has kept up for 30 s. Use 0 for a member that should not lead; it still can if it is needed.

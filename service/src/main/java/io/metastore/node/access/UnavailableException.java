@@ -13,7 +13,7 @@ public final class UnavailableException extends RuntimeException {
     public enum Reason {
         RECOVERING(
                 "this member has started and waits for a majority of the cluster;"
-                        + " start the other members, which its log names, or wait while it receives a snapshot"),
+                        + " start the other members, which its log names, or wait while it catches up with them"),
         CORRUPT("the alarm CORRUPT names this member, so it serves no data; use another member"),
         STUCK("this member is stuck; use another member");
 

@@ -41,7 +41,7 @@ final class ConfigurationPage {
             | Text, path, choice | As written: `01`, `no` and `2026-12-25` stay these texts. `null` and `~` mean not set, unless they are in quotes |
             | List | Text with commas, or a list of YAML |
             | True or false | Also `yes`, `no`, `on` and `off` |
-            | Whole number | Also `1_000`, `0x10` and `8.589934592e+09`. A leading zero means octal, as in etcd |
+            | Whole number | Also `1_000`, `0x10` and `8.589934592e+09`; for a setting that ends in `-bytes`, also `8GiB` or `1.5GB`. A leading zero means octal, as in etcd |
             | Duration | With a unit, such as `30s`. A number alone is nanoseconds, as in etcd. MetaStore's own settings reject such a number from 1 to 999999, because `shutdown-timeout: 30` is not meant as 30 nanoseconds |
 
             ## Change settings without a restart
