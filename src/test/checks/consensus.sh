@@ -1,18 +1,21 @@
 #!/usr/bin/env bash
 # Simulates clusters with the real consensus code (src/test/README.md). Needs Java 25, and the compiled tests.
 #
-# usage: consensus.sh [FIRST_SEED [COUNT]]     without arguments, the fixed seeds
+# usage: consensus.sh [FIRST_SEED [COUNT]]     whole numbers; without them, the fixed seeds
 #
 #   TRACE=1        prints what happens, with the log messages of all members
 #   TIMES=N        runs each seed N times, and fails unless all runs are the same
-#   WITHOUT=NAME   takes out a workaround that Workaround.java names, and fails unless a seed then does
+#   WITHOUT=NAME   takes out one of these workarounds, and exits with 0 if a seed then fails:
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../../.."
 # shellcheck source=/dev/null
 source .ci/common.sh
 
-[[ $* =~ ^([0-9]{1,18}( [1-9][0-9]{0,6})?)?$ && ${TIMES:-1} =~ ^[1-9][0-9]{0,6}$ ]] ||
-  { echo "usage: [TRACE=1] [TIMES=N] [WITHOUT=NAME] consensus.sh [FIRST_SEED [COUNT]]" >&2; exit 2; }
+workarounds=$(sed -n 's/^    \([A-Z_]*\)(.*/\1/p' service/src/test/java/io/metastore/simulation/jvm/Workaround.java | paste -sd' ')
+help() { sed -n '2,8s/^# \?//p' src/test/checks/consensus.sh; echo "                 $workarounds"; }
+[[ $* != --help ]] || { help; exit; }
+[[ $* =~ ^([0-9]{1,18}( [1-9][0-9]{0,6})?)?$ && ${TIMES:-1} =~ ^[1-9][0-9]{0,6}$ && "  $workarounds " == *" ${WITHOUT:-} "* ]] ||
+  { help >&2; exit 2; }
 
 java25=$(java_25)
 [[ -f service/target/test.cp ]] || { echo "nothing is built yet: ./mvnw verify -DskipTests" >&2; exit 1; }

@@ -118,8 +118,7 @@ public final class RealLives {
             } catch (SimulationFailure failure) {
                 report(seed, failure);
                 if (Workaround.out() != null) {
-                    System.out.println(
-                            "So " + Workaround.out() + " is needed, if this seed passes with it.");
+                    System.out.println("A failure is expected without " + Workaround.out() + ".");
                     return;
                 }
             }
