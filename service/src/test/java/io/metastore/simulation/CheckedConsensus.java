@@ -23,6 +23,7 @@ record CheckedConsensus(Consensus real, long self, Promises promises) implements
     @Override
     public void start(StateMachine machine, PeerHandler handler) {
         long lastTerm = promises.term(self);
+        promises.starting(self);
         real.start(new CheckedMachine(machine), handler);
         promises.started(self, real.status().term(), lastTerm);
     }
@@ -47,8 +48,18 @@ record CheckedConsensus(Consensus real, long self, Promises promises) implements
     public CompletionStage<Long> readBarrier() {
         long applied = promises.applied();
         CompletionStage<Long> point = real.readBarrier();
-        point.thenAccept(index -> promises.readPoint(index, applied));
+        point.thenAccept(index -> promises.readPoint(readable(index, applied), applied));
         return point;
+    }
+
+    /**
+     * A member that is alone does not wait for the entries that it is applying, since nobody else
+     * has them.
+     */
+    private long readable(long index, long applied) {
+        return index < applied && real.answersAlone()
+                ? Math.max(index, promises.given(self))
+                : index;
     }
 
     @Override
@@ -130,7 +141,7 @@ record CheckedConsensus(Consensus real, long self, Promises promises) implements
 
         @Override
         public void apply(long index, long term, byte[] entry) {
-            promises.applying(index, term, entry);
+            promises.applying(self, index, term, entry);
             machine.apply(index, term, entry);
         }
 

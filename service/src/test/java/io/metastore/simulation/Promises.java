@@ -15,6 +15,7 @@ final class Promises {
     private final CommitOrder order;
     private final Map<Long, Long> leaders = new HashMap<>();
     private final Map<Long, Long> terms = new HashMap<>();
+    private final Map<Long, Long> given = new HashMap<>();
 
     /** How much more often an entry was proposed than it was refused or committed. */
     private final Map<ByteString, Integer> undecided = new HashMap<>();
@@ -35,7 +36,8 @@ final class Promises {
                 "an entry was refused and committed");
     }
 
-    void applying(long index, long term, byte[] entry) {
+    void applying(long member, long index, long term, byte[] entry) {
+        given.put(member, index);
         if (index > order.index()) {
             decided(ByteString.copyFrom(entry));
         }
@@ -49,6 +51,11 @@ final class Promises {
     /** The last entry that any member has applied. */
     long applied() {
         return order.index();
+    }
+
+    /** The last entry that a member has begun to apply. */
+    long given(long member) {
+        return given.getOrDefault(member, 0L);
     }
 
     void readPoint(long index, long appliedBefore) {
@@ -68,6 +75,10 @@ final class Promises {
                 scheduler.count("elections");
             }
         }
+    }
+
+    void starting(long member) {
+        given.remove(member);
     }
 
     /** The highest term that the member has told of. */
