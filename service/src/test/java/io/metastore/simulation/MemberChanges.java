@@ -6,7 +6,9 @@ import io.metastore.api.etcdserverpb.MemberPromoteRequest;
 import io.metastore.api.etcdserverpb.MemberRemoveRequest;
 import io.metastore.node.access.Caller;
 import io.metastore.node.membership.ClusterService;
+import io.metastore.raft.Consensus;
 import io.metastore.raft.GroupConfiguration;
+import io.metastore.raft.Peer;
 import io.metastore.simulation.process.Lane;
 import java.util.HashSet;
 import java.util.List;
@@ -89,6 +91,24 @@ final class MemberChanges implements Script {
             }
         }
         cluster.members().stream().filter(SimulatedMember::isRetired).forEach(cluster::remove);
+        if (stopped) {
+            cluster.serving(0).stream()
+                    .filter(this::knowsNobodyLeft)
+                    .forEach(member -> introduce(member, listed));
+        }
+    }
+
+    private boolean knowsNobodyLeft(SimulatedMember member) {
+        Set<Long> others = ids(other -> other.getID() != member.id());
+        return member.isListed() && !others.isEmpty() && member.known().noneMatch(others::contains);
+    }
+
+    /** Stands for the line in the file peers that docs/running/members.md asks for. */
+    private void introduce(SimulatedMember member, List<Member> listed) {
+        cluster.scheduler().count("introductions");
+        Consensus consensus = ((RealHost) member.host()).consensus();
+        member.thread("administrator")
+                .execute(() -> consensus.reachAt(listed.stream().map(Peer::of).toList()));
     }
 
     private void change() {

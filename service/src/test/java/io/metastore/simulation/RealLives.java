@@ -48,6 +48,7 @@ public final class RealLives {
         13, // A removed member runs on if it does not know the leader.
         249, // A voter with an empty log refuses each pre-vote.
         345, // An only voter that steps down while it adds a second one calls no election.
+        590966031, // A new leader sends entries that a snapshot has just replaced.
     };
 
     /** What the fixed seeds, or many others, must have gone through together. */

@@ -41,6 +41,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One member of a simulated cluster through all its runs: a real node on simulated ground. */
@@ -335,6 +336,12 @@ final class SimulatedMember {
         disconnect();
         cluster.ended(this);
         host.ended();
+    }
+
+    /** The members that it has met when it joined, or that its state lists. */
+    Stream<Long> known() {
+        return Stream.concat(joined.stream(), node().cluster().members().stream())
+                .map(Member::getID);
     }
 
     /** Whether the committed member list has it. */

@@ -136,6 +136,7 @@ final class RunningNode implements AutoCloseable {
         new RaftHandlers(
                         node,
                         driver.appliedIndex()::await,
+                        driver::loaded,
                         voteFile::getTerm,
                         this::refusal,
                         network.threads(),

@@ -44,6 +44,7 @@ final class StateMachineDriver extends StateMachineAdapter {
     private volatile long leadingTerm;
     private volatile boolean hasLed;
     private volatile boolean opened;
+    private volatile SnapshotMeta loaded = SnapshotMeta.getDefaultInstance();
 
     /**
      * @param halt stops the library after a failure of our state machine
@@ -73,6 +74,10 @@ final class StateMachineDriver extends StateMachineAdapter {
 
     AppliedIndex appliedIndex() {
         return appliedIndex;
+    }
+
+    SnapshotMeta loaded() {
+        return loaded;
     }
 
     Operations operations() {
@@ -189,9 +194,9 @@ final class StateMachineDriver extends StateMachineAdapter {
     @Override
     public boolean onSnapshotLoad(SnapshotReader reader) {
         try {
-            SnapshotMeta position = SnapshotFiles.open(reader);
+            loaded = SnapshotFiles.open(reader);
             machine.loadSnapshot(SnapshotFiles.state(reader));
-            appliedIndex.snapshotLoaded(position.getLastIncludedIndex());
+            appliedIndex.snapshotLoaded(loaded.getLastIncludedIndex());
             if (opened) {
                 // The library closes only the reader from its own start. A reader that stays open
                 // keeps the snapshot's files until the process ends, however many snapshots follow.

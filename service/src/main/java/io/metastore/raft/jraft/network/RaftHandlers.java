@@ -5,6 +5,8 @@ import static io.metastore.peer.RequestFailure.NOT_HANDLED;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
+import com.alipay.sofa.jraft.entity.RaftOutter.EntryMeta;
+import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
@@ -17,6 +19,7 @@ import com.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
 import com.google.protobuf.Message;
 import io.metastore.peer.RequestHandler.Answer;
 import io.metastore.peer.RequestHandlers;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -36,6 +39,7 @@ public final class RaftHandlers {
 
     private final NodeImpl node;
     private final LongFunction<CompletionStage<?>> applied;
+    private final Supplier<SnapshotMeta> loaded;
     private final LongSupplier term;
     private final Supplier<@Nullable String> obstacle;
     private final Executor threads;
@@ -43,6 +47,7 @@ public final class RaftHandlers {
 
     /**
      * @param applied completes when the entry with an index has been applied
+     * @param loaded the position of the snapshot that was loaded last
      * @param term the present term
      * @param obstacle why the node can take no request now; null if it can
      * @param threads run what may block for a moment
@@ -51,10 +56,12 @@ public final class RaftHandlers {
     public RaftHandlers(
             NodeImpl node,
             LongFunction<CompletionStage<?>> applied,
+            Supplier<SnapshotMeta> loaded,
             LongSupplier term,
             Supplier<@Nullable String> obstacle,
             Executor threads,
             Executor slowThreads) {
+        this.loaded = loaded;
         this.node = node;
         this.applied = applied;
         this.term = term;
@@ -98,12 +105,32 @@ public final class RaftHandlers {
             return;
         }
         Function<RpcRequestClosure, @Nullable Message> append =
-                done -> node.handleAppendEntriesRequest(request, paced(request, done));
+                done ->
+                        node.handleAppendEntriesRequest(
+                                afterSnapshot(request), paced(request, done));
         if (request.getTerm() > term.getAsLong()) {
             later(answer, append);
         } else {
             handle(answer, append);
         }
+    }
+
+    /** The library would take entries that a snapshot has replaced for a conflict, and stop. */
+    private AppendEntriesRequest afterSnapshot(AppendEntriesRequest request) {
+        SnapshotMeta snapshot = loaded.get();
+        List<EntryMeta> entries = request.getEntriesList();
+        long before = snapshot.getLastIncludedIndex() - request.getPrevLogIndex();
+        if (before <= 0 || entries.isEmpty()) {
+            return request;
+        }
+        long bytes = entries.stream().limit(before).mapToLong(EntryMeta::getDataLen).sum();
+        return request.toBuilder()
+                .setPrevLogIndex(snapshot.getLastIncludedIndex())
+                .setPrevLogTerm(snapshot.getLastIncludedTerm())
+                .clearEntries()
+                .addAllEntries(entries.stream().skip(before).toList())
+                .setData(request.getData().substring((int) bytes))
+                .build();
     }
 
     /**
