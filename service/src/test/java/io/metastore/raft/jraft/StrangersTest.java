@@ -9,17 +9,8 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
 import com.google.protobuf.Message;
-import io.metastore.Eventually;
-import io.metastore.address.PeerAddress;
-import io.metastore.peer.AnswerReceiver;
 import io.metastore.peer.PeerIdentity;
-import io.metastore.peer.PeerLevels;
-import io.metastore.peer.PeerSettings;
-import io.metastore.peer.PeerTraffic;
-import io.metastore.peer.PeerTransport;
-import io.metastore.peer.RequestFailure;
 import io.metastore.raft.jraft.network.PeerIds;
-import io.metastore.raft.jraft.network.PeerRequests;
 import io.metastore.raft.jraft.network.SnapshotFileService;
 import io.metastore.raft.jraft.network.Terms;
 import java.io.IOException;
@@ -28,8 +19,6 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -62,33 +51,6 @@ final class StrangersTest {
         assertThat(member.consensus().status().term()).isEqualTo(term);
         assertThat(member.machine().events()).doesNotContain("not leading", "failed");
         group.close();
-    }
-
-    private String refusal(PeerIdentity from, Message request) {
-        var settings =
-                new PeerSettings(
-                        from, PeerLevels.NONE, Optional.empty(), 60_000, 60_000, PeerTraffic.NONE);
-        var address = new PeerAddress("127.0.0.1", member.config().listenPort(), false);
-        var answer = new CompletableFuture<String>();
-        try (var transport = new PeerTransport(settings, id -> address, Runnable::run)) {
-            transport.send(
-                    member.id(),
-                    PeerRequests.typeOf(request),
-                    request,
-                    60_000,
-                    new AnswerReceiver<Message>() {
-                        @Override
-                        public void answered(Message message) {
-                            answer.complete("answered: " + message);
-                        }
-
-                        @Override
-                        public void failed(RequestFailure failure) {
-                            answer.complete(failure.getMessage());
-                        }
-                    });
-            return Eventually.get(answer);
-        }
     }
 
     private List<Message> requests(long sender) {
@@ -136,9 +98,10 @@ final class StrangersTest {
     @Tag("real-time")
     void who_is_no_member_is_not_heard() {
         for (Message request : requests(7)) {
-            assertThat(refusal(new PeerIdentity(TestMember.GROUP, 7), request))
+            assertThat(member.answerTo(new PeerIdentity(TestMember.GROUP, 7), request))
                     .contains("not known here");
-            assertThat(refusal(PeerIdentity.STRANGER, request)).contains("only for members");
+            assertThat(member.answerTo(PeerIdentity.STRANGER, request))
+                    .contains("only for members");
         }
         GetFileRequest file =
                 GetFileRequest.newBuilder()
@@ -147,14 +110,14 @@ final class StrangersTest {
                         .setOffset(0)
                         .setCount(1)
                         .build();
-        assertThat(refusal(PeerIdentity.STRANGER, file)).contains("only for members");
+        assertThat(member.answerTo(PeerIdentity.STRANGER, file)).contains("only for members");
     }
 
     @Test
     @Tag("real-time")
     void a_member_is_refused_with_an_absurd_term() {
         for (Message request : requests(member.id())) {
-            assertThat(refusal(new PeerIdentity(TestMember.GROUP, member.id()), request))
+            assertThat(member.answerTo(new PeerIdentity(TestMember.GROUP, member.id()), request))
                     .contains("no election can have led to term");
         }
     }
@@ -164,7 +127,7 @@ final class StrangersTest {
     void a_member_cannot_speak_for_another() {
         PeerIdentity self = new PeerIdentity(TestMember.GROUP, member.id());
         assertThat(requests(7))
-                .extracting(request -> refusal(self, request))
+                .extracting(request -> member.answerTo(self, request))
                 .allMatch(
                         text ->
                                 text.contains("cannot speak for another")

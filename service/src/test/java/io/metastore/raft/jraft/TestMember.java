@@ -3,7 +3,16 @@ package io.metastore.raft.jraft;
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.core.NodeImpl;
+import com.google.protobuf.Message;
 import io.metastore.Eventually;
+import io.metastore.address.PeerAddress;
+import io.metastore.peer.AnswerReceiver;
+import io.metastore.peer.PeerIdentity;
+import io.metastore.peer.PeerLevels;
+import io.metastore.peer.PeerSettings;
+import io.metastore.peer.PeerTraffic;
+import io.metastore.peer.PeerTransport;
+import io.metastore.peer.RequestFailure;
 import io.metastore.raft.ConsensusConfig;
 import io.metastore.raft.ConsensusObserver;
 import io.metastore.raft.Peer;
@@ -12,6 +21,7 @@ import io.metastore.raft.ReadMode;
 import io.metastore.raft.Role;
 import io.metastore.raft.jraft.network.PeerAccess;
 import io.metastore.raft.jraft.network.PeerIds;
+import io.metastore.raft.jraft.network.PeerRequests;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -236,6 +246,34 @@ public final class TestMember implements AutoCloseable {
                         consensus.callLeader(
                                 request.getBytes(StandardCharsets.UTF_8), timeoutMillis));
         return new String(answer, StandardCharsets.UTF_8);
+    }
+
+    /** Sends a request as another process would, and returns the answer or the refusal. */
+    String answerTo(PeerIdentity from, Message request) {
+        var settings =
+                new PeerSettings(
+                        from, PeerLevels.NONE, Optional.empty(), 60_000, 60_000, PeerTraffic.NONE);
+        var address = new PeerAddress("127.0.0.1", config.listenPort(), false);
+        var answer = new CompletableFuture<String>();
+        try (var transport = new PeerTransport(settings, id -> address, Runnable::run)) {
+            transport.send(
+                    id(),
+                    PeerRequests.typeOf(request),
+                    request,
+                    60_000,
+                    new AnswerReceiver<Message>() {
+                        @Override
+                        public void answered(Message message) {
+                            answer.complete("answered: " + message);
+                        }
+
+                        @Override
+                        public void failed(RequestFailure failure) {
+                            answer.complete(failure.getMessage());
+                        }
+                    });
+            return Eventually.get(answer);
+        }
     }
 
     /** Calls a member, whether it leads or not. */

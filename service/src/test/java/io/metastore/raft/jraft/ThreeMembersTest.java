@@ -4,10 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
+import com.alipay.sofa.jraft.entity.RaftOutter.EntryMeta;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.google.protobuf.ByteString;
 import io.metastore.Eventually;
+import io.metastore.peer.PeerIdentity;
 import io.metastore.raft.NotLeaderException;
 import io.metastore.raft.ProposalLostException;
 import io.metastore.raft.jraft.network.PeerCalls;
+import io.metastore.raft.jraft.network.PeerIds;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,6 +21,8 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -255,6 +263,41 @@ class ThreeMembersTest {
             Path delayed = leader.config().directory().resolve("snapshot/snapshot_" + applied);
             Eventually.until("the delayed snapshot", () -> Files.exists(delayed));
             commitAndTruncate(leader, List.of(leader));
+        }
+    }
+
+    @Test
+    void a_member_skips_the_entries_that_its_snapshot_has_replaced() {
+        try (var group = group()) {
+            TestMember away = group.others(group.leader()).get(0);
+            TestMember leader = leaveBehind(away, group);
+            away.restart();
+            List<String> before = leader.machine().entries();
+            awaitEntries(away, before);
+            group.others(away).forEach(TestMember::close);
+            long term = away.consensus().status().term() + 1;
+            long next = away.consensus().status().appliedIndex() + 1;
+            var request =
+                    AppendEntriesRequest.newBuilder()
+                            .setGroupId(TestMember.GROUP)
+                            .setServerId(PeerIds.peerId(leader.id()).toString())
+                            .setPeerId(PeerIds.peerId(away.id()).toString())
+                            .setTerm(term)
+                            .setPrevLogIndex(0)
+                            .setPrevLogTerm(0)
+                            .setCommittedIndex(next);
+            var entry = EntryMeta.newBuilder().setType(EntryType.ENTRY_TYPE_DATA).setDataLen(1);
+            LongStream.range(1, next).forEach(index -> request.addEntries(entry.setTerm(term - 1)));
+            request.addEntries(entry.setTerm(term))
+                    .setData(ByteString.copyFromUtf8("o".repeat((int) next - 1) + "n"));
+
+            assertThat(
+                            away.answerTo(
+                                    new PeerIdentity(TestMember.GROUP, leader.id()),
+                                    request.build()))
+                    .contains("success: true");
+
+            awaitEntries(away, Stream.concat(before.stream(), Stream.of("n")).toList());
         }
     }
 
