@@ -23,7 +23,6 @@ import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.util.List;
-import java.util.Optional;
 
 /** All routes of the client port, in the order in which a request meets them. */
 @SuppressWarnings("deprecation") // Quarkus brings the registry of the former library.
@@ -64,10 +63,10 @@ final class ClientRoutes {
         // /version, /health, /livez, /readyz, /v3, /v3beta, /debug/vars
         http.mount(
                 router,
-                (routing, own) ->
-                        Optional.ofNullable(TenantRouter.edgeOf(routing))
-                                .map(TenantEdge::gateway)
-                                .orElse(own));
+                (routing, own) -> {
+                    TenantEdge edge = TenantRouter.edgeOf(routing);
+                    return edge == null ? own : edge.gateway();
+                });
         router.route("/debug/*").handler(rest.debug(config.values().flag("enable-pprof")));
         ConsoleRoutes.mount(router, config.console()); // /console, and / for browsers
         // Then Quarkus REST, at /api/v1, for the requests that rest.paths() hands over.

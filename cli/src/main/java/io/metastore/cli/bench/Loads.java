@@ -41,13 +41,10 @@ record Loads(Arguments flags, ToolContext context) {
         KeyOrder order = order(keysEach);
         Values values = values(0);
         var reading = new KvLoad.Reading(keysEach, limit, flags.isOn("serializable"));
-        return connected ->
-                KvLoad.range(
-                        connected,
-                        keys,
-                        order,
-                        reading,
-                        new KeyPreloader(connected, keys, values, context.progress("keys")));
+        return connected -> {
+            var preloader = new KeyPreloader(connected, keys, values, context.progress("keys"));
+            return KvLoad.range(connected, keys, order, reading, preloader);
+        };
     }
 
     Plan txn() {

@@ -19,13 +19,11 @@ public record SettingsFiles(
         Reader reader,
         List<String> warningsAtStart) {
     public static final SettingsFiles NONE =
-            new SettingsFiles(
-                    null,
-                    null,
-                    overrides -> {
-                        throw new SettingException("there is no file");
-                    },
-                    List.of());
+            new SettingsFiles(null, null, SettingsFiles::noFile, List.of());
+
+    private static <T> T noFile(Object overrides) {
+        throw new SettingException("there is no file");
+    }
 
     /** Resolves the settings as a new start with the same flags and variables would. */
     public interface Reader {

@@ -71,21 +71,18 @@ public final class SwitchChecks {
     private static @Nullable HashKVResponse hash(ClusterClient site, long revision) {
         site.avoidLeader();
         var request = HashKVRequest.newBuilder().setRevision(revision).build();
-        return site.<Optional<HashKVResponse>>repeat(
-                        () -> {
-                            try {
-                                return Optional.of(
-                                        site.await(
-                                                site.send(
-                                                        MaintenanceGrpc.getHashKVMethod(), request),
-                                                TimeUnit.MINUTES.toMillis(HASH_MINUTES_MAX)));
-                            } catch (StatusRuntimeException e) {
-                                if (e.getStatus().getCode() == Status.Code.OUT_OF_RANGE) {
-                                    return Optional.empty();
-                                }
-                                throw e;
-                            }
-                        })
-                .orElse(null);
+        return site.repeat(() -> askHash(site, request)).orElse(null);
+    }
+
+    private static Optional<HashKVResponse> askHash(ClusterClient site, HashKVRequest request) {
+        try {
+            var call = site.send(MaintenanceGrpc.getHashKVMethod(), request);
+            return Optional.of(site.await(call, TimeUnit.MINUTES.toMillis(HASH_MINUTES_MAX)));
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.OUT_OF_RANGE) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 }

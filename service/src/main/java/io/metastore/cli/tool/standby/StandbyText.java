@@ -86,14 +86,12 @@ final class StandbyText {
     /** Empty without tenants. */
     static String table(Map<String, StandbyStatusResponse> tenants) {
         var table = new TextTable("tenant", "mode", "revision", "behind", "obstacle");
-        tenants.forEach(
-                (name, status) ->
-                        table.row(
-                                name,
-                                mode(status.getState()),
-                                status.getRevision(),
-                                facts(status).getOrDefault("behind", ""),
-                                status.getState().getObstacle()));
+        for (var tenant : tenants.entrySet()) {
+            var state = tenant.getValue().getState();
+            var behind = facts(tenant.getValue()).getOrDefault("behind", "");
+            long revision = tenant.getValue().getRevision();
+            table.row(tenant.getKey(), mode(state), revision, behind, state.getObstacle());
+        }
         return tenants.isEmpty() ? "" : table.toString();
     }
 
