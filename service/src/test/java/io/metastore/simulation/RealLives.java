@@ -49,6 +49,7 @@ public final class RealLives {
         249, // A voter with an empty log refuses each pre-vote.
         345, // An only voter that steps down while it adds a second one calls no election.
         590966031, // A new leader sends entries that a snapshot has just replaced.
+        645135485, // A leader reads an entry that it has just discarded.
     };
 
     /** What the fixed seeds, or many others, must have gone through together. */

@@ -88,6 +88,10 @@ final class PeerClient implements RpcClient {
                         || request instanceof RequestVoteRequest)) {
             throw new RemotingException("this member stands aside");
         }
+        if (request instanceof AppendEntriesRequest append
+                && append.getEntriesList().stream().anyMatch(entry -> entry.getTerm() == 0)) {
+            throw new RemotingException("the log has just been truncated");
+        }
         var message = (Message) request;
         ours.metrics().sending(member, message);
         ours.transport()

@@ -2,6 +2,7 @@ package io.metastore.raft.jraft.storage;
 
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.conf.ConfigurationEntry;
+import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
@@ -145,9 +146,14 @@ public final class RaftLog implements LogStorage {
         }
     }
 
+    /**
+     * A leader may still ask for what it has just discarded. That gets the term 0, and is not sent.
+     */
     private synchronized @Nullable LogEntry read(long index) throws IOException {
         SegmentLog log = segments;
-        return log == null ? database().getEntry(index) : log.get(index);
+        LogEntry entry = log == null ? database().getEntry(index) : log.get(index);
+        boolean discarded = entry == null && index < getFirstLogIndex();
+        return discarded ? new LogEntry(EntryType.ENTRY_TYPE_UNKNOWN) : entry;
     }
 
     @Override

@@ -174,7 +174,7 @@ final class RaftLogTest implements ConsensusObserver {
 
         assertThat(log.getFirstLogIndex()).isEqualTo(10);
         assertThat(log.reset(20)).isTrue();
-        assertThat(log.getEntry(10)).isNull();
+        assertThat(log.getEntry(10).getId().getTerm()).isZero();
         assertThat(log.getFirstLogIndex()).isEqualTo(20);
         assertThat(log.getLastLogIndex()).isZero();
         stop();

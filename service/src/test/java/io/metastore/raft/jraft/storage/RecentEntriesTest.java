@@ -93,7 +93,7 @@ final class RecentEntriesTest {
 
         log.truncatePrefix(4);
 
-        assertThat(log.getEntry(3)).isNull();
+        assertThat(log.getEntry(3).getId().getTerm()).as("null would stop the member").isZero();
         assertSame(entry(4, 1), log.getEntry(4));
     }
 
@@ -103,7 +103,7 @@ final class RecentEntriesTest {
 
         log.reset(6);
 
-        assertThat(log.getEntry(5)).isNull();
+        assertThat(log.getEntry(5).getId().getTerm()).isZero();
         assertThat(log.getEntry(6)).isNull();
         assertThat(log.reset(9)).isTrue();
         assertThat(log.getFirstLogIndex()).isEqualTo(9);
