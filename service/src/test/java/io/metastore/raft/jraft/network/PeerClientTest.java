@@ -69,6 +69,28 @@ class PeerClientTest {
     }
 
     @Test
+    void an_entry_that_the_log_has_discarded_is_not_sent() {
+        client.init(options);
+        var request =
+                AppendEntriesRequest.newBuilder()
+                        .addEntries(
+                                EntryMeta.newBuilder()
+                                        .setTerm(0)
+                                        .setType(EntryType.ENTRY_TYPE_UNKNOWN))
+                        .buildPartial();
+
+        assertThatThrownBy(
+                        () ->
+                                client.invokeAsync(
+                                        PeerIds.peerId(7).getEndpoint(),
+                                        request,
+                                        null,
+                                        (answer, failure) -> {},
+                                        1000))
+                .hasMessageContaining("truncated");
+    }
+
+    @Test
     void without_the_replicators_of_the_library_a_heartbeat_fails() {
         client.init(options);
         assertThat(answerToHeartbeat()).isEqualTo("no replicators");
