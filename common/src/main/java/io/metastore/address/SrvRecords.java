@@ -65,13 +65,12 @@ public final class SrvRecords {
     private static DirContext nameServers() throws NamingException {
         Hashtable<String, String> settings = new Hashtable<>();
         settings.put(Context.PROVIDER_URL, System.getProperty(SERVER, "dns:"));
-        return (DirContext)
-                ServiceLoader.load(InitialContextFactory.class).stream()
-                        .filter(provider -> provider.type().getName().equals(PROVIDER))
-                        .findFirst()
-                        .orElseThrow(() -> new NamingException("this Java lacks jdk.naming.dns"))
-                        .get()
-                        .getInitialContext(settings);
+        for (var provider : ServiceLoader.load(InitialContextFactory.class).stream().toList()) {
+            if (provider.type().getName().equals(PROVIDER)) {
+                return (DirContext) provider.get().getInitialContext(settings);
+            }
+        }
+        throw new NamingException("this Java lacks jdk.naming.dns");
     }
 
     public List<PeerAddress> found() {

@@ -61,12 +61,9 @@ record UpgradeStatusAnswer(UpgradeStatusResponse message) implements Answer {
                     + "All members are ready, and can still go back to their old programs.\n"
                     + "Next, run \"metastore upgrade finish\". After that, there is no way back.";
         }
-        return state
-                + "In the way:\n"
-                + message.getObstaclesList().stream()
-                        .map(obstacle -> "  " + ControlCharacters.escaped(obstacle) + "\n")
-                        .collect(Collectors.joining())
-                + "Then run \"metastore upgrade finish\".";
+        var obstacles = message.getObstaclesList().stream().map(ControlCharacters::escaped);
+        String lines = obstacles.map(text -> "  " + text + "\n").collect(Collectors.joining());
+        return state + "In the way:\n" + lines + "Then run \"metastore upgrade finish\".";
     }
 
     @Override

@@ -52,11 +52,9 @@ final class TenantNotes {
         note(all, "behind their primary", one -> one.getLagMillis() >= BEHIND_MILLIS)
                 .ifPresent(notes::add);
         note(all, "waiting for data", one -> one.getMode().equals("loading")).ifPresent(notes::add);
-        note(
-                        all,
-                        "without a backup",
-                        one -> TenantFacts.isPrimary(one) && !one.getLoad().getBackedUp())
-                .ifPresent(notes::add);
+        Predicate<TenantInfo> unsaved =
+                one -> TenantFacts.isPrimary(one) && !one.getLoad().getBackedUp();
+        note(all, "without a backup", unsaved).ifPresent(notes::add);
         return notes;
     }
 

@@ -278,13 +278,9 @@ final class AlarmFence implements Fence {
 
     /** Without a majority, etcd changes nothing, and would keep each question for seconds. */
     private boolean hasLostMajority(List<Probe> probes) {
-        long gone =
-                probes.stream()
-                        .filter(this::isStopped)
-                        .map(probe -> ids.getOrDefault(probe.endpoint(), 0L))
-                        .filter(voters::contains)
-                        .distinct()
-                        .count();
+        var stopped = probes.stream().filter(this::isStopped);
+        var stoppedIds = stopped.map(probe -> ids.getOrDefault(probe.endpoint(), 0L));
+        long gone = stoppedIds.filter(voters::contains).distinct().count();
         return gone > 0 && 2 * gone >= voters.size();
     }
 
