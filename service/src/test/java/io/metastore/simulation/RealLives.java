@@ -50,6 +50,7 @@ public final class RealLives {
         345, // An only voter that steps down while it adds a second one calls no election.
         590966031, // A new leader sends entries that a snapshot has just replaced.
         645135485, // A leader reads an entry that it has just discarded.
+        518127891, // Only the voter that is being removed has its removal in the log.
     };
 
     /** What the fixed seeds, or many others, must have gone through together. */

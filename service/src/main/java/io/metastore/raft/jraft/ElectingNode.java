@@ -1,6 +1,7 @@
 package io.metastore.raft.jraft;
 
 import com.alipay.sofa.jraft.conf.Configuration;
+import com.alipay.sofa.jraft.conf.ConfigurationEntry;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.PeerId;
@@ -15,6 +16,7 @@ import java.lang.reflect.Field;
 /** The library's node, mended where it would not notice or replace a lost leader. Any thread. */
 class ElectingNode extends NodeImpl {
     private static final Field ELECTION_TIMER = field("electionTimer");
+    private static final Field CONFIGURATION = field("conf");
     private static final Field LOG_MANAGER = field("logManager");
     private static final Field LEASE_START = field("lastLeaderTimestamp");
 
@@ -41,7 +43,7 @@ class ElectingNode extends NodeImpl {
      */
     @Override
     public Message handlePreVoteRequest(RequestVoteRequest request) {
-        Message answer = super.handlePreVoteRequest(request);
+        Message answer = super.handlePreVoteRequest(forLeavingVoter(request));
         var candidate = new LogId(request.getLastLogIndex(), request.getLastLogTerm());
         if (answer instanceof RequestVoteResponse vote
                 && !vote.hasErrorResponse()
@@ -51,6 +53,31 @@ class ElectingNode extends NodeImpl {
             return vote.toBuilder().setGranted(true).build();
         }
         return answer;
+    }
+
+    @Override
+    public Message handleRequestVoteRequest(RequestVoteRequest request) {
+        return super.handleRequestVoteRequest(forLeavingVoter(request));
+    }
+
+    /**
+     * A voter that has logged its removal calls no election, so its longer log must not block one.
+     * A candidate in the joint configuration also needs the new voters, which have all that was
+     * committed since.
+     */
+    private RequestVoteRequest forLeavingVoter(RequestVoteRequest request) {
+        var log = (LogManager) read(LOG_MANAGER);
+        long last = request.getLastLogIndex();
+        if (((ConfigurationEntry) read(CONFIGURATION)).contains(getServerId())
+                || !getNodeState().isActive()
+                || last < getLastAppliedLogIndex()
+                || log.getTerm(last) != request.getLastLogTerm()) {
+            return request;
+        }
+        var group = log.getConfiguration(last);
+        boolean joint = !group.isStable() && group.getId().getIndex() <= last;
+        boolean leaves = joint && !group.getConf().contains(getServerId());
+        return leaves ? request.toBuilder().setLastLogIndex(Long.MAX_VALUE).build() : request;
     }
 
     /**
