@@ -55,18 +55,12 @@ public final class OtlpTracing implements Tracing {
         member = settings.member();
         AttributesBuilder resource = Attributes.builder();
         settings.resource().forEach(resource::put);
-        provider =
-                SdkTracerProvider.builder()
-                        .setResource(Resource.create(resource.build()))
-                        .setSampler(
-                                Sampler.parentBased(
-                                        Sampler.traceIdRatioBased(settings.perMillion() / MILLION)))
-                        .addSpanProcessor(
-                                BatchSpanProcessor.builder(delivery)
-                                        .setMaxQueueSize(SpanDelivery.WAITING_SPANS_MAX)
-                                        .setScheduleDelay(BATCH_DELAY)
-                                        .build())
-                        .build();
+        Sampler share = Sampler.traceIdRatioBased(settings.perMillion() / MILLION);
+        var batches = BatchSpanProcessor.builder(delivery).setScheduleDelay(BATCH_DELAY);
+        batches.setMaxQueueSize(SpanDelivery.WAITING_SPANS_MAX);
+        var builder = SdkTracerProvider.builder().setResource(Resource.create(resource.build()));
+        builder.setSampler(Sampler.parentBased(share)).addSpanProcessor(batches.build());
+        provider = builder.build();
         tracer = provider.get("io.metastore");
     }
 

@@ -166,12 +166,8 @@ final class Plan {
         }
         String fields = change.before().map(old -> UIDS.apply(old.getValue()).fields()).orElse("");
         var uids = JSON.readTree(fields);
-        steps.add(
-                new Step(
-                        file.add(change),
-                        turn,
-                        uids.path(UID).asText(""),
-                        uids.path(OWNER).asText("")));
+        String owner = uids.path(OWNER).asText("");
+        steps.add(new Step(file.add(change), turn, uids.path(UID).asText(""), owner));
         count = count.plus(change);
     }
 

@@ -101,12 +101,9 @@ public final class TenantCommands {
                 Command.of("list", "", lists, TenantCommands::list)
                         .with(Flag.choice("sort", "name", Order.class, "What comes first."))
                         .examples("tenant list --sort size", "tenant list -w json");
+        String shows = "Shows a tenant with its limits.";
         Command show =
-                Command.of(
-                                "show",
-                                "<name>",
-                                "Shows a tenant with its limits.",
-                                TenantCommands::show)
+                Command.of("show", "<name>", shows, TenantCommands::show)
                         .examples("tenant show acme");
         Command set =
                 Command.of("set", "<name>", sets, TenantCommands::set)
