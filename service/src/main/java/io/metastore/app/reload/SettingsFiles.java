@@ -21,7 +21,7 @@ public record SettingsFiles(
     public static final SettingsFiles NONE =
             new SettingsFiles(null, null, SettingsFiles::noFile, List.of());
 
-    private static <T> T noFile(Object overrides) {
+    private static Reading noFile(@Nullable Map<String, String> overrides) {
         throw new SettingException("there is no file");
     }
 
