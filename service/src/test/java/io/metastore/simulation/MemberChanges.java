@@ -92,23 +92,23 @@ final class MemberChanges implements Script {
         }
         cluster.members().stream().filter(SimulatedMember::isRetired).forEach(cluster::remove);
         if (stopped) {
-            cluster.serving(0).stream()
-                    .filter(this::knowsNobodyLeft)
-                    .forEach(member -> introduce(member, listed));
+            cluster.serving(0).stream().filter(this::knowsNobodyLeft).forEach(this::introduce);
         }
     }
 
     private boolean knowsNobodyLeft(SimulatedMember member) {
         Set<Long> others = ids(other -> other.getID() != member.id());
-        return member.isListed() && !others.isEmpty() && member.known().noneMatch(others::contains);
+        // Without the strict check, all others can be removed before a new member has started.
+        boolean waits = !others.isEmpty() || member.engine().appliedIndex() == 0;
+        return member.isListed() && waits && member.known().noneMatch(others::contains);
     }
 
     /** Stands for the line in the file peers that docs/running/members.md asks for. */
-    private void introduce(SimulatedMember member, List<Member> listed) {
+    private void introduce(SimulatedMember member) {
         cluster.scheduler().count("introductions");
         Consensus consensus = ((RealHost) member.host()).consensus();
-        member.thread("administrator")
-                .execute(() -> consensus.reachAt(listed.stream().map(Peer::of).toList()));
+        List<Peer> peers = cluster.running().stream().map(SimulatedMember::peer).toList();
+        member.thread("administrator").execute(() -> consensus.reachAt(peers));
     }
 
     private void change() {

@@ -338,6 +338,11 @@ final class SimulatedMember {
         host.ended();
     }
 
+    /** Its own address. */
+    Peer peer() {
+        return settings().consensus().self();
+    }
+
     /** The members that it has met when it joined, or that its state lists. */
     Stream<Long> known() {
         return Stream.concat(joined.stream(), node().cluster().members().stream())
