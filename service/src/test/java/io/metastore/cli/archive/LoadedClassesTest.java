@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("real-time")
 class LoadedClassesTest {
-    private static final int CLASSES_MAX = 1_550;
+    private static final int CLASSES_MAX = 1_540;
     private static final Pattern OF_JAVA = Pattern.compile(" (javax?|jdk|sun|com\\.sun)\\.");
 
     @Test
@@ -54,8 +54,12 @@ class LoadedClassesTest {
             server.shutdownNow();
         }
         // How many classes Java itself needs depends on its version.
-        assertThat(Files.readAllLines(log).stream().filter(OF_JAVA.asPredicate().negate()))
-                .hasSizeLessThan(CLASSES_MAX)
+        List<String> loaded =
+                Files.readAllLines(log).stream().filter(OF_JAVA.asPredicate().negate()).toList();
+        // How far the channel gets with its shutdown before the process ends is chance.
+        assertThat(loaded.stream().takeWhile(line -> !line.contains("ChannelImpl$1Shutdown ")))
+                .hasSizeLessThan(CLASSES_MAX);
+        assertThat(loaded)
                 .noneMatch(line -> line.contains(" io.quarkus.runtime.Application"))
                 .noneMatch(line -> line.contains(" com.fasterxml."))
                 .noneMatch(line -> line.contains(" org.yaml.snakeyaml.Yaml "));
