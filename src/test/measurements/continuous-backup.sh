@@ -12,6 +12,10 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 source "$here/../tools/store.sh"
 
 seconds=${1:-40} keys=${2:-0} interval=5
+if [[ ! $seconds =~ ^[1-9][0-9]*$ || ! $keys =~ ^[0-9]+$ ]]; then
+    sed -n '2,8s/^# \{0,1\}//p' "${BASH_SOURCE[0]}" >&2
+    exit 2
+fi
 minio=$("$here/../builders/build.sh" minio)/minio
 store_open
 work=$store_directory others=()

@@ -44,7 +44,7 @@ DISK_FACTOR = 3
 
 def parser() -> argparse.ArgumentParser:
     parts = "\n".join(
-        f"\n{title}:\n" + "\n".join(f"  {name:12}{text}" for name, text in described.items())
+        f"\n{title}:\n" + "\n".join(f"  {name:14}{text}" for name, text in described.items())
         for title, described in [("parts", disks.PARTS), ("parts with --small", speed.PARTS), ("with --small and --more", speed.MORE),
                                  ("parts with --ordinary", ordinary.PARTS),
                                  ("parts with --size", size.PARTS), ("with --size and --more", size.MORE),

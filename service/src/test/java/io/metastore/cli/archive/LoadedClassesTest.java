@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("real-time")
 class LoadedClassesTest {
-    private static final int CLASSES_MAX = 1_540;
+    private static final int CLASSES_MAX = 1_530;
     private static final Pattern OF_JAVA = Pattern.compile(" (javax?|jdk|sun|com\\.sun)\\.");
 
     @Test
