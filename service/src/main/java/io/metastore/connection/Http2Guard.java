@@ -115,9 +115,13 @@ final class Http2Guard extends ChannelDuplexHandler {
     }
 
     @Override
-    public void channelWritabilityChanged(ChannelHandlerContext context) {
+    public void channelWritabilityChanged(ChannelHandlerContext context) throws Http2Exception {
         context.fireChannelWritabilityChanged();
         if (context.channel().isWritable()) {
+            // TLS tells late that the channel was full. Flow control may never have seen it, and
+            // then forgets a call whose window grew meanwhile. This makes it look at all again.
+            var flow = http2.encoder().flowController();
+            flow.initialWindowSize(flow.initialWindowSize());
             gate.resume(Reason.UNREAD_RESPONSES);
         }
     }

@@ -271,13 +271,11 @@ public final class WatchHub implements AutoCloseable {
                 List<WatchStream> stalled =
                         streams.stream()
                                 .filter(stream -> stream.inbox().isStalled(nowNanos))
-                                .toList();
-                for (WatchStream stream :
-                        stalled.stream()
                                 .sorted(
                                         Comparator.comparingLong(
                                                 one -> -one.inbox().blockedBytes()))
-                                .toList()) {
+                                .toList();
+                for (WatchStream stream : stalled) {
                     if (isFarTooMuch()) {
                         stream.inbox().end();
                         ending.add(stream);

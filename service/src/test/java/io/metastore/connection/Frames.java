@@ -17,6 +17,7 @@ public final class Frames {
     private static final int WINDOW_UPDATE = 8;
 
     private static final int END_HEADERS = 4;
+    private static final short INITIAL_WINDOW_SIZE = 4;
 
     /** POST http: / in HPACK's static table. */
     private static final byte[] POST = {(byte) 0x83, (byte) 0x86, (byte) 0x84};
@@ -57,7 +58,17 @@ public final class Frames {
     }
 
     public static ByteBuf windowUpdate(int stream) {
-        return frame(WINDOW_UPDATE, 0, stream, new byte[] {0, 0, 0, 1});
+        return windowUpdate(stream, 1);
+    }
+
+    static ByteBuf windowUpdate(int stream, int bytes) {
+        return frame(WINDOW_UPDATE, 0, stream, ByteBuffer.allocate(4).putInt(bytes).array());
+    }
+
+    /** Sets the window of all streams. */
+    static ByteBuf streamWindows(int bytes) {
+        var setting = ByteBuffer.allocate(6).putShort(INITIAL_WINDOW_SIZE).putInt(bytes);
+        return frame(SETTINGS, 0, 0, setting.array());
     }
 
     public static ByteBuf times(int count, IntFunction<ByteBuf> frame) {

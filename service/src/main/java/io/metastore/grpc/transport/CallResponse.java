@@ -36,8 +36,6 @@ final class CallResponse {
     private static final CharSequence GRPC = HttpHeaders.createOptimized("application/grpc");
     private static final int PREFIX_BYTES = 5;
     private static final byte UNCOMPRESSED = 0;
-    private static final long NO_ERROR = 0;
-    private static final long INTERNAL_ERROR = 2;
     private static final Logger LOG = Logger.getLogger(CallResponse.class);
 
     /**
@@ -113,7 +111,7 @@ final class CallResponse {
             send(bytes.result());
         } else if (!response.closed()) {
             LOG.error("cannot encode a response", bytes.cause());
-            response.reset(INTERNAL_ERROR);
+            response.reset(Http2Error.INTERNAL_ERROR.code());
         }
         counted.run();
         waiting.forEach(Runnable::run);
@@ -200,7 +198,7 @@ final class CallResponse {
             sent.onSuccess(
                     done -> {
                         if (!clientHasEnded.getAsBoolean()) {
-                            response.reset(NO_ERROR);
+                            response.reset(Http2Error.NO_ERROR.code());
                         }
                     });
         }
