@@ -19,7 +19,7 @@ final class LimitsPage {
 
             - As in etcd, a client that may write can fill the quota of its tenant. In `default`, that is the quota of the cluster.
             - A client that does not read its responses can get large requests of its tenant rejected for some seconds. From `default`, that also hits the other tenants.
-            - All wait for each single write. One that deletes 100,000 keys, or ends a lease with as many, takes up to a second.
+            - All wait for each single write. One that deletes 100,000 keys, or ends a lease with as many, can take seconds.
             - A new process is slower for its first minute or two.
             - A connection with TLS and a watch takes about 22 kB. With a heap below 1 GiB, lower `max-connections`.
             - Below [level](upgrade.md#levels) 8, puts with `ignore_value` and leases with very many keys can take more memory than a member has.
