@@ -157,7 +157,7 @@ public class ApplyBenchmark {
 
     private EntryResult apply(byte[] bytes) {
         Entry read = Entry.parse(bytes);
-        Entry entry = new Entry(1, ++sequence, 0, read.commands());
+        Entry entry = new Entry(1, ++sequence, 0, read.commands(), 0);
         try (WriteBatch batch = engine.begin()) {
             long index = engine.appliedIndex() + 1;
             batch.applied(index, 1);

@@ -30,11 +30,6 @@ public record Entry(
 
     private static final int LEASE_CLOCK_OFFSET = 2 * Long.BYTES;
 
-    /** An entry without a wall clock. */
-    public Entry(long proposerId, long sequence, long leaseClockMillis, List<Command> commands) {
-        this(proposerId, sequence, leaseClockMillis, commands, 0);
-    }
-
     /**
      * Decodes an entry. The commands refer to {@code bytes} instead of copying them.
      *

@@ -13,11 +13,6 @@ import java.net.URI;
  * @param secure whether its peer URL asks for TLS
  */
 public record Peer(long id, String host, int port, boolean secure) {
-    /** A member without TLS. */
-    public Peer(long id, String host, int port) {
-        this(id, host, port, false);
-    }
-
     /** A member of the member list at its first peer URL. */
     public static Peer of(Member member) {
         return at(member.getID(), member.getPeerURLs(0));

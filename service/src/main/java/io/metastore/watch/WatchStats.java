@@ -44,21 +44,6 @@ public final class WatchStats {
         return streams.get();
     }
 
-    /** Watchers that read history instead of live events. */
-    public long slowWatchers() {
-        return slowWatchers.get();
-    }
-
-    /** Events in the buffers of streams. */
-    public long pendingEvents() {
-        return pendingEvents.get();
-    }
-
-    /** Events passed to streams since the start, counted once per watcher. */
-    public long eventsTotal() {
-        return events.get();
-    }
-
     /** Watchers refused because there were too many, or canceled for the size of their events. */
     public long refusals() {
         return refusals.sum();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class PeerSchemeCheckTest {
     private static final String PLAIN = "http://127.0.0.1:1";
     private static final String SECURE = "https://127.0.0.1:1";
-    private static final Peer OTHER = new Peer(2, "127.0.0.1", 2);
+    private static final Peer OTHER = new Peer(2, "127.0.0.1", 2, false);
 
     @TempDir private Path directory;
 

@@ -66,14 +66,15 @@ final class ApplyFixture {
     /** Applies the next entry with the given stamp. */
     @CanIgnoreReturnValue
     EntryResult applyAt(long clockMillis, Command... commands) {
-        return apply(new Entry(PROPOSER, ++sequence, clockMillis, List.of(commands)));
+        return apply(new Entry(PROPOSER, ++sequence, clockMillis, List.of(commands), 0));
     }
 
     /** Applies the next entry for those who wait for its answers. */
     @CanIgnoreReturnValue
     EntryResult apply(Answers answers, Command command) {
         return apply(
-                new Entry(PROPOSER, ++sequence, leases.clockMillis(), List.of(command)), answers);
+                new Entry(PROPOSER, ++sequence, leases.clockMillis(), List.of(command), 0),
+                answers);
     }
 
     @CanIgnoreReturnValue

@@ -25,7 +25,7 @@ final class EntryTest {
         byte[] bytes = EntryEncoder.encode(-5, 9, List.of(PUT.toByteArray(), PUT.toByteArray()));
         Entry.stamp(bytes, 1234);
 
-        assertThat(Entry.parse(bytes)).isEqualTo(new Entry(-5, 9, 1234, List.of(PUT, PUT)));
+        assertThat(Entry.parse(bytes)).isEqualTo(new Entry(-5, 9, 1234, List.of(PUT, PUT), 0));
     }
 
     @Test

@@ -49,7 +49,7 @@ final class RandomEntries {
         for (int i = random.nextInt(4); i >= 0; i--) {
             commands.add(command());
         }
-        return new Entry(proposer, ++sequences[proposer], stamp, commands);
+        return new Entry(proposer, ++sequences[proposer], stamp, commands, 0);
     }
 
     private Command command() {

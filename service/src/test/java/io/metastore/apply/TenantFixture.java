@@ -67,7 +67,7 @@ final class TenantFixture {
             batch.applied(index, 1);
             result =
                     applier.apply(
-                            new Entry(1, index, clockMillis, List.of(commands)),
+                            new Entry(1, index, clockMillis, List.of(commands), 0),
                             index,
                             batch,
                             command -> AnswerRoom.UNBOUNDED,

@@ -1,5 +1,6 @@
 package io.metastore.connection;
 
+import static io.metastore.metrics.Scrape.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.connection.CountedFlow.Counted;
@@ -154,7 +155,7 @@ final class ConnectionAccountTest {
                 .isEqualTo("{\"code\":2,\"message\":\"etcdserver: too many requests\"}");
         assertThat(channel.isOpen()).isFalse();
         assertThat(memory.usedBytes()).isZero();
-        assertThat(memory.refusals()).isEqualTo(1);
+        assertThat(metric(memory::measure, "metastore_message_memory_refusals_total")).isEqualTo(1);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.metastore.connection;
 
+import static io.metastore.metrics.Scrape.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.node.kv.MessageMemory;
@@ -49,11 +50,11 @@ final class CountedRequestsTest {
     @Test
     void a_large_message_without_room_ends_its_call_alone() {
         channel.writeInbound(Frames.data(1, FRAME_BYTES), Frames.call(3), Frames.ping());
-        assertThat(memory.refusals()).isZero();
+        assertThat(metric(memory::measure, "metastore_message_memory_refusals_total")).isZero();
 
         channel.writeInbound(Frames.data(1, FRAME_BYTES));
 
-        assertThat(memory.refusals()).isEqualTo(1);
+        assertThat(metric(memory::measure, "metastore_message_memory_refusals_total")).isEqualTo(1);
         assertThat(memory.usedBytes()).isZero();
         assertThat(http2.connection().stream(1)).isNull();
         assertThat(http2.connection().stream(3)).isNotNull();
@@ -65,7 +66,7 @@ final class CountedRequestsTest {
 
         channel.writeInbound(Frames.beginning(3, MESSAGE_BYTES, 100));
 
-        assertThat(memory.refusals()).isZero();
+        assertThat(metric(memory::measure, "metastore_message_memory_refusals_total")).isZero();
         assertThat(http2.connection().stream(3)).isNotNull();
     }
 }

@@ -1,5 +1,6 @@
 package io.metastore.grpc;
 
+import static io.metastore.metrics.Scrape.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -55,6 +56,10 @@ final class LeftBehindTest {
         member.close();
     }
 
+    private long lockWaiters() {
+        return metric(node.tenant().lockWaiters()::measure, "metastore_lock_waiters");
+    }
+
     private static LockRequest lock() {
         return LockRequest.newBuilder().setName(KEY).build();
     }
@@ -89,13 +94,13 @@ final class LeftBehindTest {
         calls.add(call(client, "v3lockpb.Lock/Lock", lock()));
         // Those who wait for a lock or a leader have watchers, too.
         Eventually.until("three watch", () -> node.tenant().watches().stats().streams() == 3);
-        Eventually.until("two wait", () -> node.tenant().lockWaiters().waiting() == 2);
+        Eventually.until("two wait", () -> lockWaiters() == 2);
         assertThat(isBackupPossible()).as("a further backup").isFalse();
 
         way.leave(client, calls);
 
         Eventually.until("no watcher", () -> node.tenant().watches().stats().watchers() == 0);
-        Eventually.until("nobody waits", () -> node.tenant().lockWaiters().waiting() == 0);
+        Eventually.until("nobody waits", () -> lockWaiters() == 0);
         Eventually.until("room for a backup", this::isBackupPossible);
         assertThat(node.tenant().watches().stats().streams()).isZero();
         GrpcFixture.await(client.close());

@@ -150,7 +150,7 @@ public final class SoloMember implements AutoCloseable {
                         .setIsLearner(learner)
                         .addPeerURLs("http://127.0.0.1:1")
                         .build();
-        Peer peer = new Peer(1, "127.0.0.1", 1);
+        Peer peer = new Peer(1, "127.0.0.1", 1, false);
         var values =
                 new SettingValues(
                         Map.of(

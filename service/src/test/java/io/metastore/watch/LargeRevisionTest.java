@@ -1,5 +1,6 @@
 package io.metastore.watch;
 
+import static io.metastore.metrics.Scrape.metric;
 import static io.metastore.mvcc.StoreFixture.bytes;
 import static io.metastore.watch.WatchFixture.watch;
 import static io.metastore.watch.WatchFixture.watchRange;
@@ -116,7 +117,7 @@ final class LargeRevisionTest {
             nanos.set(1_000_000_000);
             memory.tick();
             settle();
-            assertThat(memory.refusals()).isOne();
+            assertThat(metric(memory::measure, "metastore_message_memory_refusals_total")).isOne();
             assertThat(events(1)).hasSize(1);
         }
         settle();

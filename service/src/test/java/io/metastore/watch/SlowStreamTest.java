@@ -1,5 +1,6 @@
 package io.metastore.watch;
 
+import static io.metastore.metrics.Scrape.metric;
 import static io.metastore.watch.WatchFixture.watch;
 import static io.metastore.watch.WatchFixture.watchRange;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -23,14 +24,17 @@ class SlowStreamTest {
         for (int i = 0; i < 20; i++) {
             fixture.write("a", "b");
         }
-        assertThat(fixture.hub.stats().slowWatchers()).isEqualTo(2);
-        assertThat(fixture.hub.stats().pendingEvents()).isLessThanOrEqualTo(3);
+        assertThat(metric(fixture.hub.stats()::measure, "etcd_debugging_mvcc_slow_watcher_total"))
+                .isEqualTo(2);
+        assertThat(metric(fixture.hub.stats()::measure, "etcd_debugging_mvcc_pending_events_total"))
+                .isLessThanOrEqualTo(3);
         fixture.resume();
 
         List<WatchResponse> responses = fixture.sink.take();
         assertThat(eventsOf(responses, 0)).hasSize(40).isSorted().doesNotHaveDuplicates();
         assertThat(eventsOf(responses, 1)).hasSize(20).isSorted().doesNotHaveDuplicates();
-        assertThat(fixture.hub.stats().slowWatchers()).isZero();
+        assertThat(metric(fixture.hub.stats()::measure, "etcd_debugging_mvcc_slow_watcher_total"))
+                .isZero();
         fixture.write("a");
         assertThat(fixture.sink.takeEvents()).containsExactly("PUT a@22", "PUT a@22");
     }
@@ -70,8 +74,10 @@ class SlowStreamTest {
         bytes.sink.setCredit(0);
         IntStream.range(0, 10).forEach(i -> bytes.write("a"));
 
-        assertThat(bytes.hub.stats().pendingEvents()).isLessThan(5);
-        assertThat(bytes.hub.stats().slowWatchers()).isEqualTo(1);
+        assertThat(metric(bytes.hub.stats()::measure, "etcd_debugging_mvcc_pending_events_total"))
+                .isLessThan(5);
+        assertThat(metric(bytes.hub.stats()::measure, "etcd_debugging_mvcc_slow_watcher_total"))
+                .isEqualTo(1);
         bytes.resume();
         assertThat(bytes.sink.takeEvents()).hasSize(10);
     }
@@ -227,7 +233,8 @@ class SlowStreamTest {
         fixture.write("a");
 
         assertThat(fixture.sink.take()).isEmpty();
-        assertThat(fixture.hub.stats().slowWatchers()).isZero();
+        assertThat(metric(fixture.hub.stats()::measure, "etcd_debugging_mvcc_slow_watcher_total"))
+                .isZero();
     }
 
     @Test
@@ -251,7 +258,8 @@ class SlowStreamTest {
 
         assertThat(fixture.hub.stats().watchers()).isZero();
         assertThat(fixture.hub.stats().streams()).isZero();
-        assertThat(fixture.hub.stats().pendingEvents()).isZero();
+        assertThat(metric(fixture.hub.stats()::measure, "etcd_debugging_mvcc_pending_events_total"))
+                .isZero();
     }
 
     private static List<Long> eventsOf(List<WatchResponse> responses, long id) {

@@ -1,5 +1,6 @@
 package io.metastore.watch;
 
+import static io.metastore.metrics.Scrape.metric;
 import static io.metastore.watch.WatchFixture.watch;
 import static io.metastore.watch.WatchFixture.watchRange;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -121,7 +122,8 @@ class WatchCreateTest {
                                 .setCompactRevision(4)
                                 .build());
         assertThat(fixture.hub.stats().watchers()).isZero();
-        assertThat(fixture.hub.stats().slowWatchers()).isZero();
+        assertThat(metric(fixture.hub.stats()::measure, "etcd_debugging_mvcc_slow_watcher_total"))
+                .isZero();
     }
 
     @Test

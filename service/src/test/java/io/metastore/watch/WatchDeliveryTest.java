@@ -1,5 +1,6 @@
 package io.metastore.watch;
 
+import static io.metastore.metrics.Scrape.metric;
 import static io.metastore.watch.WatchFixture.watch;
 import static io.metastore.watch.WatchFixture.watchRange;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -172,7 +173,7 @@ class WatchDeliveryTest {
         hub.publish(fixture.history.write("nobody"));
 
         assertThat(hub.visits() - before).isLessThan(100);
-        assertThat(hub.stats().eventsTotal()).isEqualTo(2);
+        assertThat(metric(hub.stats()::measure, "etcd_debugging_mvcc_events_total")).isEqualTo(2);
     }
 
     @Test
@@ -192,11 +193,14 @@ class WatchDeliveryTest {
         fixture.publish("a");
         fixture.publish("a");
         fixture.settle();
-        assertThat(fixture.hub.stats().pendingEvents()).isEqualTo(2);
+        assertThat(metric(fixture.hub.stats()::measure, "etcd_debugging_mvcc_pending_events_total"))
+                .isEqualTo(2);
         fixture.resume();
 
-        assertThat(fixture.hub.stats().pendingEvents()).isZero();
-        assertThat(fixture.hub.stats().eventsTotal()).isEqualTo(2);
+        assertThat(metric(fixture.hub.stats()::measure, "etcd_debugging_mvcc_pending_events_total"))
+                .isZero();
+        assertThat(metric(fixture.hub.stats()::measure, "etcd_debugging_mvcc_events_total"))
+                .isEqualTo(2);
         assertThat(fixture.hub.stats().watchers()).isEqualTo(1);
         assertThat(fixture.hub.stats().streams()).isEqualTo(1);
         fixture.stream.close();

@@ -1,5 +1,6 @@
 package io.metastore.watch;
 
+import static io.metastore.metrics.Scrape.metric;
 import static io.metastore.watch.WatchFixture.watch;
 import static io.metastore.watch.WatchFixture.watchRange;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -120,7 +121,8 @@ class WatchMemoryTest {
                                 .toArray(String[]::new)));
 
         assertThat(hub.visits()).isLessThan(2L * SyncedWatchers.FAN_OUT_MIN);
-        assertThat(hub.stats().pendingEvents()).isZero();
+        assertThat(metric(hub.stats()::measure, "etcd_debugging_mvcc_pending_events_total"))
+                .isZero();
         settle();
         assertThat(sink.take())
                 .hasSize(300)
@@ -136,7 +138,7 @@ class WatchMemoryTest {
 
         hub.publish(history.write("k"));
 
-        assertThat(hub.stats().slowWatchers()).isOne();
+        assertThat(metric(hub.stats()::measure, "etcd_debugging_mvcc_slow_watcher_total")).isOne();
         settle();
         assertThat(sink.takeEvents()).containsExactly("PUT k@2");
     }

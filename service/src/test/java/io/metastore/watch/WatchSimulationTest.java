@@ -1,5 +1,6 @@
 package io.metastore.watch;
 
+import static io.metastore.metrics.Scrape.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -42,8 +43,9 @@ class WatchSimulationTest {
         clients.forEach(client -> client.checker.checkComplete(history.revision()));
         assertThat(clients.stream().mapToInt(client -> client.checker.delivered()).sum())
                 .isPositive();
-        assertThat(hub.stats().slowWatchers()).isZero();
-        assertThat(hub.stats().pendingEvents()).isZero();
+        assertThat(metric(hub.stats()::measure, "etcd_debugging_mvcc_slow_watcher_total")).isZero();
+        assertThat(metric(hub.stats()::measure, "etcd_debugging_mvcc_pending_events_total"))
+                .isZero();
         clients.forEach(client -> client.stream.close());
         assertThat(hub.stats().watchers()).isZero();
         assertThat(hub.stats().streams()).isZero();

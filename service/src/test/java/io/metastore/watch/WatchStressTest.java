@@ -1,5 +1,6 @@
 package io.metastore.watch;
 
+import static io.metastore.metrics.Scrape.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.api.EtcdError;
@@ -69,7 +70,8 @@ class WatchStressTest {
         }
         catchUp.shutdown();
         assertThat(hub.stats().watchers()).isZero();
-        assertThat(hub.stats().pendingEvents()).isZero();
+        assertThat(metric(hub.stats()::measure, "etcd_debugging_mvcc_pending_events_total"))
+                .isZero();
     }
 
     /** Takes seven responses, then none until its event loop comes by again. */

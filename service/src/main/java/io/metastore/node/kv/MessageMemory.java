@@ -224,11 +224,6 @@ public final class MessageMemory {
         return used.get();
     }
 
-    /** Messages rejected for lack of memory. */
-    public long refusals() {
-        return refusals.sum();
-    }
-
     /** Whether more than half of the memory is in use, or responses wait for it. */
     boolean isShort() {
         return queued || used.get() > shareBytes / 2 || (whole != null && whole.isShort());
@@ -246,11 +241,6 @@ public final class MessageMemory {
         if (whole != null) {
             whole.remove(holder);
         }
-    }
-
-    /** Connections closed because others waited for their memory. */
-    public long dropped() {
-        return dropped.sum();
     }
 
     /** An empty reservation. */

@@ -42,13 +42,4 @@ public final class Waiters {
     void remove() {
         waiting.decrementAndGet();
     }
-
-    /** The number of requests that wait now. */
-    public int waiting() {
-        return waiting.get();
-    }
-
-    long rejected() {
-        return rejected.sum();
-    }
 }

@@ -85,16 +85,6 @@ public final class LeaderPlacement {
         hold = new Hold(term, nowNanos());
     }
 
-    /** How often this member has handed over to one with a higher priority. */
-    public long transfers() {
-        return transfers.get();
-    }
-
-    /** How often it has tried that in vain. */
-    public long failures() {
-        return failures.get();
-    }
-
     void tick() {
         Leader leader = leadership.leader();
         if (leader.memberId() != 0) {

@@ -73,11 +73,6 @@ public final class StepAside {
                 handovers::get);
     }
 
-    /** How often this member has begun to give up the leadership because of a trouble. */
-    public long handovers() {
-        return handovers.get();
-    }
-
     void tick() {
         long nowNanos = environment.nanoTime().getAsLong();
         Activity activity = consensus.activity();

@@ -62,11 +62,6 @@ public final class Leadership {
         return leader.self();
     }
 
-    /** How often this member has seen a leader take over. */
-    public long changesSeen() {
-        return changes.get();
-    }
-
     void onChange(Listener listener) {
         listeners.add(listener);
     }

@@ -127,14 +127,6 @@ public final class NodeStats {
         return ranges.sum();
     }
 
-    public long leasesExpired() {
-        return leasesExpired.sum();
-    }
-
-    public long barriersFailed() {
-        return barriersFailed.sum();
-    }
-
     /** How long commands and ranges took. */
     public RequestTimes times() {
         return times;

@@ -1,5 +1,6 @@
 package io.metastore.node.kv;
 
+import static io.metastore.metrics.Scrape.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -115,7 +116,7 @@ final class MessageMemoryTest {
 
         assertThatThrownBy(waiting::join)
                 .hasMessageContaining(EtcdError.TOO_MANY_REQUESTS.message());
-        assertThat(memory.refusals()).isEqualTo(1);
+        assertThat(metric(memory::measure, "metastore_message_memory_refusals_total")).isEqualTo(1);
         assertThat(memory.usedBytes()).isEqualTo(800);
     }
 
@@ -159,7 +160,8 @@ final class MessageMemoryTest {
         memory.tick();
 
         assertThat(dropped).containsExactly("busy");
-        assertThat(memory.dropped()).isEqualTo(1);
+        assertThat(metric(memory::measure, "metastore_message_memory_dropped_connections_total"))
+                .isEqualTo(1);
     }
 
     @Test

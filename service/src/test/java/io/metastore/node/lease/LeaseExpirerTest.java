@@ -1,5 +1,6 @@
 package io.metastore.node.lease;
 
+import static io.metastore.metrics.Scrape.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.apply.Entry;
@@ -67,7 +68,8 @@ final class LeaseExpirerTest {
         member.applySent();
         assertThat(member.isThere("k")).isFalse();
         assertThat(member.leases.isEmpty()).isTrue();
-        assertThat(member.stats.leasesExpired()).isEqualTo(1);
+        assertThat(metric(member.stats::measure, "etcd_debugging_server_lease_expired_total"))
+                .isEqualTo(1);
     }
 
     @Test

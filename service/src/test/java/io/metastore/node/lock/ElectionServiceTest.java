@@ -1,5 +1,6 @@
 package io.metastore.node.lock;
 
+import static io.metastore.metrics.Scrape.metric;
 import static io.metastore.node.lock.LockFixture.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -133,7 +134,7 @@ final class ElectionServiceTest {
         node.revoke(2);
         campaign(node.lease(3), "three");
         assertThat(observer.proposals).hasSize(3);
-        assertThat(node.waiters.waiting()).isZero();
+        assertThat(metric(node.waiters::measure, "metastore_lock_waiters")).isZero();
         assertThat(node.member.watches.stats().watchers()).isZero();
     }
 

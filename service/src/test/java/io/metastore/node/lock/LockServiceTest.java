@@ -1,5 +1,6 @@
 package io.metastore.node.lock;
 
+import static io.metastore.metrics.Scrape.metric;
 import static io.metastore.node.lock.LockFixture.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -31,7 +32,7 @@ final class LockServiceTest {
 
         assertThat(lock).isCompleted();
         assertThat(lock.join().getKey()).isEqualTo(bytes("a/abc"));
-        assertThat(node.waiters.waiting()).isZero();
+        assertThat(metric(node.waiters::measure, "metastore_lock_waiters")).isZero();
     }
 
     @Test
@@ -79,7 +80,7 @@ final class LockServiceTest {
 
         unlock(first);
         assertThat(third).isCompleted();
-        assertThat(node.waiters.waiting()).isZero();
+        assertThat(metric(node.waiters::measure, "metastore_lock_waiters")).isZero();
     }
 
     @Test
@@ -93,7 +94,7 @@ final class LockServiceTest {
         node.settle();
 
         assertThat(node.member.isThere("a/1")).isFalse();
-        assertThat(node.waiters.waiting()).isZero();
+        assertThat(metric(node.waiters::measure, "metastore_lock_waiters")).isZero();
     }
 
     @Test
@@ -116,11 +117,11 @@ final class LockServiceTest {
         second.cancel(false);
         node.turn();
         node.timeOut();
-        assertThat(node.waiters.waiting()).isOne();
+        assertThat(metric(node.waiters::measure, "metastore_lock_waiters")).isOne();
 
         node.settleLater();
         assertThat(node.member.isThere("a/2")).isFalse();
-        assertThat(node.waiters.waiting()).isZero();
+        assertThat(metric(node.waiters::measure, "metastore_lock_waiters")).isZero();
     }
 
     @Test
@@ -135,7 +136,7 @@ final class LockServiceTest {
         node.free(LockFixture.ENOUGH_BYTES);
         node.settleLater();
         assertThat(node.member.isThere("a/2")).isFalse();
-        assertThat(node.waiters.waiting()).isZero();
+        assertThat(metric(node.waiters::measure, "metastore_lock_waiters")).isZero();
     }
 
     @Test
@@ -145,7 +146,7 @@ final class LockServiceTest {
         node.revoke(2);
 
         assertFailed(second, EtcdError.MUTEX_SESSION_EXPIRED);
-        assertThat(node.waiters.waiting()).isZero();
+        assertThat(metric(node.waiters::measure, "metastore_lock_waiters")).isZero();
     }
 
     @Test
@@ -160,7 +161,7 @@ final class LockServiceTest {
     @Test
     void an_unknown_lease_is_rejected() {
         assertFailed(node.lock("a", 5), EtcdError.LEASE_NOT_FOUND);
-        assertThat(node.waiters.waiting()).isZero();
+        assertThat(metric(node.waiters::measure, "metastore_lock_waiters")).isZero();
     }
 
     @Test
@@ -179,7 +180,7 @@ final class LockServiceTest {
         }
 
         assertFailed(node.lock("a", node.lease(6)), EtcdError.TOO_MANY_REQUESTS);
-        assertThat(node.waiters.rejected()).isOne();
+        assertThat(metric(node.waiters::measure, "metastore_lock_waiters_rejected_total")).isOne();
         assertThat(node.member.isThere("a/6")).isFalse();
     }
 

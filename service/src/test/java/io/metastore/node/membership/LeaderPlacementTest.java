@@ -1,5 +1,6 @@
 package io.metastore.node.membership;
 
+import static io.metastore.metrics.Scrape.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.api.etcdserverpb.AlarmMember;
@@ -92,7 +93,7 @@ final class LeaderPlacementTest {
         pass(3600);
 
         assertThat(attempts).containsExactly("2 at 30 s");
-        assertThat(placement.transfers()).isOne();
+        assertThat(metric(placement::measure, "metastore_leader_priority_transfers_total")).isOne();
         assertThat(fixture.environment.lines)
                 .extracting(LogLine::message)
                 .containsExactly(
@@ -181,7 +182,8 @@ final class LeaderPlacementTest {
                         "3 at 662 s",
                         "3 at 2582 s",
                         "3 at 4503 s");
-        assertThat(placement.failures()).isEqualTo(6);
+        assertThat(metric(placement::measure, "metastore_leader_priority_transfer_failures_total"))
+                .isEqualTo(6);
     }
 
     @Test

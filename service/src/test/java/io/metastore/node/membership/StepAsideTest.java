@@ -1,5 +1,6 @@
 package io.metastore.node.membership;
 
+import static io.metastore.metrics.Scrape.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -146,7 +147,8 @@ final class StepAsideTest {
         assertThat(health.troubles()).isEmpty();
         assertThat(health.isHeldUp()).isFalse();
         assertThat(consensus.aside).isFalse();
-        assertThat(stepAside.handovers()).isEqualTo(1);
+        assertThat(metric(stepAside::measure, "metastore_leader_trouble_handovers_total"))
+                .isEqualTo(1);
         assertThat(log())
                 .containsExactly(
                         "this member is not ready: its disk is slow: a write has taken 1600 ms",
@@ -303,12 +305,13 @@ final class StepAsideTest {
             leads = false;
             run(5000);
         }
-        assertThat(stepAside.handovers()).isEqualTo(StepAside.SLOW_HANDOVERS_MAX);
+        assertThat(metric(stepAside::measure, "metastore_leader_trouble_handovers_total"))
+                .isEqualTo(StepAside.SLOW_HANDOVERS_MAX);
 
         leads = true;
         disk = 7;
         run(2200);
-        assertThat(stepAside.handovers())
+        assertThat(metric(stepAside::measure, "metastore_leader_trouble_handovers_total"))
                 .as("when stuck")
                 .isEqualTo(StepAside.SLOW_HANDOVERS_MAX + 1);
     }
@@ -486,7 +489,8 @@ final class StepAsideTest {
 
         pauseAgainAndAgain(paused, running, times * (paused + running));
 
-        assertThat(stepAside.handovers()).isEqualTo(handsOver ? 1 : 0);
+        assertThat(metric(stepAside::measure, "metastore_leader_trouble_handovers_total"))
+                .isEqualTo(handsOver ? 1 : 0);
         assertThat(health.pausedNanos()).isEqualTo(times * paused * 1_000_000);
     }
 

@@ -21,7 +21,7 @@ final class RepairInquiryTest {
     private long nanos;
     private final RepairInquiry inquiry =
             new RepairInquiry(
-                    List.of(new Peer(1, "one", 1), new Peer(2, "two", 2)),
+                    List.of(new Peer(1, "one", 1, false), new Peer(2, "two", 2, false)),
                     (peer, request) ->
                             Optional.ofNullable(responses.get(peer.id()))
                                     .map(RepairResponse::toByteArray),

@@ -1,5 +1,6 @@
 package io.metastore.node.replication;
 
+import static io.metastore.metrics.Scrape.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.api.EtcdError;
@@ -23,18 +24,22 @@ final class LeadershipTest {
         leadership.set(new Leader(2, 1, true));
 
         assertThat(heard).containsExactly(new Leader(2, 1, false), new Leader(2, 1, true));
-        assertThat(leadership.changesSeen()).as("it is still the same leader").isEqualTo(1);
+        assertThat(metric(leadership::measure, "etcd_server_leader_changes_seen_total"))
+                .as("it is still the same leader")
+                .isEqualTo(1);
     }
 
     @Test
     void losing_a_leader_is_no_change_to_another() {
         leadership.set(new Leader(2, 1, false));
         leadership.set(new Leader(0, 1, false));
-        assertThat(leadership.changesSeen()).isEqualTo(1);
+        assertThat(metric(leadership::measure, "etcd_server_leader_changes_seen_total"))
+                .isEqualTo(1);
         assertThat(leadership.isKnown()).isFalse();
 
         leadership.set(new Leader(2, 2, false));
-        assertThat(leadership.changesSeen()).isEqualTo(2);
+        assertThat(metric(leadership::measure, "etcd_server_leader_changes_seen_total"))
+                .isEqualTo(2);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.metastore.node.replication;
 
+import static io.metastore.metrics.Scrape.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
@@ -164,7 +165,7 @@ final class LinearizableReadsTest {
         consensus.barrier().complete(1L);
         assertThat(first).isCompleted();
         assertThat(meanwhile).as("joined the next barrier").isCompleted();
-        assertThat(stats.barriersFailed()).isEqualTo(1);
+        assertThat(metric(stats::measure, "etcd_server_read_indexes_failed_total")).isEqualTo(1);
     }
 
     @Test

@@ -175,7 +175,7 @@ final class GroupChangesTest {
         List<Peer> peers = TestGroup.peers(3);
         Peer first = peers.get(0);
         Peer second = peers.get(1);
-        Peer moved = new Peer(second.id(), peers.get(2).host(), peers.get(2).port());
+        Peer moved = new Peer(second.id(), peers.get(2).host(), peers.get(2).port(), false);
         List<Peer> voters = List.of(first, second);
         var one = new TestMember(TestMember.config(first, voters, at(1)));
         var two = new TestMember(TestMember.config(second, voters, at(2)));

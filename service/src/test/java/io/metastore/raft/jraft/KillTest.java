@@ -76,7 +76,7 @@ class KillTest {
 
     /** The process: commits entries until it is killed, with a snapshot now and then. */
     public static void main(String[] arguments) {
-        Peer self = new Peer(1, "127.0.0.1", Integer.parseInt(arguments[1]));
+        Peer self = new Peer(1, "127.0.0.1", Integer.parseInt(arguments[1]), false);
         TestMember member = member(self, Path.of(arguments[0])).start();
         Eventually.until("leader", member::leads);
         for (int i = 0; i < 100_000; i++) {

@@ -45,7 +45,7 @@ final class LostConnectionsTest {
             ports.add(Ports.next());
             var router = new ForgetfulRouter(ports.get(id - 1));
             routers.add(router);
-            peers.add(new Peer(id, "127.0.0.1", router.port()));
+            peers.add(new Peer(id, "127.0.0.1", router.port(), false));
         }
         for (Peer peer : peers) {
             int index = (int) peer.id() - 1;

@@ -75,7 +75,7 @@ class SoleVoterTest {
             member.commit("a");
             member.close();
             Peer self = member.config().self();
-            Peer other = new Peer(2, "127.0.0.1", self.port() + 1);
+            Peer other = new Peer(2, "127.0.0.1", self.port() + 1, false);
 
             var restarted =
                     new TestMember(TestMember.config(self, List.of(self, other), directory));

@@ -44,7 +44,7 @@ public final class TestGroup implements AutoCloseable {
 
     public static List<Peer> peers(int size) {
         return LongStream.rangeClosed(1, size)
-                .mapToObj(id -> new Peer(id, "127.0.0.1", Ports.next()))
+                .mapToObj(id -> new Peer(id, "127.0.0.1", Ports.next(), false))
                 .toList();
     }
 

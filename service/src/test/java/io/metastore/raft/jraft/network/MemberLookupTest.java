@@ -43,7 +43,7 @@ final class MemberLookupTest {
 
     @Test
     void a_member_asks_others_about_one_that_it_does_not_know() throws IOException {
-        Peer second = new Peer(2, "127.0.0.1", Ports.next());
+        Peer second = new Peer(2, "127.0.0.1", Ports.next(), false);
         Peer third = new Peer(3, "third.example", 2380, true);
         var ours = new PeerAddresses();
         ours.put(List.of(second));

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class PeersFileTest {
     private static final Peer ONE = new Peer(1, "one.example", 2380, true);
-    private static final Peer TWO = new Peer(2, "removed", 2380);
+    private static final Peer TWO = new Peer(2, "removed", 2380, false);
 
     @TempDir private Path directory;
     private final List<Runnable> later = new ArrayList<>();
@@ -26,7 +26,7 @@ final class PeersFileTest {
     void members_and_those_removed_by_force_are_remembered() throws IOException {
         Files.createDirectory(directory.resolve("raft"));
         PeersFile file = file();
-        file.add(List.of(ONE, TWO, new Peer(3, "three.example", 2380)));
+        file.add(List.of(ONE, TWO, new Peer(3, "three.example", 2380, false)));
         file.remove(List.of(3L));
         file.write();
 
