@@ -29,6 +29,8 @@ ROWS = [
         ("paced-locks", "300 per second: p99 of taking and releasing a lock, ms", ())]),
     Row("cached-rate", "Beyond the cache: writes per second, if reads do not wait"),
     Row("uncached-rate", "The same at 1 ms a read, relative to that", "", "≥ 0.8"),
+    Row("cached-events", "Beyond the cache: p99 of an event's delay at full load, if reads do not wait, ms"),
+    Row("uncached-events", "The same at 1 ms a read, ms"),
     Row("cached-read", "Beyond the cache: p99 of a cached read beside others, if those do not wait, ms"),
     Row("uncached-read", "The same at 1 ms a read, relative to that", "", "≤ 1"),
 ]
@@ -90,6 +92,7 @@ def beyond_cache(cluster: Cluster, objects: int) -> None:
         cluster.compact()
         cluster.slow_down(0, millis)
         writing = load.once(cluster, *pods, seconds=timing.lead)
+        cluster.add("uncached-events" if millis else "cached-events", writing["events"]["p99Millis"])
         reading = load.once(cluster, *pods, "-rate", 100, "-probes", "-cold-readers", 8, seconds=timing.short)
         return writing["perSecond"], reading["reads"]["p99Millis"]
 

@@ -1,5 +1,6 @@
 package io.metastore.mvcc;
 
+import com.google.common.base.Suppliers;
 import com.google.protobuf.ByteString;
 import io.metastore.api.EtcdError;
 import io.metastore.api.mvccpb.Event.EventType;
@@ -8,8 +9,12 @@ import io.metastore.engine.Direction;
 import io.metastore.engine.View;
 import io.metastore.mvcc.row.ChangeKind;
 import io.metastore.mvcc.row.KeyRange;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,78 +23,114 @@ import org.jspecify.annotations.Nullable;
  * <p>One revision may delete all keys. If its previous versions alone are more than a page, it must
  * be the first revision of its page, and takes memory for them. So a reader that fails for lack of
  * memory has got everything before this revision.
+ *
+ * <p>Other threads may read the previous versions of the newest changes at once. The page does not
+ * depend on whether they do.
  */
 final class HistoryPageBuilder {
     /** A message has at most 2 GiB, also as JSON. */
     private static final long PREVIOUS_BYTES_MAX = 1 << 30;
 
+    private static final int AHEAD_MAX = 64;
+
+    private record Pending(long revision, Change change, Supplier<@Nullable KeyValue> previous) {}
+
     private final View view;
-    private final HistoryRequest request;
     private final long compactRevision;
+    private final HistoryRequest request;
     private final PreviousVersions previousVersions;
+    private final Executor readAhead;
+    private final Queue<Pending> pending = new ArrayDeque<>();
     private final List<Change> changes = new ArrayList<>();
-    private long main;
+    private long admitted;
     private int revisions;
     private long bytes;
-
+    private long largestBytes = 1;
     private long takenBytes;
 
-    // These are about the revision that was admitted last.
+    /** The first revision that was admitted but did not fit. */
+    private long end = Long.MAX_VALUE;
+
+    // These are about the revision of the last change that has left the queue.
+    private long main;
     private int firstChange;
     private long previousBytes;
 
     HistoryPageBuilder(
-            View view,
-            HistoryRequest request,
-            long compactRevision,
-            PreviousVersions previousVersions) {
-        this.view = view;
+            ReadTxn txn, HistoryRequest request, PreviousVersions previous, Executor readAhead) {
+        this.view = txn.view();
+        this.compactRevision = txn.compactRevision();
         this.request = request;
-        this.compactRevision = compactRevision;
-        this.previousVersions = previousVersions;
+        this.previousVersions = previous;
+        this.readAhead = readAhead;
     }
 
     /**
-     * Whether the page still has room for a change at {@code revision}. Revisions must not
-     * decrease.
+     * Adds a change if its key is in the range. Revisions must not decrease.
+     *
+     * @return false if the page is full
      */
-    boolean admits(long revision) {
-        if (revision == main) {
-            return true;
-        }
-        if (revisions == request.revisionsMax() || bytes >= request.bytesMax()) {
+    boolean add(long revision, ChangeKind kind, KeyValue stored) {
+        if (revision != admitted
+                && (revisions++ == request.revisionsMax() || bytes >= request.bytesMax())) {
+            end = revision;
             return false;
         }
-        main = revision;
-        revisions++;
-        firstChange = changes.size();
-        previousBytes = 0;
-        return true;
-    }
-
-    /**
-     * Adds the change that was admitted last, if its key is in the range.
-     *
-     * @return false if its revision needs a page of its own. This page then ends before it
-     */
-    boolean add(ChangeKind kind, KeyValue stored) {
+        admitted = revision;
         if (!request.range().contains(stored.getKey())) {
             return true;
         }
-        KeyValue version =
-                kind == ChangeKind.PUT ? stored : stored.toBuilder().setModRevision(main).build();
-        EventType type = kind == ChangeKind.PUT ? EventType.PUT : EventType.DELETE;
-        Change change = new Change(type, version, null);
-        KeyValue previous =
-                request.prevKv() && previousVersions.wanted().test(change)
-                        ? previous(version)
-                        : null;
+        boolean put = kind == ChangeKind.PUT;
+        KeyValue version = put ? stored : stored.toBuilder().setModRevision(revision).build();
+        Change change = new Change(put ? EventType.PUT : EventType.DELETE, version, null);
+        boolean wanted = request.prevKv() && previousVersions.wanted().test(change);
+        Supplier<@Nullable KeyValue> previous =
+                wanted ? Suppliers.memoize(() -> previous(version, revision)) : () -> null;
+        pending.add(new Pending(revision, change, previous));
+        largestBytes = Math.max(largestBytes, version.getSerializedSize());
+        if (wanted && fitting() > 0) {
+            readAhead.execute(previous::get);
+        }
+        return completeAllBut(AHEAD_MAX);
+    }
+
+    /** The changes that will probably still fit. A large revision takes a page's size at a time. */
+    private long fitting() {
+        long room = request.bytesMax() - bytes % request.bytesMax();
+        return changes.isEmpty() ? 0 : room / largestBytes;
+    }
+
+    private boolean completeAllBut(int left) {
+        while (pending.size() > Math.min(left, fitting())) {
+            if (!complete(pending.remove())) {
+                pending.clear();
+                end = main;
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns false if the page must end before the revision of this change. */
+    private boolean complete(Pending next) {
+        Change change = next.change();
+        long before = bytes;
+        if (next.revision() != main) {
+            main = next.revision();
+            firstChange = changes.size();
+            previousBytes = 0;
+            if (bytes >= request.bytesMax()) {
+                return false;
+            }
+        }
+        KeyValue previous = next.previous().get();
         if (previous != null && !makeRoom(previous.getSerializedSize())) {
             changes.subList(firstChange, changes.size()).clear();
             return false;
         }
-        changes.add(previous == null ? change : new Change(type, version, previous));
-        bytes += version.getSerializedSize();
+        changes.add(previous == null ? change : new Change(change.type(), change.kv(), previous));
+        bytes += change.kv().getSerializedSize();
+        largestBytes = Math.max(largestBytes, bytes - before);
         return true;
     }
 
@@ -110,17 +151,20 @@ final class HistoryPageBuilder {
         return true;
     }
 
+    /** Ends the page before {@code next}, or earlier if it is full. */
     HistoryPage build(long next) {
-        return new HistoryPage(changes, next);
+        completeAllBut(0);
+        return new HistoryPage(changes, Math.min(next, end));
     }
 
-    private @Nullable KeyValue previous(KeyValue version) {
-        if (version.getCreateRevision() == main || main - 1 < compactRevision) {
+    /** Any thread. */
+    private @Nullable KeyValue previous(KeyValue version, long revision) {
+        if (version.getCreateRevision() == revision || revision - 1 < compactRevision) {
             return null;
         }
         KeyRange key = KeyRange.of(version.getKey(), ByteString.EMPTY);
         List<KeyValue> found =
-                new PastVersions(view, main - 1)
+                new PastVersions(view, revision - 1)
                         .scan(key, 1, Direction.FORWARD, AnswerRoom.UNBOUNDED);
         return found.isEmpty() ? null : found.get(0);
     }

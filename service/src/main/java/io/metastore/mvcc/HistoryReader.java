@@ -12,6 +12,7 @@ import io.metastore.mvcc.row.HistoryKey;
 import io.metastore.mvcc.row.IndexKey;
 import io.metastore.mvcc.row.Records;
 import io.metastore.mvcc.row.Revision;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
@@ -21,9 +22,11 @@ import java.util.function.BooleanSupplier;
  */
 public final class HistoryReader {
     private final MvccStore store;
+    private final Executor readAhead;
 
-    HistoryReader(MvccStore store) {
+    HistoryReader(MvccStore store, Executor readAhead) {
         this.store = store;
+        this.readAhead = readAhead;
     }
 
     /**
@@ -49,8 +52,7 @@ public final class HistoryReader {
                 throw new EtcdException(EtcdError.COMPACTED);
             }
             long to = Math.min(request.toRevision(), txn.revision());
-            HistoryPageBuilder page =
-                    new HistoryPageBuilder(txn.view(), request, txn.compactRevision(), previous);
+            var page = new HistoryPageBuilder(txn, request, previous, readAhead);
             if (to < request.fromRevision() || request.range().isEmpty()) {
                 return page.build(Math.max(to + 1, request.fromRevision()));
             }
@@ -67,10 +69,8 @@ public final class HistoryReader {
         try (Cursor cursor = view.scan(Keyspace.HISTORY, start, end, Direction.FORWARD)) {
             while (cursor.next()) {
                 long main = HistoryKey.main(cursor.key());
-                if (!page.admits(main)
-                        || !page.add(
-                                HistoryKey.kind(cursor.key()), Records.parse(cursor.value()))) {
-                    return page.build(main);
+                if (!page.add(main, HistoryKey.kind(cursor.key()), Records.parse(cursor.value()))) {
+                    break;
                 }
             }
         }
@@ -113,10 +113,9 @@ public final class HistoryReader {
             while (cursor.next()) {
                 long main = IndexKey.main(cursor.key());
                 ChangeKind kind = ChangeKind.ofRow(cursor.value());
-                if (!page.admits(main)
-                        || !page.add(
-                                kind, Records.at(view, main, IndexKey.sub(cursor.key()), kind))) {
-                    return page.build(main);
+                if (!page.add(
+                        main, kind, Records.at(view, main, IndexKey.sub(cursor.key()), kind))) {
+                    break;
                 }
             }
         }

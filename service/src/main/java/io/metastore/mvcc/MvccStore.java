@@ -8,6 +8,7 @@ import io.metastore.engine.WriteBatch;
 import io.metastore.mvcc.hash.StoreHasher;
 import io.metastore.mvcc.row.MetaRows;
 import io.metastore.mvcc.row.Revisions;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -107,6 +108,11 @@ public final class MvccStore {
 
     /** Reads history, for watchers that start in the past or have fallen behind. */
     public HistoryReader history() {
-        return new HistoryReader(this);
+        return history(read -> {});
+    }
+
+    /** The same with threads that read previous versions ahead. They may drop any read. */
+    public HistoryReader history(Executor readAhead) {
+        return new HistoryReader(this, readAhead);
     }
 }

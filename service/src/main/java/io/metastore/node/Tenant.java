@@ -220,7 +220,7 @@ public final class Tenant {
         var random = new SplittableRandom(environment.randomLongs().getAsLong());
         var replays = new WatchPages(messages(), environment.executors().replays());
         var memory = node.watchMemory.part(scope.shares, () -> Long.MAX_VALUE);
-        var history = stores.history(node.guard);
+        var history = stores.history(node.guard, environment.executors().readAhead());
         var watching =
                 new WatchEnvironment(history, headers, replays, random, memory, scope.watchTime);
         return new WatchHub(watching, settings.watches(), stores.keys().revision());

@@ -19,6 +19,9 @@ public interface PageReads {
      */
     <T> CompletionStage<Held<T>> run(Function<AnswerRoom, T> read);
 
+    /** Like {@link #run}, for a page of this size that can wait. Fails if memory is short. */
+    <T> CompletionStage<Held<T>> runEarly(long bytes, Function<AnswerRoom, T> read);
+
     /** Whether there is memory for a live response of this size. */
     default boolean hasRoom(long bytes) {
         return true;

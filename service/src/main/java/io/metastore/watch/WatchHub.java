@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Delivers each change to all watchers of its key.
@@ -292,12 +293,14 @@ public final class WatchHub implements AutoCloseable {
         return environment.memory().usedBytes() / 2 > environment.memory().limitBytes();
     }
 
-    /** Advances the watchers for which a page of history was read. */
-    void advance(CatchUp.Result result) {
+    /** Advances the watchers of a page of history. If it was full, returns the next read. */
+    @Nullable CatchUp advance(Inbox inbox, CatchUp.Result result) {
         synchronized (lock) {
             for (CatchUp.Member member : result.request().members()) {
                 watchers.advance(member.watcher(), result.nextRevision());
             }
+            boolean full = result.nextRevision() <= result.request().toRevision();
+            return full ? CatchUp.next(inbox.unsynced(), watchers.revision(), limits) : null;
         }
     }
 

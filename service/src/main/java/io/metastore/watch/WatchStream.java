@@ -5,12 +5,14 @@ import io.metastore.api.EtcdException;
 import io.metastore.api.WatchCancelReason;
 import io.metastore.api.etcdserverpb.WatchCancelRequest;
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
+import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.row.KeyRange;
 import io.metastore.watch.PageReads.Held;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -22,9 +24,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Order: all responses go through the outbox. When the outbox is empty, the stream takes the
  * pending deliveries from the hub, sends them, and repeats this until there are none. Meanwhile it
- * reads history for its unsynced watchers, one page at a time. A page waits until the outbox is
- * empty, and follows everything that was in the inbox. A progress response follows the deliveries
- * that were taken together with its revision, so it never overtakes an event.
+ * reads history for its unsynced watchers, one page at a time. After a full page it reads the next
+ * one early, while the first is sent; if that fails, it reads again in due course. A page waits
+ * until the outbox is empty, and follows everything that was in the inbox. A progress response
+ * follows the deliveries that were taken together with its revision, so it never overtakes an
+ * event.
  */
 public final class WatchStream {
     /** How often the stream asks the hub before it lets other tasks of the event loop run. */
@@ -284,7 +288,7 @@ public final class WatchStream {
             }
             append(taken);
             if (taken.catchUp() != null) {
-                read(taken.catchUp());
+                read(taken.catchUp(), false);
             }
             if (page != null) {
                 append(page);
@@ -330,24 +334,27 @@ public final class WatchStream {
     private void append(Held<CatchUp.Result> read) {
         read.page().deliveries().forEach(this::append);
         outbox.whenSent(read.release());
-        hub.advance(read.page());
+        CatchUp next = hub.advance(inbox, read.page());
         page = null;
         reading = false;
+        if (next != null) {
+            read(next, true);
+        }
     }
 
-    private void read(CatchUp catchUp) {
+    private void read(CatchUp catchUp, boolean early) {
         reading = true;
-        History history = hub.environment().history();
+        PageReads reads = hub.environment().pageReads();
+        Function<AnswerRoom, CatchUp.Result> work =
+                room -> catchUp.read(hub.environment().history(), limits, room);
         try {
-            hub.environment()
-                    .pageReads()
-                    .run(room -> catchUp.read(history, limits, room))
+            (early ? reads.runEarly(limits.catchUpBytesMax(), work) : reads.run(work))
                     .whenComplete(
                             (read, failure) ->
                                     later(
                                             failure == null
                                                     ? () -> onPage(read)
-                                                    : () -> onFailure(catchUp, failure)));
+                                                    : () -> onFailure(catchUp, early, failure)));
         } catch (RejectedExecutionException e) {
             fail(EtcdError.STOPPED);
         }
@@ -363,14 +370,15 @@ public final class WatchStream {
     }
 
     /** No cursor has moved, so the watchers that remain read again. */
-    private void onFailure(CatchUp catchUp, Throwable failure) {
-        if (closed) {
+    private void onFailure(CatchUp catchUp, boolean early, Throwable failure) {
+        reading = false;
+        if (closed || early) {
+            pump();
             return;
         }
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         EtcdError error = cause instanceof EtcdException known ? known.error() : null;
         long compactRevision = hub.environment().history().compactRevision();
-        reading = false;
         if (error == EtcdError.COMPACTED && compactRevision > catchUp.fromRevision()) {
             hub.compacted(compactRevision);
         } else if (error == EtcdError.ANSWER_TOO_LARGE) {
@@ -387,7 +395,7 @@ public final class WatchStream {
     /** Only a watcher whose own events are too large is canceled. */
     private void onTooLarge(CatchUp catchUp) {
         if (catchUp.members().size() > 1) {
-            read(catchUp.first());
+            read(catchUp.first(), false);
             return;
         }
         Watcher watcher = catchUp.members().get(0).watcher();

@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.metastore.api.EtcdError;
 import io.metastore.mvcc.row.KeyRange;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -70,6 +72,37 @@ final class HistoryReaderTest {
         assertThat(read(range(single), 3, 10, 1000).changes()).hasSize(1);
         assertThatThrownBy(() -> read(range(single), 2, 10, 1000))
                 .hasMessage(EtcdError.COMPACTED.message());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 10_000, 400_000})
+    void previous_versions_are_read_ahead_only_as_far_as_the_page_has_room(int valueBytes) {
+        int keys = 100;
+        for (int i = 0; i < 2 * keys; i++) {
+            fixture.put("key" + i % keys, "v".repeat(valueBytes));
+        }
+        var request = new HistoryRequest(KeyRange.everything(), keys + 2, 1000, true, 80, 1 << 19);
+        List<Runnable> dropped = new ArrayList<>();
+
+        HistoryPage page = fixture.store.history(dropped::add).read(request);
+
+        assertThat(page.changes()).allMatch(change -> change.prevKv() != null);
+        assertThat(dropped).hasSizeBetween(page.changes().size() - 2, page.changes().size());
+        assertThat(fixture.store.history(Runnable::run).read(request)).isEqualTo(page);
+    }
+
+    @Test
+    void page_ends_at_its_size_although_larger_previous_versions_were_read_ahead() {
+        for (int i = 0; i < 10; i++) {
+            fixture.put("key" + i, "v".repeat(i == 0 ? 1 : 400));
+        }
+        IntStream.range(0, 10).forEach(i -> fixture.delete("key" + i));
+        var request = new HistoryRequest(KeyRange.everything(), 12, 1000, true, 1000, 1000);
+
+        HistoryPage page = fixture.store.history(Runnable::run).read(request);
+
+        assertThat(page.changes()).extracting(Change::revision).containsExactly(12L, 13L, 14L, 15L);
+        assertThat(page.nextRevision()).isEqualTo(16);
     }
 
     private static KeyRange range(boolean single) {

@@ -210,9 +210,9 @@ final class MvccModelTest {
             long next = from;
             do {
                 int revisionsMax = 1 + random.nextInt(5);
-                long bytesMax = random.nextBoolean() ? 1 : 100;
+                long bytesMax = 1 + random.nextInt(2) * random.nextInt(300);
                 HistoryPage page =
-                        store.history()
+                        store.history(random.nextBoolean() ? Runnable::run : read -> {})
                                 .read(
                                         new HistoryRequest(
                                                 KeyRange.of(key, end),

@@ -99,7 +99,7 @@ public final class ReplicaFixture {
         watches =
                 new WatchHub(
                         new WatchEnvironment(
-                                stores.history(new CorruptionGuard(cause -> {})),
+                                stores.history(new CorruptionGuard(cause -> {}), Runnable::run),
                                 headers,
                                 AmpleMemory.pages(Runnable::run),
                                 new SplittableRandom(1),

@@ -15,6 +15,7 @@ import org.rocksdb.Slice;
  */
 final class DatabaseCursor implements Cursor {
     private static final byte[] NONE = {};
+    private static final long HISTORY_READ_BYTES = 256 << 10;
 
     private final Database database;
     private final Bounds bounds;
@@ -48,8 +49,10 @@ final class DatabaseCursor implements Cursor {
         this.lower = bounds.from().length == 0 ? null : new Slice(bounds.from());
         this.upper = to == null ? null : new Slice(to);
         this.options = new ReadOptions();
-        // Compactions, hashes and backups read it once, and would displace what requests need.
-        options.setFillCache(!database.histories().contains(family));
+        if (database.histories().contains(family)) {
+            // Its scans are long and read each row once. They would displace what requests need.
+            options.setFillCache(false).setReadaheadSize(HISTORY_READ_BYTES);
+        }
         if (bounds.skipsMax() != Bounds.ANY_SKIPS) {
             options.setMaxSkippableInternalKeys(bounds.skipsMax())
                     .setReadTier(database.diskWaits.briefTier());

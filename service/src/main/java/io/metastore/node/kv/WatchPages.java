@@ -30,4 +30,16 @@ public final class WatchPages implements PageReads {
                 .buildHeld(read)
                 .thenApply(built -> new Held<>(built.answer(), built.room()::close));
     }
+
+    @Override
+    public <T> CompletionStage<Held<T>> runEarly(long bytes, Function<AnswerRoom, T> read) {
+        return run(
+                room -> {
+                    if (responses.isMemoryShort()) {
+                        throw new IllegalStateException("the memory for messages is short");
+                    }
+                    room.take(bytes);
+                    return read.apply(room);
+                });
+    }
 }

@@ -47,7 +47,7 @@ public interface NodeExecutors extends AutoCloseable {
      */
     Executor browsing();
 
-    /** Many threads that wait for the disk. Drops tasks when too many wait. */
+    /** Many threads that wait for the disk. Drops tasks when too many wait; a tenant has none. */
     default Executor readAhead() {
         return task -> {};
     }

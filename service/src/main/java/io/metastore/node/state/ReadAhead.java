@@ -23,8 +23,13 @@ record ReadAhead(Engine engine, Executor threads) {
     private static final Logger LOG = Logger.getLogger(ReadAhead.class);
 
     void appended(byte[] entry) {
+        ifCold(() -> Entry.parse(entry).commands().forEach(this::read));
+    }
+
+    /** Begins a read whose result somebody will need soon, if reads wait for the disk. */
+    void ifCold(Runnable read) {
         if (engine.waitsForDisk()) {
-            later(() -> Entry.parse(entry).commands().forEach(this::read));
+            later(read);
         }
     }
 
@@ -55,8 +60,7 @@ record ReadAhead(Engine engine, Executor threads) {
                     try {
                         read.run();
                     } catch (RuntimeException e) {
-                        LOG.debug(
-                                "cannot read ahead; if it matters, the apply thread fails too", e);
+                        LOG.debug("cannot read ahead; whoever needs the rows reads them again", e);
                     }
                 });
     }

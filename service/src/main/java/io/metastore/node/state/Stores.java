@@ -17,6 +17,7 @@ import io.metastore.node.runtime.CorruptionGuard;
 import io.metastore.standby.StandbyStore;
 import io.metastore.tenant.TenantStore;
 import io.metastore.watch.History;
+import java.util.concurrent.Executor;
 
 /**
  * The replicated state of one tenant: one store for each kind of data, all over one engine.
@@ -76,8 +77,8 @@ public record Stores(StateStorage storage, Engine engine, StateStores state) {
     }
 
     /** The history of keys, for watchers. */
-    public History history(CorruptionGuard guard) {
-        return new StoreHistory(keys(), guard);
+    public History history(CorruptionGuard guard, Executor readers) {
+        return new StoreHistory(keys(), guard, new ReadAhead(engine, readers));
     }
 
     public void measure(Meters meters) {

@@ -1,0 +1,119 @@
+package io.metastore.watch;
+
+import static io.metastore.watch.WatchFixture.watch;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.metastore.api.etcdserverpb.WatchResponse;
+import io.metastore.mvcc.HistoryRequest;
+import io.metastore.node.kv.MessageMemory;
+import io.metastore.node.kv.WatchPages;
+import io.metastore.turns.Budget;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A stream that is far behind reads a page of four revisions while it sends the one before. */
+final class EarlyReadTest {
+    private static final int MEMORY_BYTES = 64 << 20;
+    private static final int LAST_REVISION = 21;
+
+    private final FakeHistory history = new FakeHistory();
+    private final FakeSink sink = new FakeSink();
+    private final ManualExecutor threads = new ManualExecutor();
+    private MessageMemory memory = new MessageMemory(MEMORY_BYTES, 1, 1, () -> 0);
+    private WatchStream stream;
+
+    /** The client takes the answer to its request and the first page, and then nothing. */
+    private void stall() {
+        IntStream.range(1, LAST_REVISION).forEach(i -> history.write("a"));
+        var environment =
+                new WatchEnvironment(
+                        history,
+                        WatchFixture::header,
+                        new WatchPages(memory, threads),
+                        new Random(1),
+                        new Budget(() -> Long.MAX_VALUE),
+                        WatchTime.FREE);
+        stream =
+                new WatchHub(environment, WatchFixture.limits(2), LAST_REVISION)
+                        .open(sink, threads);
+        sink.setCredit(2);
+        stream.create(watch("a").setStartRevision(2).build(), WatchPermission.EVERYTHING);
+        settle();
+    }
+
+    private void resume() {
+        sink.setCredit(Long.MAX_VALUE);
+        stream.onReady();
+        settle();
+    }
+
+    private void settle() {
+        while (threads.runNext()) {
+            // Until nobody has anything left to do.
+        }
+    }
+
+    private List<Long> pagesRead() {
+        return history.queries().stream().map(HistoryRequest::fromRevision).toList();
+    }
+
+    private static List<String> eventsThrough(int last) {
+        return IntStream.rangeClosed(2, last).mapToObj(revision -> "PUT a@" + revision).toList();
+    }
+
+    @Test
+    void one_page_is_read_while_the_client_is_busy_and_none_twice() {
+        stall();
+        assertThat(pagesRead()).containsExactly(2L, 6L);
+
+        resume();
+
+        assertThat(pagesRead()).containsExactly(2L, 6L, 10L, 14L, 18L);
+        assertThat(sink.takeEvents()).isEqualTo(eventsThrough(LAST_REVISION));
+        assertThat(memory.usedBytes()).isZero();
+    }
+
+    @Test
+    void that_page_takes_memory_until_the_client_leaves() {
+        stall();
+        assertThat(memory.usedBytes()).isGreaterThan(WatchFixture.limits(2).catchUpBytesMax());
+
+        stream.close();
+
+        assertThat(memory.usedBytes()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {MEMORY_BYTES, 1 << 20})
+    void with_little_free_memory_each_page_waits_for_the_client(int memoryBytes) {
+        memory = new MessageMemory(memoryBytes, 1, 1, () -> 0);
+        try (var others = memory.open()) {
+            others.resize(memoryBytes == MEMORY_BYTES ? MEMORY_BYTES / 2 + 1 : 0);
+            stall();
+            assertThat(pagesRead()).containsExactly(2L);
+
+            resume();
+        }
+
+        assertThat(sink.error()).isNull();
+        assertThat(sink.takeEvents()).isEqualTo(eventsThrough(LAST_REVISION));
+    }
+
+    @Test
+    void a_compaction_cancels_the_watcher_after_the_pages_that_it_has() {
+        stall();
+        history.compact(LAST_REVISION);
+
+        resume();
+
+        List<WatchResponse> responses = List.copyOf(sink.responses());
+        assertThat(responses.get(responses.size() - 1).getCompactRevision())
+                .isEqualTo(LAST_REVISION);
+        assertThat(sink.takeEvents()).isEqualTo(eventsThrough(9));
+        assertThat(memory.usedBytes()).isZero();
+    }
+}
