@@ -58,8 +58,8 @@ record CatchUp(List<Member> members, long toRevision) {
         return members.isEmpty() ? null : new CatchUp(members, toRevision);
     }
 
-    /** Reads one page. Called by {@link PageReads}. */
-    Result read(History history, WatchLimits limits, AnswerRoom room) {
+    /** Reads one page. An early one takes memory for its changes. Called by {@link PageReads}. */
+    Result read(History history, WatchLimits limits, AnswerRoom room, boolean early) {
         RangeIndex<Member> all = index();
         var previous = new PreviousVersions(change -> wantsPrevious(all, change), room);
         HistoryPage page = history.read(request(limits), previous);
@@ -77,7 +77,9 @@ record CatchUp(List<Member> members, long toRevision) {
             index = served.index();
             events = events(page, index);
         }
-        room.take(served.members.size() > 1 ? events * LISTED_BYTES : 0);
+        List<Change> held = early ? page.changes() : List.of();
+        long bytes = held.stream().mapToLong(one -> one.event(true).getSerializedSize()).sum();
+        room.take(bytes + (served.members.size() > 1 ? events * LISTED_BYTES : 0));
         return new Result(served, deliveries(page, index, limits), page.nextRevision());
     }
 

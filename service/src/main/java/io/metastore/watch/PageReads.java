@@ -19,7 +19,7 @@ public interface PageReads {
      */
     <T> CompletionStage<Held<T>> run(Function<AnswerRoom, T> read);
 
-    /** Like {@link #run}, for a page of this size that can wait. Fails if memory is short. */
+    /** Like {@link #run}, for a page of about this size. Fails unless there is memory to spare. */
     <T> CompletionStage<Held<T>> runEarly(long bytes, Function<AnswerRoom, T> read);
 
     /** Whether there is memory for a live response of this size. */

@@ -33,6 +33,7 @@ public record WatchLimits(
         int controlResponsesMax,
         long progressIntervalNanos) {
     private static final int MEBIBYTE = 1024 * 1024;
+    private static final int ENVELOPE_BYTES = MEBIBYTE / 2;
     private static final int WATCHERS_MIN = 100_000;
 
     /** Heap for each watcher that there may be. A watcher takes less than a quarter of it. */
@@ -72,18 +73,9 @@ public record WatchLimits(
 
     /** The same with another number of watchers. */
     public WatchLimits withWatchersMax(long max) {
-        return new WatchLimits(
-                max,
-                watchersPerStreamMax,
-                bufferedResponsesMax,
-                bufferedBytesMax,
-                responseBytesMax,
-                catchUpRevisionsMax,
-                catchUpBytesMax,
-                catchUpWatchersMax,
-                fragmentBytesMax,
-                controlResponsesMax,
-                progressIntervalNanos);
+        int requestBytes = fragmentBytesMax - ENVELOPE_BYTES;
+        return with(
+                max, watchersPerStreamMax, bufferedBytesMax, requestBytes, progressIntervalNanos);
     }
 
     private static long watchersMax(long heapBytes) {
@@ -114,7 +106,7 @@ public record WatchLimits(
                 catchUpRevisionsMax,
                 catchUpBytesMax,
                 catchUpWatchersMax,
-                requestBytesMax + MEBIBYTE / 2,
+                requestBytesMax + ENVELOPE_BYTES,
                 controlResponsesMax,
                 newProgressIntervalNanos);
     }

@@ -237,7 +237,8 @@ public final class WatchStream {
 
     /** Whether there is memory for a response. If not, the stream goes on when there is. */
     private boolean mayEncode(int bytes) {
-        if (encodable || hub.environment().pageReads().hasRoom(bytes)) {
+        // A page that waits behind the response may hold that memory.
+        if (encodable || page != null || hub.environment().pageReads().hasRoom(bytes)) {
             encodable = false;
             return true;
         }
@@ -346,7 +347,7 @@ public final class WatchStream {
         reading = true;
         PageReads reads = hub.environment().pageReads();
         Function<AnswerRoom, CatchUp.Result> work =
-                room -> catchUp.read(hub.environment().history(), limits, room);
+                room -> catchUp.read(hub.environment().history(), limits, room, early);
         try {
             (early ? reads.runEarly(limits.catchUpBytesMax(), work) : reads.run(work))
                     .whenComplete(

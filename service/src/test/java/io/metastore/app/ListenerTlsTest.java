@@ -12,7 +12,7 @@ import io.metastore.tls.issue.CertificateProfile;
 import io.metastore.tls.issue.PemFiles;
 import io.metastore.tls.member.Certificates;
 import io.metastore.tls.member.HandshakeThreads;
-import io.metastore.tls.member.TlsSettings;
+import io.metastore.tls.member.TestTls;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -68,7 +68,7 @@ final class ListenerTlsTest {
         PemFiles.write(files, authority.issue(profile), false);
         PemFiles.write(directory.resolve("ca.crt"), authority.identity().chain());
         root = directory.resolve("ca.crt").toString();
-        certificates = Certificates.open("clients", TlsSettings.of(files, TrustSettings.SYSTEM));
+        certificates = Certificates.open("clients", TestTls.of(files, TrustSettings.SYSTEM));
     }
 
     @AfterEach

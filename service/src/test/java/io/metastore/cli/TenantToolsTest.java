@@ -34,7 +34,7 @@ import io.metastore.tls.TrustSettings;
 import io.metastore.tls.issue.PemFiles;
 import io.metastore.tls.member.Certificates;
 import io.metastore.tls.member.Draft;
-import io.metastore.tls.member.TlsSettings;
+import io.metastore.tls.member.TestTls;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -79,7 +79,7 @@ class TenantToolsTest {
         certificates =
                 Certificates.open(
                         "clients",
-                        TlsSettings.of(own, TrustSettings.in(write("cluster.crt", cluster))));
+                        TestTls.of(own, TrustSettings.in(write("cluster.crt", cluster))));
         member = new SoloMember();
         var trust =
                 new TenantTrust(

@@ -13,7 +13,7 @@ import io.metastore.tls.issue.CertificateAuthority;
 import io.metastore.tls.issue.CertificateProfile;
 import io.metastore.tls.issue.PemFiles;
 import io.metastore.tls.member.Certificates;
-import io.metastore.tls.member.TlsSettings;
+import io.metastore.tls.member.TestTls;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -56,7 +56,7 @@ final class TlsToolsTest {
                 authority.issue(CertificateProfile.client("alice", DAY)),
                 false);
         certificates =
-                Certificates.open("clients", TlsSettings.of(own, TrustSettings.in(file("ca.crt"))));
+                Certificates.open("clients", TestTls.of(own, TrustSettings.in(file("ca.crt"))));
         member =
                 new FakeMember(
                         certificates.serverContext(

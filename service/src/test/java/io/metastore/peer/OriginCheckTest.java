@@ -18,7 +18,7 @@ import io.metastore.tls.issue.CertificateAuthority;
 import io.metastore.tls.issue.CertificateProfile;
 import io.metastore.tls.issue.PemFiles;
 import io.metastore.tls.member.Certificates;
-import io.metastore.tls.member.TlsSettings;
+import io.metastore.tls.member.TestTls;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -115,6 +115,6 @@ final class OriginCheckTest {
                 new KeyFiles(directory.resolve(name + ".crt"), directory.resolve(name + ".key"));
         var profile = new CertificateProfile(name, List.of(host), true, DAY);
         PemFiles.write(files, authority.issue(profile), true);
-        return Certificates.open("peers", TlsSettings.of(files, TrustSettings.in(root)));
+        return Certificates.open("peers", TestTls.of(files, TrustSettings.in(root)));
     }
 }

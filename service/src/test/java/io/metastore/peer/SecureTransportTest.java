@@ -23,7 +23,7 @@ import io.metastore.tls.issue.CertificateProfile;
 import io.metastore.tls.issue.PemFiles;
 import io.metastore.tls.member.Certificates;
 import io.metastore.tls.member.RejectionLog;
-import io.metastore.tls.member.TlsSettings;
+import io.metastore.tls.member.TestTls;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.UnpooledByteBufAllocator;
@@ -96,7 +96,7 @@ final class SecureTransportTest {
                 new KeyFiles(directory.resolve(name + ".crt"), directory.resolve(name + ".key"));
         var profile = new CertificateProfile(name, List.of("127.0.0.1"), true, DAY);
         PemFiles.write(files, issuer.issue(profile), true);
-        return Certificates.open("peers", TlsSettings.of(files, trust));
+        return Certificates.open("peers", TestTls.of(files, trust));
     }
 
     private static PeerSettings settings(long memberId, Optional<Certificates> certificates) {

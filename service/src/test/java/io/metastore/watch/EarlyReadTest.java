@@ -18,30 +18,44 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A stream that is far behind reads a page of four revisions while it sends the one before. */
 final class EarlyReadTest {
     private static final int MEMORY_BYTES = 64 << 20;
+    private static final String LONG_KEY = "b".repeat(20_000);
     private static final int LAST_REVISION = 21;
 
     private final FakeHistory history = new FakeHistory();
     private final FakeSink sink = new FakeSink();
-    private final ManualExecutor threads = new ManualExecutor();
+    private final ManualExecutor eventLoop = new ManualExecutor();
+    private final ManualExecutor reader = new ManualExecutor();
     private MessageMemory memory = new MessageMemory(MEMORY_BYTES, 1, 1, () -> 0);
+    private WatchHub hub;
     private WatchStream stream;
 
-    /** The client takes the answer to its request and the first page, and then nothing. */
-    private void stall() {
-        IntStream.range(1, LAST_REVISION).forEach(i -> history.write("a"));
+    private void open() {
+        IntStream.range(1, LAST_REVISION).forEach(i -> history.write("a", LONG_KEY));
         var environment =
                 new WatchEnvironment(
                         history,
                         WatchFixture::header,
-                        new WatchPages(memory, threads),
+                        new WatchPages(memory, reader),
                         new Random(1),
                         new Budget(() -> Long.MAX_VALUE),
                         WatchTime.FREE);
-        stream =
-                new WatchHub(environment, WatchFixture.limits(2), LAST_REVISION)
-                        .open(sink, threads);
+        hub = new WatchHub(environment, WatchFixture.limits(2), LAST_REVISION);
+        stream = hub.open(sink, eventLoop);
+    }
+
+    private void create(String key, long revision) {
+        stream.create(watch(key).setStartRevision(revision).build(), WatchPermission.EVERYTHING);
+    }
+
+    private void stall() {
+        stall("a");
+    }
+
+    /** The client takes the answer to its request and the first page, and then nothing. */
+    private void stall(String key) {
+        open();
         sink.setCredit(2);
-        stream.create(watch("a").setStartRevision(2).build(), WatchPermission.EVERYTHING);
+        create(key, 2);
         settle();
     }
 
@@ -52,7 +66,7 @@ final class EarlyReadTest {
     }
 
     private void settle() {
-        while (threads.runNext()) {
+        while (eventLoop.runNext() || reader.runNext()) {
             // Until nobody has anything left to do.
         }
     }
@@ -79,8 +93,8 @@ final class EarlyReadTest {
 
     @Test
     void that_page_takes_memory_until_the_client_leaves() {
-        stall();
-        assertThat(memory.usedBytes()).isGreaterThan(WatchFixture.limits(2).catchUpBytesMax());
+        stall(LONG_KEY);
+        assertThat(memory.usedBytes()).isBetween(4L * LONG_KEY.length(), 1L << 20);
 
         stream.close();
 
@@ -92,7 +106,7 @@ final class EarlyReadTest {
     void with_little_free_memory_each_page_waits_for_the_client(int memoryBytes) {
         memory = new MessageMemory(memoryBytes, 1, 1, () -> 0);
         try (var others = memory.open()) {
-            others.resize(memoryBytes == MEMORY_BYTES ? MEMORY_BYTES / 2 + 1 : 0);
+            others.resize(memoryBytes == MEMORY_BYTES ? MEMORY_BYTES / 4 : 0);
             stall();
             assertThat(pagesRead()).containsExactly(2L);
 
@@ -101,6 +115,26 @@ final class EarlyReadTest {
 
         assertThat(sink.error()).isNull();
         assertThat(sink.takeEvents()).isEqualTo(eventsThrough(LAST_REVISION));
+    }
+
+    @Test
+    void a_live_event_does_not_wait_for_the_memory_of_the_page_behind_it() {
+        open();
+        create(LONG_KEY, 0);
+        create("a", 2);
+        reader.runNext();
+        while (eventLoop.runNext()) {
+            // Sends the first page, and asks for the second.
+        }
+        sink.take();
+        hub.publish(history.write(LONG_KEY));
+        reader.runNext();
+        try (var others = memory.open()) {
+            others.resize(MEMORY_BYTES);
+            settle();
+
+            assertThat(sink.takeEvents()).startsWith("PUT " + LONG_KEY + "@22", "PUT a@6");
+        }
     }
 
     @Test

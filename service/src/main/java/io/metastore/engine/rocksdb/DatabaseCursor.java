@@ -50,7 +50,7 @@ final class DatabaseCursor implements Cursor {
         this.upper = to == null ? null : new Slice(to);
         this.options = new ReadOptions();
         if (database.histories().contains(family)) {
-            // Its scans are long and read each row once. They would displace what requests need.
+            // Scans of it read each row once, and would displace what requests need.
             options.setFillCache(false).setReadaheadSize(HISTORY_READ_BYTES);
         }
         if (bounds.skipsMax() != Bounds.ANY_SKIPS) {

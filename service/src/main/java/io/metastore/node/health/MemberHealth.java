@@ -288,14 +288,10 @@ public final class MemberHealth {
     }
 
     /**
-     * Why this member refuses what needs its log; empty if it does not. That begins when it stands
-     * still while the others can go on, and ends with the operation that is stuck.
+     * Sets who learns, on the watchdog thread, why this member refuses what needs its log; empty
+     * when it ends. That begins when it stands still while the others can go on, and ends with the
+     * operation that is stuck.
      */
-    public String refusal() {
-        return verdict.refusal();
-    }
-
-    /** Sets who learns of each change of {@link #refusal}, on the watchdog thread. */
     public void onRefusal(Consumer<String> listener) {
         refusals = listener;
     }

@@ -229,6 +229,11 @@ public final class MessageMemory {
         return queued || used.get() > shareBytes / 2 || (whole != null && whole.isShort());
     }
 
+    /** Whether no more than a quarter would be in use with so much more. */
+    boolean canSpare(long bytes) {
+        return !isShort() && used.get() + bytes <= shareBytes / 4;
+    }
+
     public void add(Holder holder) {
         holders.add(holder);
         if (whole != null) {

@@ -35,11 +35,19 @@ public final class WatchPages implements PageReads {
     public <T> CompletionStage<Held<T>> runEarly(long bytes, Function<AnswerRoom, T> read) {
         return run(
                 room -> {
-                    if (responses.isMemoryShort()) {
-                        throw new IllegalStateException("the memory for messages is short");
-                    }
-                    room.take(bytes);
-                    return read.apply(room);
+                    requireSpare(bytes);
+                    return read.apply(
+                            more -> {
+                                requireSpare(more);
+                                room.take(more);
+                            });
                 });
+    }
+
+    /** TOO_MANY_REQUESTS would make the read wait for memory, and others behind it. */
+    private void requireSpare(long bytes) {
+        if (!responses.memory().canSpare(bytes * ResponseRoom.COPIES)) {
+            throw new IllegalStateException("no memory to spare");
+        }
     }
 }

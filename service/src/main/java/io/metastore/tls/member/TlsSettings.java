@@ -33,11 +33,6 @@ public record TlsSettings(
         cipherSuites = List.copyOf(cipherSuites);
     }
 
-    /** TLS with default versions and cipher suites. */
-    public static TlsSettings of(KeyFiles server, TrustSettings trust) {
-        return new TlsSettings(Optional.of(server), Optional.empty(), trust, List.of(), List.of());
-    }
-
     /** Whether there is TLS at all. */
     public boolean areOn() {
         return server.isPresent();

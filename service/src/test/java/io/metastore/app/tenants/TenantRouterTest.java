@@ -33,7 +33,7 @@ import io.metastore.tls.TrustSettings;
 import io.metastore.tls.issue.PemFiles;
 import io.metastore.tls.member.Certificates;
 import io.metastore.tls.member.Draft;
-import io.metastore.tls.member.TlsSettings;
+import io.metastore.tls.member.TestTls;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
@@ -90,8 +90,7 @@ final class TenantRouterTest {
         var keys = new KeyFiles(files.resolve("member.crt"), files.resolve("member.key"));
         PemFiles.write(keys, own, true);
         Path trusted = Files.writeString(files.resolve("ca.crt"), pem(ofCluster));
-        certificates =
-                Certificates.open("clients", TlsSettings.of(keys, TrustSettings.in(trusted)));
+        certificates = Certificates.open("clients", TestTls.of(keys, TrustSettings.in(trusted)));
         member = new SoloMember();
         var trust =
                 new TenantTrust(

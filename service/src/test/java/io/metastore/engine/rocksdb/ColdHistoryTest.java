@@ -18,10 +18,14 @@ import io.metastore.node.state.Stores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -91,6 +95,25 @@ final class ColdHistoryTest {
         assertThat(reads() - before).isLessThan(PODS / 2);
         assertThat(page.changes()).hasSize(PODS).allMatch(change -> change.prevKv() != null);
         assertThat(page).isEqualTo(read(task -> {}));
+    }
+
+    @Test
+    void threads_that_race_or_outlive_a_page_do_not_change_it() throws InterruptedException {
+        HistoryPage expected = read(task -> {});
+        ExecutorService threads = Executors.newFixedThreadPool(4);
+        try {
+            for (int i = 0; i < 20; i++) {
+                slowDown();
+                assertThat(read(threads)).isEqualTo(expected);
+            }
+        } finally {
+            threads.shutdown();
+            assertThat(threads.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
+        }
+        List<Runnable> late = new ArrayList<>();
+        slowDown();
+        assertThat(read(late::add)).isEqualTo(expected);
+        assertThat(late).isNotEmpty().allSatisfy(Runnable::run);
     }
 
     private void slowDown() {

@@ -18,7 +18,7 @@ import io.metastore.tls.issue.CertificateAuthority;
 import io.metastore.tls.issue.CertificateProfile;
 import io.metastore.tls.issue.PemFiles;
 import io.metastore.tls.member.Certificates;
-import io.metastore.tls.member.TlsSettings;
+import io.metastore.tls.member.TestTls;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -47,8 +47,7 @@ final class PresentedTest {
         PemFiles.write(files, authority.issue(profile), false);
         Path root = directory.resolve("ca.crt");
         PemFiles.write(root, authority.identity().chain());
-        try (var own =
-                Certificates.open("clients", TlsSettings.of(files, TrustSettings.in(root)))) {
+        try (var own = Certificates.open("clients", TestTls.of(files, TrustSettings.in(root)))) {
             session = Handshake.between(own.clientEngine("localhost", 1), own.serverEngine());
         }
     }

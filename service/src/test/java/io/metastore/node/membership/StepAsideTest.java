@@ -46,6 +46,7 @@ final class StepAsideTest {
     private final ClusterView cluster;
     private final PeerHealth peers;
     private MemberHealth health;
+    private String refusal = "";
     private StepAside stepAside;
     private boolean leads = true;
     private long disk;
@@ -80,6 +81,7 @@ final class StepAsideTest {
 
     private void startWith(long electionTimeoutMillis) {
         health = new MemberHealth(environment.environment(), new Patience(electionTimeoutMillis));
+        health.onRefusal(reason -> refusal = reason);
         stepAside =
                 new StepAside(
                         cluster,
@@ -355,12 +357,12 @@ final class StepAsideTest {
         health.onRefusal(told::add);
         disk = 7;
         run(3000);
-        assertThat(health.refusal()).isEmpty();
+        assertThat(told).isEmpty();
 
         run(TICK);
         others.get(2L).setLeaderFitness(LeaderFitness.HELD_UP);
         run(10_000);
-        assertThat(health.refusal()).isEqualTo("its disk has not finished a write for 13 s");
+        assertThat(told).last().isEqualTo("its disk has not finished a write for 13 s");
 
         disk = 8;
         run(TICK);
@@ -390,7 +392,7 @@ final class StepAsideTest {
         others.values().forEach(other -> other.setLeaderFitness(LeaderFitness.HELD_UP));
         apply = 7;
 
-        run(60_000, now -> assertThat(health.refusal()).isEmpty());
+        run(60_000, now -> assertThat(refusal).isEmpty());
     }
 
     @Test
@@ -400,7 +402,7 @@ final class StepAsideTest {
 
         assertThat(health.troubles()).containsExactly("no majority has stored a write for 14 s");
         assertThat(health.isHeldUp()).isFalse();
-        assertThat(health.refusal()).isEmpty();
+        assertThat(refusal).isEmpty();
         assertThat(consensus.successors).isEmpty();
         assertThat(consensus.aside).isFalse();
 
@@ -431,7 +433,7 @@ final class StepAsideTest {
                         "slow", health::isAtFault,
                         "stuck", health::isStuck,
                         "silent", () -> consensus.aside,
-                        "refuses", () -> !health.refusal().isEmpty());
+                        "refuses", () -> !refusal.isEmpty());
 
         while (ranMillis - start < 4000 * factor) {
             run(TICK);

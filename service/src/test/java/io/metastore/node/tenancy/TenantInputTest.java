@@ -18,7 +18,7 @@ import io.metastore.tls.TrustSettings;
 import io.metastore.tls.issue.PemFiles;
 import io.metastore.tls.member.Certificates;
 import io.metastore.tls.member.Draft;
-import io.metastore.tls.member.TlsSettings;
+import io.metastore.tls.member.TestTls;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -67,7 +67,7 @@ class TenantInputTest {
         var own = new KeyFiles(files.resolve(use + ".crt"), files.resolve(use + ".key"));
         PemFiles.write(own, new Draft("member", List.of()).by(authority), true);
         Path trusted = Files.writeString(files.resolve(use + "-ca.crt"), pem(authority));
-        return Certificates.open(use, TlsSettings.of(own, TrustSettings.in(trusted)));
+        return Certificates.open(use, TestTls.of(own, TrustSettings.in(trusted)));
     }
 
     @AfterAll

@@ -67,7 +67,7 @@ final class CertificatesTest {
     }
 
     private Certificates open(TrustSettings trust) {
-        return new Certificates("clients", TlsSettings.of(member, trust), clock);
+        return new Certificates("clients", TestTls.of(member, trust), clock);
     }
 
     private SSLEngine client(String name) throws Exception {

@@ -67,7 +67,7 @@ final class KeyFormatsTest {
         Files.writeString(both, Files.readString(certificate) + pem(section(keys, header)));
         assertThat(Files.readString(both)).contains("-----BEGIN " + header + "-----");
 
-        var settings = TlsSettings.of(new KeyFiles(certificate, both), TrustSettings.SYSTEM);
+        var settings = TestTls.of(new KeyFiles(certificate, both), TrustSettings.SYSTEM);
         try (var certificates =
                 new Certificates("clients", settings, java.time.Clock.systemUTC())) {
             var client =

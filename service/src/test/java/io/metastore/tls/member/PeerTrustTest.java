@@ -185,7 +185,7 @@ public final class PeerTrustTest {
                 ClientContext.builder(Optional.of(write("client", client)), trust)
                         .build()
                         .newEngine(ByteBufAllocator.DEFAULT, host, 2379);
-        var settings = TlsSettings.of(write("server", server), trust);
+        var settings = TestTls.of(write("server", server), trust);
         try (var certificates = new Certificates("clients", settings, Clock.systemUTC())) {
             return CertificateNames.ofPeer(Handshake.between(engine, certificates.serverEngine()));
         }
