@@ -39,7 +39,8 @@ class MemoryBudgetTest {
                 fill(engine, random);
                 assertThat(engine.nativeMemoryBytes()).isLessThan(budget + SLACK_BYTES);
             }
-            engine.flush();
+            // A merge that ended later would take the blocks of its files out of the cache.
+            engine.defragment();
             assertThat(engine.sizeBytes()).isGreaterThan(budget * 3 / 2);
             List<byte[]> keys = scan(engine);
             assertThat(engine.nativeMemoryBytes()).as("after a scan").isLessThan(budget / 2);
