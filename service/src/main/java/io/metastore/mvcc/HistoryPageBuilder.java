@@ -70,6 +70,7 @@ final class HistoryPageBuilder {
      *
      * @return false if the page is full
      */
+    @SuppressWarnings("ReturnValueIgnored") // The supplier keeps the result.
     boolean add(long revision, ChangeKind kind, KeyValue stored) {
         if (revision != admitted
                 && (revisions++ == request.revisionsMax() || bytes >= request.bytesMax())) {

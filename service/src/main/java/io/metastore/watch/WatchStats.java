@@ -11,7 +11,6 @@ public final class WatchStats {
     private final AtomicLong slowWatchers = new AtomicLong();
     private final AtomicLong pendingEvents = new AtomicLong();
     private final AtomicLong events = new AtomicLong();
-
     private final LongAdder refusals = new LongAdder();
 
     WatchStats() {}
