@@ -59,9 +59,14 @@
     <e2e.storage>gate</e2e.storage>
 
     <quarkus.version>3.33.2</quarkus.version>
-    <!-- The version of protoc and of the gRPC plugin must be those the platform brings. -->
+    <!-- The version of protoc must be the one that the platform brings. -->
     <protobuf.version>4.33.2</protobuf.version>
-    <grpc.version>1.79.0</grpc.version>
+    <!-- These replace the platform's versions, which lack security fixes. Remove each once the platform has caught up. -->
+    <netty.version>4.1.142.Final</netty.version>
+    <vertx.version>4.5.36</vertx.version>
+    <grpc.version>1.81.0</grpc.version>
+    <jackson.version>2.21.9</jackson.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
 
     <!-- Images: only the modules that are programs have one. The base is any JRE 17 or newer, also
          tar:///path/of/base.tar, which needs no registry. -->
@@ -72,12 +77,12 @@
 
     <jraft.version>1.4.1</jraft.version>
     <disruptor.version>3.4.4</disruptor.version>
-    <jctools.version>4.0.5</jctools.version>
-    <metrics-core.version>4.2.30</metrics-core.version>
-    <rocksdbjni.version>11.1.2</rocksdbjni.version>
-    <aws-sdk.version>2.42.4</aws-sdk.version>
+    <jctools.version>4.0.7</jctools.version>
+    <metrics-core.version>4.2.40</metrics-core.version>
+    <rocksdbjni.version>11.8.1</rocksdbjni.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <tink.version>1.24.0</tink.version>
-    <jna.version>5.17.0</jna.version>
+    <jna.version>5.19.1</jna.version>
     <jetcd.version>0.8.5</jetcd.version>
     <preact.version>10.28.0</preact.version>
     <htm.version>3.1.1</htm.version>
@@ -85,7 +90,7 @@
     <jmh.version>1.37</jmh.version>
 
     <archunit.version>1.4.1</archunit.version>
-    <assertj.version>3.27.6</assertj.version>
+    <assertj.version>3.27.7</assertj.version>
     <error-prone.version>2.42.0</error-prone.version>
     <google-java-format.version>1.28.0</google-java-format.version>
 
@@ -115,12 +120,110 @@
 
   <dependencyManagement>
     <dependencies>
+      <!-- The first BOM that names a library decides its version. -->
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.grpc</groupId>
+        <artifactId>grpc-bom</artifactId>
+        <version>${grpc.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
       <dependency>
         <groupId>io.quarkus</groupId>
         <artifactId>quarkus-bom</artifactId>
         <version>${quarkus.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <!-- The BOM of Vert.x would lower the versions of Guava, SLF4J and SnakeYAML. -->
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-core</artifactId>
+        <version>${vertx.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-web</artifactId>
+        <version>${vertx.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-web-common</artifactId>
+        <version>${vertx.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-web-client</artifactId>
+        <version>${vertx.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-auth-common</artifactId>
+        <version>${vertx.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-bridge-common</artifactId>
+        <version>${vertx.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-uri-template</artifactId>
+        <version>${vertx.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-codegen</artifactId>
+        <version>${vertx.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-grpc</artifactId>
+        <version>${vertx.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-grpc-common</artifactId>
+        <version>${vertx.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-grpc-client</artifactId>
+        <version>${vertx.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-grpc-server</artifactId>
+        <version>${vertx.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcprov-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcutil-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>
         <groupId>io.metastore</groupId>
@@ -186,7 +289,7 @@
           </exclusion>
           <exclusion>
             <groupId>software.amazon.awssdk</groupId>
-            <artifactId>apache-client</artifactId>
+            <artifactId>apache5-client</artifactId>
           </exclusion>
         </exclusions>
       </dependency>
@@ -201,7 +304,7 @@
           </exclusion>
           <exclusion>
             <groupId>software.amazon.awssdk</groupId>
-            <artifactId>apache-client</artifactId>
+            <artifactId>apache5-client</artifactId>
           </exclusion>
         </exclusions>
       </dependency>
@@ -216,7 +319,7 @@
           </exclusion>
           <exclusion>
             <groupId>software.amazon.awssdk</groupId>
-            <artifactId>apache-client</artifactId>
+            <artifactId>apache5-client</artifactId>
           </exclusion>
         </exclusions>
       </dependency>
@@ -231,7 +334,7 @@
           </exclusion>
           <exclusion>
             <groupId>software.amazon.awssdk</groupId>
-            <artifactId>apache-client</artifactId>
+            <artifactId>apache5-client</artifactId>
           </exclusion>
         </exclusions>
       </dependency>

@@ -24,26 +24,6 @@
     <quarkus-operator-sdk.version>7.7.3</quarkus-operator-sdk.version>
   </properties>
 
-  <dependencyManagement>
-    <dependencies>
-      <dependency>
-        <!-- Named again, before the BOM below, which brings a platform of its own. -->
-        <groupId>io.quarkus</groupId>
-        <artifactId>quarkus-bom</artifactId>
-        <version>${quarkus.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
-      <dependency>
-        <groupId>io.quarkiverse.operatorsdk</groupId>
-        <artifactId>quarkus-operator-sdk-bom</artifactId>
-        <version>${quarkus-operator-sdk.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
-    </dependencies>
-  </dependencyManagement>
-
   <dependencies>
     <dependency>
       <groupId>io.metastore</groupId>
@@ -52,6 +32,8 @@
     <dependency>
       <groupId>io.quarkiverse.operatorsdk</groupId>
       <artifactId>quarkus-operator-sdk</artifactId>
+      <!-- Without its BOM, which would replace the versions of the parent POM. -->
+      <version>${quarkus-operator-sdk.version}</version>
       <exclusions>
         <exclusion>
           <!-- Manifests are written by hand: deploy/kustomize. -->

@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * Rejects unknown transfer encodings and closes the connection, because the end of such a request
- * is unknown. The transport does not do so. Event loop.
+ * is unknown. The transport lets those pass that end with chunked. Event loop.
  */
 public final class TransferEncodingHandler implements Handler<RoutingContext> {
     private static final int BAD_REQUEST = 400;

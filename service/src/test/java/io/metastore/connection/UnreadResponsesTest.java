@@ -7,6 +7,7 @@ import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http2.Http2FrameCodec;
 import io.netty.handler.codec.http2.Http2FrameCodecBuilder;
+import io.netty.handler.codec.http2.Http2Settings;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -24,7 +25,14 @@ final class UnreadResponsesTest {
     private int readsSoFar;
     private final ClientConnections clients =
             PreparedConnections.clients(PreparedConnections.ampleMemory(), () -> nowNanos);
-    private final Http2FrameCodec http2 = Http2FrameCodecBuilder.forServer().build();
+
+    /** Like a member, it allows more streams than Netty's default. */
+    private final Http2FrameCodec http2 =
+            Http2FrameCodecBuilder.forServer()
+                    .initialSettings(
+                            Http2Settings.defaultSettings().maxConcurrentStreams(Integer.MAX_VALUE))
+                    .build();
+
     private final EmbeddedChannel channel = PreparedConnections.accept(clients, http2);
     private int calls;
 

@@ -43,9 +43,10 @@ final class TransferEncodingTest {
 
     @ParameterizedTest
     @CsvSource({
-        "1.1,xchunked,501",
-        "1.1,identity,501",
-        "1.1,'',501",
+        "1.1,xchunked,400",
+        "1.1,identity,400",
+        "1.1,'',400",
+        "1.1,'gzip, chunked',501",
         "1.0,chunked,400",
     })
     void a_body_without_a_known_end_is_refused(String version, String encoding, int status)
@@ -55,7 +56,8 @@ final class TransferEncodingTest {
             String request =
                     "POST /open HTTP/%s\r\nHost: h\r\nTransfer-Encoding: %s\r\n\r\n"
                             .formatted(version, encoding);
-            socket.getOutputStream().write((request + HIDDEN).getBytes(StandardCharsets.US_ASCII));
+            String body = encoding.endsWith(", chunked") ? "0\r\n\r\n" + HIDDEN : HIDDEN;
+            socket.getOutputStream().write((request + body).getBytes(StandardCharsets.US_ASCII));
             String answers =
                     new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
             assertThat(answers).startsWith("HTTP/" + version + " " + status + " ");
