@@ -4,6 +4,7 @@ import io.metastore.app.config.NodeConfig;
 import io.metastore.settings.UrlList;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.vertx.http.HttpServerOptionsCustomizer;
+import io.vertx.core.http.Http2Settings;
 import io.vertx.core.http.HttpServerOptions;
 import jakarta.inject.Singleton;
 import java.net.URI;
@@ -12,15 +13,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Gives clients room to send large requests without waiting for an answer in between, adds TLS, and
+ * Gives clients room to send many requests without waiting for an answer in between, adds TLS, and
  * remembers how the platform serves the client port, so that further ports are served alike.
  */
 @Singleton
 final class ClientPortOptions implements HttpServerOptionsCustomizer {
-    /** What a client may send on one stream before it hears that it was read. */
-    private static final int STREAM_WINDOW_BYTES = 2 * 1024 * 1024;
-
-    /** The same for all streams of a connection together. */
+    /** What a client may send on all streams of a connection before it hears that it was read. */
     private static final int CONNECTION_WINDOW_BYTES = 16 * 1024 * 1024;
 
     private final URI platformUrl;
@@ -41,7 +39,9 @@ final class ClientPortOptions implements HttpServerOptionsCustomizer {
 
     @Override
     public void customizeHttpServer(HttpServerOptions options) {
-        options.getInitialSettings().setInitialWindowSize(STREAM_WINDOW_BYTES);
+        // A stream begins with a small window, which grows when a large request has its turn.
+        options.getInitialSettings()
+                .setInitialWindowSize(Http2Settings.DEFAULT_INITIAL_WINDOW_SIZE);
         options.setHttp2ConnectionWindowSize(CONNECTION_WINDOW_BYTES);
         this.options = new HttpServerOptions(options);
         secure(options, platformUrl);

@@ -47,6 +47,7 @@ final class ClientRoutes {
                 .order(order++)
                 .handler(TenantRouter.either(grpc.route(grpc.ofCluster()), TenantEdge::grpc));
         router.route().order(order++).handler(new TransferEncodingHandler());
+        router.route().order(order++).handler(ClientPipeline::queueLargeBody);
         if (!config.urls().listenHttp().isEmpty()) {
             router.route().order(order++).handler(new SeparateHttp(config)::refuseOnClientUrls);
         }

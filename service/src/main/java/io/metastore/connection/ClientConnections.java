@@ -39,6 +39,7 @@ public final class ClientConnections {
     final AtomicInteger connections = new AtomicInteger();
     final AtomicInteger calls = new AtomicInteger();
     final Strangers strangers = new Strangers(this);
+    final UploadQueue uploads = new UploadQueue();
     final SilenceLimits silence;
     final Supplier<MessageMemory> memory;
     final LongSupplier nanoTime;
@@ -88,6 +89,10 @@ public final class ClientConnections {
                 "metastore_client_calls",
                 "Calls in progress over HTTP/2, including streams.",
                 this::openCalls);
+        meters.gauge(
+                "metastore_client_waiting_uploads",
+                "Large requests that wait for their turn to be received.",
+                uploads::waiting);
         for (ClientLimit limit : ClientLimit.values()) {
             meters.counter(
                     "metastore_client_refusals_total",

@@ -110,6 +110,34 @@ public final class ClientPipeline extends ChannelInboundHandlerAdapter {
         }
     }
 
+    /**
+     * Lets a large body of HTTP/1.1 wait for its turn in the {@link UploadQueue}. Must come after
+     * the route that chooses the tenant.
+     */
+    public static void queueLargeBody(RoutingContext routing) {
+        HttpServerRequest request = routing.request();
+        String length =
+                request.version() == HttpVersion.HTTP_2 || request.isEnded()
+                        ? null
+                        : request.getHeader(HttpHeaders.CONTENT_LENGTH);
+        // The decoder has rejected a length that is no number.
+        long bytes = length == null ? 0 : Long.parseLong(length.strip());
+        if (bytes <= UploadQueue.FREE_BYTES) {
+            routing.next();
+            return;
+        }
+        request.pause();
+        var context = routing.vertx().getOrCreateContext();
+        ConnectionUploads uploads =
+                VertxInternals.channel(request).attr(KEY).get().account.uploads();
+        ConnectionUploads.Turn turn =
+                uploads.await(
+                        ConnectionAccount.NO_STREAM,
+                        bytes,
+                        () -> context.runOnContext(now -> routing.next()));
+        routing.addBodyEndHandler(answered -> context.runOnContext(now -> turn.end()));
+    }
+
     public static boolean isGrpc(HttpServerRequest request) {
         String type = request.getHeader(HttpHeaders.CONTENT_TYPE);
         return request.version() == HttpVersion.HTTP_2

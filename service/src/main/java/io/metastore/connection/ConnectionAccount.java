@@ -6,8 +6,11 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.util.collection.IntObjectHashMap;
 import io.netty.util.collection.IntObjectMap;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the memory that the messages of a connection use: responses that the client has not read
@@ -43,6 +46,11 @@ final class ConnectionAccount implements MessageMemory.Holder {
     /** Of whole requests. They wait for the member, so their client has not stalled. */
     private volatile long servedBytes;
 
+    /** The streams that the member does not read for now. Their client has not stalled either. */
+    private final Set<Integer> paused = new HashSet<>();
+
+    private final AtomicLong pausedBytes = new AtomicLong();
+    private final ConnectionUploads uploads;
     private boolean closed;
 
     ConnectionAccount(ClientConnections clients, Channel channel, AtomicLong clientRequests) {
@@ -51,6 +59,41 @@ final class ConnectionAccount implements MessageMemory.Holder {
         this.channel = channel;
         this.nanoTime = clients.nanoTime;
         this.clientRequests = clientRequests;
+        this.uploads = new ConnectionUploads(clients.uploads, channel, this);
+    }
+
+    ConnectionUploads uploads() {
+        return uploads;
+    }
+
+    UploadQueue.Client client() {
+        return new UploadQueue.Client(clientRequests, memory);
+    }
+
+    /** The incomplete message of a stream; null if it has none. */
+    @Nullable UnfinishedMessage unfinished(int stream) {
+        return requests.get(stream);
+    }
+
+    /** The member stops reading a request. */
+    void pause(int stream) {
+        if (paused.add(stream)) {
+            pausedBytes.addAndGet(memoryBytes(stream));
+        }
+    }
+
+    void resume(int stream) {
+        if (paused.remove(stream)) {
+            if (heldBytes() == 0) {
+                progressed();
+            }
+            pausedBytes.addAndGet(-memoryBytes(stream));
+        }
+    }
+
+    private long memoryBytes(int stream) {
+        UnfinishedMessage request = requests.get(stream);
+        return request == null ? 0 : request.memoryBytes();
     }
 
     /** Counts the connection until it is closed. */
@@ -119,6 +162,9 @@ final class ConnectionAccount implements MessageMemory.Holder {
         long more = request.memoryBytes() - before;
         boolean full = memory.isFull() || clientRequests.get() >= memory.bytesMax() / 2;
         count(more);
+        if (!paused.isEmpty() && paused.contains(stream)) {
+            pausedBytes.addAndGet(more);
+        }
         if (full && more > 0 && bytes > SMALL_BYTES) {
             memory.refused();
             end(stream);
@@ -136,6 +182,9 @@ final class ConnectionAccount implements MessageMemory.Holder {
 
     /** Called when a request is complete or has been abandoned. Returns whether it was known. */
     boolean end(int stream) {
+        if (!paused.isEmpty()) {
+            resume(stream);
+        }
         UnfinishedMessage request = requests.remove(stream);
         if (request != null) {
             count(-request.memoryBytes());
@@ -170,6 +219,7 @@ final class ConnectionAccount implements MessageMemory.Holder {
     /** The released memory is reported only after the connection has closed. */
     private void close() {
         closed = true;
+        uploads.endAll();
         clientRequests.addAndGet(-requestBytes);
         memory.countRequests(-requestBytes);
         requests.clear();
@@ -179,7 +229,7 @@ final class ConnectionAccount implements MessageMemory.Holder {
 
     @Override
     public long heldBytes() {
-        return Math.max(0, held.bytes() - servedBytes);
+        return Math.max(0, held.bytes() - servedBytes - pausedBytes.get());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.metastore.connection;
 
 import io.metastore.api.EtcdError;
+import io.metastore.message.UnfinishedMessage;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
@@ -32,6 +33,12 @@ final class Http2Calls extends Http2FrameListenerDecorator {
     /** A call without a response costs the server as much as several frames. */
     private static final int ABANDONED_CALL_BYTES = 80;
 
+    /** The window of a stream that has had its turn in the {@link UploadQueue}. */
+    private static final int UPLOAD_WINDOW_BYTES = 2 << 20;
+
+    /** What a large body that is not gRPC is expected to have. */
+    private static final int BODY_BYTES = 1 << 20;
+
     private final Http2ConnectionHandler http2;
     private final ClientConnections clients;
     private final ConnectionAccount account;
@@ -39,6 +46,8 @@ final class Http2Calls extends Http2FrameListenerDecorator {
 
     /** What the headers of a call have been allowed. */
     private final Http2Connection.PropertyKey headerBytes;
+
+    private final Http2Connection.PropertyKey turn;
 
     /** Most clients send the same one with each call. */
     private CharSequence readableAuthority = "";
@@ -54,6 +63,7 @@ final class Http2Calls extends Http2FrameListenerDecorator {
         this.account = account;
         this.guard = guard;
         this.headerBytes = http2.connection().newKey();
+        this.turn = http2.connection().newKey();
     }
 
     static void on(
@@ -62,6 +72,7 @@ final class Http2Calls extends Http2FrameListenerDecorator {
             ConnectionAccount account,
             Http2Guard guard) {
         clients.calls.addAndGet(http2.connection().numActiveStreams());
+        var calls = new Http2Calls(http2, clients, account, guard);
         var streams =
                 new Http2ConnectionAdapter() {
                     @Override
@@ -73,10 +84,14 @@ final class Http2Calls extends Http2FrameListenerDecorator {
                     public void onStreamClosed(Http2Stream stream) {
                         clients.calls.decrementAndGet();
                         account.end(stream.id());
+                        ConnectionUploads.Turn its = stream.getProperty(calls.turn);
+                        if (its != null) {
+                            its.end();
+                        }
                     }
                 };
         http2.connection().addListener(streams);
-        http2.decoder().frameListener(new Http2Calls(http2, clients, account, guard));
+        http2.decoder().frameListener(calls);
     }
 
     /** Netty's decoder passes all headers to this method, also those without a priority. */
@@ -129,8 +144,39 @@ final class Http2Calls extends Http2FrameListenerDecorator {
         } else if (!account.receive(id, data)) {
             reject(context, id);
             return data.readableBytes() + padding;
+        } else {
+            holdBackIfLarge(context, id);
         }
         return super.onDataRead(context, id, data, padding, last);
+    }
+
+    /**
+     * Stops renewing the window of a stream until it is the turn of its large message. This happens
+     * before half of the window is used, which is when Netty would renew it. The connection's
+     * window is still renewed, so other calls go on.
+     */
+    private void holdBackIfLarge(ChannelHandlerContext context, int id) throws Http2Exception {
+        UnfinishedMessage message = account.unfinished(id);
+        if (message == null || message.receivedBytes() <= ConnectionAccount.SMALL_BYTES) {
+            return;
+        }
+        long bytes = message.announcedBytes() > 0 ? message.announcedBytes() : BODY_BYTES;
+        Http2Stream stream = http2.connection().stream(id);
+        if (bytes > UploadQueue.FREE_BYTES && stream.getProperty(turn) == null) {
+            var flow = http2.decoder().flowController();
+            flow.incrementWindowSize(stream, -flow.initialWindowSize(stream));
+            stream.setProperty(
+                    turn, account.uploads().await(id, bytes, () -> openWindow(context, stream)));
+        }
+    }
+
+    private void openWindow(ChannelHandlerContext context, Http2Stream stream) {
+        try {
+            http2.decoder().flowController().incrementWindowSize(stream, UPLOAD_WINDOW_BYTES);
+            context.flush();
+        } catch (Http2Exception e) {
+            http2.onError(context, true, e);
+        }
     }
 
     @Override

@@ -49,6 +49,16 @@ public final class UnfinishedMessage {
         return bytes;
     }
 
+    /** What has arrived of the incomplete message. */
+    public long receivedBytes() {
+        return bytes;
+    }
+
+    /** The size that its prefix has announced, with the prefix; 0 if there is none. */
+    public long announcedBytes() {
+        return prefixBytes == PREFIX_BYTES ? PREFIX_BYTES + length : 0;
+    }
+
     /** The memory that the incomplete message takes. */
     public long memoryBytes() {
         return arrayBytes(bytes, PREFIX_BYTES + length);
@@ -65,7 +75,13 @@ public final class UnfinishedMessage {
     static long arrayBytes(long received, long message) {
         boolean expected =
                 received > BEGUN_BYTES && message > received && message <= EXPECTED_BYTES_MAX;
-        return expected ? message : 2 * received;
+        if (expected) {
+            return message;
+        }
+        // Many large messages may wait for their turn with this much.
+        return received <= BEGUN_BYTES && message > received
+                ? Math.min(2 * received, BEGUN_BYTES)
+                : 2 * received;
     }
 
     private void addPrefix(int next) {

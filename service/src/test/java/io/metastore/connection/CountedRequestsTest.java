@@ -48,11 +48,15 @@ final class CountedRequestsTest {
     }
 
     @Test
-    void a_large_message_without_room_ends_its_call_alone() {
+    void a_large_message_without_room_ends_its_call_alone() throws Exception {
         channel.writeInbound(Frames.data(1, FRAME_BYTES), Frames.call(3), Frames.ping());
         assertThat(metric(memory::measure, "metastore_message_memory_refusals_total")).isZero();
 
-        channel.writeInbound(Frames.data(1, FRAME_BYTES));
+        // The array grows next when more than the first window has arrived.
+        http2.decoder()
+                .flowController()
+                .incrementWindowSize(http2.connection().connectionStream(), MESSAGE_BYTES);
+        channel.writeInbound(Frames.times(3, number -> Frames.data(1, FRAME_BYTES)));
 
         assertThat(metric(memory::measure, "metastore_message_memory_refusals_total")).isEqualTo(1);
         assertThat(memory.usedBytes()).isZero();

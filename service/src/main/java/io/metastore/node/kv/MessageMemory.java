@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Limits the memory that the requests and responses of all clients take in this member: requests
  * that are being received, responses that are being built, and responses that clients have not read
- * yet. What does not fit waits for a moment and is then rejected. Any thread.
+ * yet. A response that does not fit waits for its turn. Any thread.
  *
  * <p>Invariant: the memory in use is the sum of the open {@link Reservation}s.
  *
@@ -120,6 +120,9 @@ public final class MessageMemory {
     /** More than any heap, and so little that the sum of all reservations cannot overflow. */
     private static final long RESERVATION_BYTES_MAX = 1L << 42;
 
+    /** So many responses wait for as long as their queue moves. Their clients may have left. */
+    private static final int PATIENT_MAX = 16_384;
+
     private record Still(Holder holder, long bytes) {}
 
     private record Waiting(long bytes, long deadlineNanos, CompletableFuture<Reservation> room) {}
@@ -141,12 +144,16 @@ public final class MessageMemory {
     /** Guarded by itself. */
     private final Deque<Waiting> queue = new ArrayDeque<>();
 
+    /** When the queue last admitted a response. Guarded by the queue. */
+    private long movedNanos;
+
     /** Whether the queue has entries, so that its lock is only taken when needed. */
     private volatile boolean queued;
 
     /**
      * @param bytesMax memory for all messages together
-     * @param waitMillisMax how long a response waits for memory before it is rejected
+     * @param waitMillisMax how long a response waits in a queue that does not move, before it is
+     *     rejected
      * @param stallMillisMax how long a client may make no progress while others wait for its memory
      */
     public MessageMemory(
@@ -175,6 +182,14 @@ public final class MessageMemory {
 
     private long usedMaxFor(long ownBytes) {
         return used.get() - ownBytes <= shareBytes / 4 ? bytesMax : shareBytes;
+    }
+
+    /**
+     * How much may be in use together with a response of this size. Ordinary ones leave a quarter
+     * to the requests, which would otherwise be rejected while many lists run.
+     */
+    long usedMaxWith(long responseBytes) {
+        return responseBytes <= bytesMax / 4 ? bytesMax / 4 * 3 : bytesMax;
     }
 
     /** Notes how much of what is in use belongs to requests. */
@@ -218,6 +233,11 @@ public final class MessageMemory {
 
     public long bytesMax() {
         return bytesMax;
+    }
+
+    /** The share of a part, or else all. */
+    public long shareBytes() {
+        return shareBytes;
     }
 
     public long usedBytes() {
@@ -271,7 +291,7 @@ public final class MessageMemory {
     /**
      * Reserves memory as soon as there is enough, in the order of the calls.
      *
-     * @return completes on any thread; fails with TOO_MANY_REQUESTS after a while
+     * @return completes on any thread; fails with TOO_MANY_REQUESTS if the queue stands still
      */
     CompletionStage<Reservation> await(long bytes) {
         MessageMemory all = whole;
@@ -297,6 +317,9 @@ public final class MessageMemory {
                         nanoTime.getAsLong() + waitNanosMax,
                         new CompletableFuture<>());
         synchronized (queue) {
+            if (queue.isEmpty()) {
+                movedNanos = nanoTime.getAsLong();
+            }
             queue.addLast(waiting);
             queued = true;
         }
@@ -354,7 +377,10 @@ public final class MessageMemory {
         List<Waiting> late = new ArrayList<>();
         synchronized (queue) {
             long now = nanoTime.getAsLong();
-            while (!queue.isEmpty() && queue.peekFirst().deadlineNanos() - now <= 0) {
+            boolean stuck = now - movedNanos >= waitNanosMax;
+            while (!queue.isEmpty()
+                    && (stuck || queue.size() > PATIENT_MAX)
+                    && queue.peekFirst().deadlineNanos() - now <= 0) {
                 late.add(queue.removeFirst());
             }
             queued = !queue.isEmpty();
@@ -368,11 +394,16 @@ public final class MessageMemory {
     private void admitWaiting() {
         List<Waiting> admitted = new ArrayList<>();
         synchronized (queue) {
-            while (!queue.isEmpty() && tryUse(queue.peekFirst().bytes(), usedMaxFor(0))) {
+            while (!queue.isEmpty() && tryAdmit(queue.peekFirst().bytes())) {
                 admitted.add(queue.removeFirst());
+                movedNanos = nanoTime.getAsLong();
             }
             queued = !queue.isEmpty();
         }
         admitted.forEach(waiting -> waiting.room().complete(new Reservation(waiting.bytes())));
+    }
+
+    private boolean tryAdmit(long bytes) {
+        return tryUse(bytes, Math.min(usedMaxFor(0), usedMaxWith(bytes)));
     }
 }

@@ -2,6 +2,7 @@ package io.metastore.node.kv;
 
 import io.metastore.api.EtcdError;
 import io.metastore.mvcc.AnswerRoom;
+import java.util.function.LongUnaryOperator;
 
 /**
  * The part of {@link MessageMemory} that one response takes while it is built and sent. It grows
@@ -17,15 +18,18 @@ final class ResponseRoom implements AnswerRoom, AutoCloseable {
     private final MessageMemory memory;
     private final MessageMemory.Reservation held;
     private final EtcdError noRoom;
-    private final long usedMax;
+    private final LongUnaryOperator usedMaxBySize;
     private long taken;
 
     private ResponseRoom(
-            MessageMemory memory, MessageMemory.Reservation held, EtcdError noRoom, long usedMax) {
+            MessageMemory memory,
+            MessageMemory.Reservation held,
+            EtcdError noRoom,
+            LongUnaryOperator usedMaxBySize) {
         this.memory = memory;
         this.held = held;
         this.noRoom = noRoom;
-        this.usedMax = usedMax;
+        this.usedMaxBySize = usedMaxBySize;
     }
 
     /**
@@ -35,7 +39,7 @@ final class ResponseRoom implements AnswerRoom, AutoCloseable {
      * @param held memory that has been reserved for it already
      */
     static ResponseRoom of(MessageMemory memory, MessageMemory.Reservation held) {
-        return new ResponseRoom(memory, held, EtcdError.TOO_MANY_REQUESTS, memory.bytesMax());
+        return new ResponseRoom(memory, held, EtcdError.TOO_MANY_REQUESTS, memory::usedMaxWith);
     }
 
     /**
@@ -44,7 +48,7 @@ final class ResponseRoom implements AnswerRoom, AutoCloseable {
      */
     ResponseRoom forCommand() {
         long max = memory.bytesMax() + memory.bytesMax() / 4;
-        return new ResponseRoom(memory, held, EtcdError.ANSWER_TOO_LARGE, max);
+        return new ResponseRoom(memory, held, EtcdError.ANSWER_TOO_LARGE, size -> max);
     }
 
     @Override
@@ -60,6 +64,7 @@ final class ResponseRoom implements AnswerRoom, AutoCloseable {
         }
         // Grows in larger and larger steps, so that a large response does not reserve each part.
         long step = Math.max(missing, Math.min(has, memory.bytesMax() - has));
+        long usedMax = usedMaxBySize.applyAsLong(taken);
         if (!held.tryGrow(step, usedMax) && !held.tryGrow(missing, usedMax)) {
             throw noRoom.exception();
         }

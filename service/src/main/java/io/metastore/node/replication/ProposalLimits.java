@@ -34,7 +34,7 @@ public record ProposalLimits(
     /**
      * Limits whose other values were found by measurement.
      *
-     * @param messageBytes memory for requests and responses; an eighth of it may wait here
+     * @param messageBytes memory for requests and responses
      */
     public static ProposalLimits of(
             int requestBytesMax,
@@ -42,7 +42,7 @@ public record ProposalLimits(
             long messageBytes,
             int queuedCommandsMax,
             int largeBytesPerSecond) {
-        long queuedBytesMax = Math.max(2L * requestBytesMax, Math.min(64L << 20, messageBytes / 8));
+        long queuedBytesMax = Math.max(2L * requestBytesMax, queueBytes(messageBytes));
         return new ProposalLimits(
                 requestBytesMax,
                 1000,
@@ -52,5 +52,10 @@ public record ProposalLimits(
                 queuedBytesMax,
                 largeBytesPerSecond,
                 timeoutMillis);
+    }
+
+    /** The size of the commands that may wait, for so much memory for requests and responses. */
+    public static long queueBytes(long messageBytes) {
+        return Math.min(64L << 20, messageBytes / 2);
     }
 }

@@ -9,6 +9,7 @@ import io.metastore.node.ManualTimer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class MessageMemoryTest {
@@ -97,10 +98,27 @@ final class MessageMemoryTest {
         CompletableFuture<?> small = await(100);
         assertThat(List.of(large, small)).noneMatch(CompletableFuture::isDone);
 
-        first.resize(300);
+        first.resize(400);
+        assertThat(large).isDone();
+        first.resize(51);
+        assertThat(small).as("it leaves a quarter to requests").isNotDone();
+        first.resize(50);
 
-        assertThat(List.of(large, small)).allMatch(CompletableFuture::isDone);
-        assertThat(memory.usedBytes()).isEqualTo(1000);
+        assertThat(small).isDone();
+        assertThat(memory.usedBytes()).isEqualTo(750);
+    }
+
+    @Test
+    void nobody_is_refused_while_the_queue_moves() {
+        var waiting =
+                Stream.generate(() -> memory.await(600).toCompletableFuture()).limit(5).toList();
+
+        for (var next : waiting) {
+            timer.passMillis(6_000);
+            memory.tick();
+            assertThat(next).isCompleted();
+            next.join().close();
+        }
     }
 
     @Test
