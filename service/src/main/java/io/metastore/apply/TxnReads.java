@@ -10,6 +10,7 @@ import io.metastore.api.etcdserverpb.TxnResponse;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.ReadView;
 import java.util.List;
+import java.util.function.Function;
 
 /** Evaluates read-only txns. They do not go through the log. */
 public final class TxnReads {
@@ -34,17 +35,20 @@ public final class TxnReads {
     /**
      * Evaluates a read-only txn.
      *
-     * @param room reserves the memory for the response
+     * @param ranges evaluates each range of the chosen branch in the view
      * @throws io.metastore.api.EtcdException if a range refers to a compacted or future revision
      */
     public static TxnResponse read(
-            ReadView view, TxnRequest txn, ResponseHeader header, AnswerRoom room) {
+            ReadView view,
+            TxnRequest txn,
+            ResponseHeader header,
+            Function<RangeRequest, RangeResponse> ranges) {
         boolean succeeded = Compares.hold(view, txn.getCompareList());
         TxnResponse.Builder response =
                 TxnResponse.newBuilder().setHeader(header).setSucceeded(succeeded);
         for (RequestOp op : succeeded ? txn.getSuccessList() : txn.getFailureList()) {
             checkRevision(view, op.getRequestRange());
-            response.addResponses(range(view, op.getRequestRange(), room));
+            response.addResponses(operation(view, ranges.apply(op.getRequestRange())));
         }
         return response.build();
     }
@@ -58,8 +62,11 @@ public final class TxnReads {
 
     /** Evaluates one range of a txn. Its header has only the revision. */
     static ResponseOp range(ReadView view, RangeRequest request, AnswerRoom room) {
-        RangeResponse response =
-                view.range(request, room).toBuilder().setHeader(header(view.revision())).build();
+        return operation(view, view.range(request, room));
+    }
+
+    private static ResponseOp operation(ReadView view, RangeResponse range) {
+        RangeResponse response = range.toBuilder().setHeader(header(view.revision())).build();
         return ResponseOp.newBuilder().setResponseRange(response).build();
     }
 

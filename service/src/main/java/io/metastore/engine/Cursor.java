@@ -38,6 +38,14 @@ public interface Cursor extends AutoCloseable {
         return ByteBuffer.wrap(value());
     }
 
+    /**
+     * The value of the current row, for a caller that skips most of it. An engine that has it in
+     * memory makes no copy, so the buffer may have no array. Callers must not modify the bytes.
+     */
+    default ByteBuffer peekValue() {
+        return ByteBuffer.wrap(value());
+    }
+
     /** The size of the value of the current row. Some engines know it without reading the value. */
     default int valueBytes() {
         return value().length;

@@ -94,6 +94,11 @@ public class TenantView implements View {
         }
 
         @Override
+        public ByteBuffer peekValue() {
+            return rows.peekValue();
+        }
+
+        @Override
         public int valueBytes() {
             return rows.valueBytes();
         }

@@ -1,5 +1,6 @@
 package io.metastore.grpc;
 
+import com.google.protobuf.Message;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -14,6 +15,7 @@ import io.metastore.node.Tenant;
 import io.metastore.node.access.Caller;
 import io.metastore.node.access.Callers;
 import io.metastore.node.access.UnavailableException;
+import io.metastore.node.kv.Listing;
 import io.metastore.node.kv.RequestIdInUseException;
 import io.metastore.node.runtime.Failures;
 import io.metastore.node.runtime.RejectedException;
@@ -75,6 +77,16 @@ final class Calls {
                 .completionStage(response.thenApply(result -> result))
                 .onFailure()
                 .transform(Calls::status);
+    }
+
+    /** Runs a call whose response is read while it is sent. */
+    <Q, A extends Message> void listing(
+            Q request,
+            StreamObserver<?> observer,
+            BiFunction<Q, Caller, CompletionStage<Listing<A>>> operation,
+            ListingCall.Output<A> output) {
+        new ListingCall<>((ServerCallStreamObserver<?>) observer, output)
+                .start(() -> client().call(caller -> operation.apply(request, caller)));
     }
 
     /** Sends the result of an operation. */

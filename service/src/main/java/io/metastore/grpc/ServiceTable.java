@@ -1,5 +1,6 @@
 package io.metastore.grpc;
 
+import com.google.protobuf.Message;
 import io.grpc.BindableService;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerServiceDefinition;
@@ -8,6 +9,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import io.metastore.node.access.Caller;
+import io.metastore.node.kv.Listing;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
@@ -36,6 +38,17 @@ final class ServiceTable implements BindableService {
     <Q, A> ServiceTable waiting(
             MethodDescriptor<Q, A> method, BiFunction<Q, Caller, CompletableFuture<A>> operation) {
         return handled(method, (request, observer) -> calls.waiting(request, observer, operation));
+    }
+
+    /** A unary method whose response may be too large to be in memory at once. */
+    <Q, A extends Message> ServiceTable listing(
+            MethodDescriptor<Q, A> method,
+            BiFunction<Q, Caller, CompletionStage<Listing<A>>> operation) {
+        return handled(
+                method,
+                (request, observer) ->
+                        calls.listing(
+                                request, observer, operation, new SingleMessageOutput<>(observer)));
     }
 
     /** A unary method that responds by itself. */

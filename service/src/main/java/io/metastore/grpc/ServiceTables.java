@@ -56,19 +56,18 @@ final class ServiceTables {
     private BindableService kv() {
         var kv = tenant.kv();
         return new ServiceTable(calls, KVGrpc.getServiceDescriptor())
-                .unary(KVGrpc.getRangeMethod(), kv::range)
+                .listing(KVGrpc.getRangeMethod(), kv::list)
                 .streaming(KVGrpc.getRangeStreamMethod(), this::rangeStream)
                 .unary(KVGrpc.getPutMethod(), kv::put)
                 .unary(KVGrpc.getDeleteRangeMethod(), kv::deleteRange)
-                .unary(KVGrpc.getTxnMethod(), kv::txn)
+                .listing(KVGrpc.getTxnMethod(), kv::listingTxn)
                 .unary(KVGrpc.getCompactMethod(), tenant.compactions()::compact);
     }
 
     private void rangeStream(
             RangeRequest range, ServerCallStreamObserver<RangeStreamResponse> observer) {
-        var kv = tenant.kv();
-        RangeStreamCall.start(
-                observer, () -> calls.client().call(caller -> kv.rangeStream(range, caller)));
+        calls.listing(
+                range, observer, tenant.kv()::rangeStream, new RangeStreamOutput(range, observer));
     }
 
     private BindableService watch() {

@@ -1,14 +1,11 @@
 package io.metastore.mvcc;
 
 import com.google.common.base.Suppliers;
-import com.google.protobuf.ByteString;
 import io.metastore.api.EtcdError;
 import io.metastore.api.mvccpb.Event.EventType;
 import io.metastore.api.mvccpb.KeyValue;
-import io.metastore.engine.Direction;
 import io.metastore.engine.View;
 import io.metastore.mvcc.row.ChangeKind;
-import io.metastore.mvcc.row.KeyRange;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -163,10 +160,6 @@ final class HistoryPageBuilder {
         if (version.getCreateRevision() == revision || revision - 1 < compactRevision) {
             return null;
         }
-        KeyRange key = KeyRange.of(version.getKey(), ByteString.EMPTY);
-        List<KeyValue> found =
-                new PastVersions(view, revision - 1)
-                        .scan(key, 1, Direction.FORWARD, AnswerRoom.UNBOUNDED);
-        return found.isEmpty() ? null : found.get(0);
+        return new PastVersions(view, revision - 1).get(version.getKey());
     }
 }

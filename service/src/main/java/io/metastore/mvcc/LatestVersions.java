@@ -3,7 +3,6 @@ package io.metastore.mvcc;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.metastore.api.mvccpb.KeyValue;
-import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.View;
@@ -15,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The newest version of each live key. A read costs one lookup, or one scan that stops early. */
 record LatestVersions(View view) implements Versions {
-    @Nullable KeyValue get(ByteString key) {
+    @Override
+    public @Nullable KeyValue get(ByteString key) {
         return get(key.toByteArray());
     }
 
@@ -30,43 +30,28 @@ record LatestVersions(View view) implements Versions {
     }
 
     @Override
-    public void visit(KeyRange range, Direction direction, Predicate<KeyValue> visitor) {
+    public void scan(
+            KeyRange range, Direction direction, boolean values, Predicate<StoredVersion> visitor) {
         if (range.isEmpty()) {
             return;
         }
         if (range.isSingle()) {
-            KeyValue only = get(range.from());
+            KeyValue only = values ? get(range.from()) : withoutValue(range.from());
             // There is only one key, so it does not matter whether the visitor wants more.
-            boolean unused = only != null && visitor.test(only);
+            boolean unused = only != null && visitor.test(() -> only);
             return;
         }
-        try (Cursor cursor = view.scan(Keyspace.LATEST, range.from(), range.to(), direction)) {
+        try (var rows = new LatestRows(view, range, direction, values)) {
             boolean wanted = true;
-            while (wanted && cursor.next()) {
-                wanted = visitor.test(Records.parse(cursor.value()));
+            while (wanted && rows.next()) {
+                wanted = visitor.test(rows);
             }
         }
     }
 
-    @Override
-    public void visitKeys(KeyRange range, Direction direction, Predicate<KeyValue> visitor) {
-        if (range.isEmpty() || range.isSingle()) {
-            visit(range, direction, visitor);
-            return;
-        }
-        try (Cursor cursor = view.scanMetadata(range.from(), range.to(), direction)) {
-            boolean wanted = true;
-            while (wanted && cursor.next()) {
-                KeyValue row = Records.parse(cursor.value());
-                if (row.getKey().isEmpty()) {
-                    row =
-                            row.toBuilder()
-                                    .setKey(UnsafeByteOperations.unsafeWrap(cursor.key()))
-                                    .build();
-                }
-                wanted = visitor.test(row);
-            }
-        }
+    private @Nullable KeyValue withoutValue(byte[] key) {
+        KeyMetadata metadata = metadata(key);
+        return metadata == null ? null : metadata.withKey(UnsafeByteOperations.unsafeWrap(key));
     }
 
     @Override

@@ -45,6 +45,11 @@ public final class MvccStore {
         return read(engine.briefSnapshot());
     }
 
+    /** The same for as long as a client takes to read; see {@link Engine#slowSnapshot}. */
+    public ReadTxn readSlowly(Runnable end) {
+        return read(engine.slowSnapshot(end));
+    }
+
     private static ReadTxn read(Snapshot snapshot) {
         try {
             return new ReadTxn(snapshot);

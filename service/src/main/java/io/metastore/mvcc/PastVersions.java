@@ -1,55 +1,36 @@
 package io.metastore.mvcc;
 
+import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.engine.Direction;
 import io.metastore.engine.View;
-import io.metastore.mvcc.row.ChangeKind;
 import io.metastore.mvcc.row.IndexWalk;
 import io.metastore.mvcc.row.KeyRange;
-import io.metastore.mvcc.row.Records;
-import io.metastore.mvcc.row.Revision;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The version of each key at a past revision, found through INDEX. */
 record PastVersions(View view, long revision) implements Versions {
     @Override
-    public void visit(KeyRange range, Direction direction, Predicate<KeyValue> visitor) {
+    public void scan(
+            KeyRange range, Direction direction, boolean values, Predicate<StoredVersion> visitor) {
         if (range.isEmpty()) {
             return;
         }
-        if (direction == Direction.BACKWARD) {
-            visitBackward(range, visitor);
-            return;
-        }
-        try (IndexWalk walk = new IndexWalk(view, range, revision)) {
+        try (var rows = new PastRows(this, range, direction, values)) {
             boolean wanted = true;
-            while (wanted && walk.next()) {
-                wanted = visitor.test(version(walk.main(), walk.sub()));
+            while (wanted && rows.next()) {
+                wanted = visitor.test(rows);
             }
         }
     }
 
-    /**
-     * INDEX can only be walked forward, so this first collects the revisions and then reads the
-     * versions in reverse order.
-     */
-    private void visitBackward(KeyRange range, Predicate<KeyValue> visitor) {
-        List<Revision> found = new ArrayList<>();
-        try (IndexWalk walk = new IndexWalk(view, range, revision)) {
-            while (walk.next()) {
-                found.add(new Revision(walk.main(), walk.sub()));
-            }
+    @Override
+    public @Nullable KeyValue get(ByteString key) {
+        try (var rows =
+                new PastRows(this, KeyRange.of(key, ByteString.EMPTY), Direction.FORWARD, true)) {
+            return rows.next() ? rows.read() : null;
         }
-        boolean wanted = true;
-        for (int i = found.size() - 1; wanted && i >= 0; i--) {
-            wanted = visitor.test(version(found.get(i).main(), found.get(i).sub()));
-        }
-    }
-
-    private KeyValue version(long main, long sub) {
-        return Records.at(view, main, sub, ChangeKind.PUT);
     }
 
     @Override

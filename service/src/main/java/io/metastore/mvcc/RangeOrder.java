@@ -47,8 +47,10 @@ final class RangeOrder {
                                     KeyValue::getValue,
                                     ByteString.unsignedLexicographicalComparator());
                 };
-        return ascending != null && request.getSortOrder() == SortOrder.DESCEND
-                ? ascending.reversed()
-                : ascending;
+        if (ascending == null) {
+            return null;
+        }
+        return (request.getSortOrder() == SortOrder.DESCEND ? ascending.reversed() : ascending)
+                .thenComparing(KeyValue::getKey, ByteString.unsignedLexicographicalComparator());
     }
 }

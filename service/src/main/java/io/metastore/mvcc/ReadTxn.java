@@ -64,15 +64,32 @@ public final class ReadTxn implements ReadView, AutoCloseable {
         return RangeEvaluator.evaluate(versionsAt(request.getRevision()), request, room);
     }
 
-    /**
-     * Like {@link #range}, for what may be a page of a list. {@link #isAtMost} does not hold for
-     * it, because it may count the keys before its range.
-     */
-    public RangeResponse page(RangeRequest request, AnswerRoom room, PageCounts counts) {
+    /** Like {@link #range}, with only as many keys as the budget allows. */
+    public RangePiece firstPiece(RangeRequest request, PieceBudget budget) {
         long revision = resolve(request.getRevision());
         Versions versions = versionsAt(revision);
-        return RangeEvaluator.evaluate(
-                versions, request, room, range -> counts.count(versions, revision, range));
+        return new RangeEvaluator(versions, request, budget).first(revision, versions::count);
+    }
+
+    /**
+     * The same for what may be a page of a list. {@link #isAtMost} does not hold for it, because it
+     * may count the keys before its range.
+     */
+    public RangePiece firstPiece(RangeRequest request, PieceBudget budget, PageCounts counts) {
+        long revision = resolve(request.getRevision());
+        Versions versions = versionsAt(revision);
+        return new RangeEvaluator(versions, request, budget)
+                .first(revision, range -> counts.count(versions, revision, range));
+    }
+
+    /**
+     * Continues a range that this state or an earlier one has begun.
+     *
+     * @throws EtcdException COMPACTED if this state no longer has its revision
+     */
+    public RangePiece nextPiece(RangeRest rest, PieceBudget budget) {
+        RangeRequest request = rest.request();
+        return new RangeEvaluator(versionsAt(request.getRevision()), request, budget).next(rest);
     }
 
     @Override
@@ -162,15 +179,6 @@ public final class ReadTxn implements ReadView, AutoCloseable {
     @Override
     public void checkRevision(long revision) {
         revisions.check(revision);
-    }
-
-    /**
-     * Starts a range that is read in chunks.
-     *
-     * @throws EtcdException COMPACTED or FUTURE_REVISION if the revision cannot be read
-     */
-    public RangeChunks chunks(RangeRequest request) {
-        return new RangeChunks(this, request);
     }
 
     /**

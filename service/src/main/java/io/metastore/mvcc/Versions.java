@@ -1,46 +1,34 @@
 package io.metastore.mvcc;
 
+import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.engine.Direction;
 import io.metastore.engine.View;
 import io.metastore.mvcc.row.KeyRange;
 import io.metastore.mvcc.row.Revisions;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The live keys at one revision. */
 sealed interface Versions permits LatestVersions, PastVersions {
     /**
      * Passes the versions in {@code range} to the visitor, in key order, until it returns false.
+     *
+     * @param values whether the versions have their values
      */
-    void visit(KeyRange range, Direction direction, Predicate<KeyValue> visitor);
+    void scan(
+            KeyRange range, Direction direction, boolean values, Predicate<StoredVersion> visitor);
 
-    /** Like {@link #visit}, but the versions may lack their values. */
-    default void visitKeys(KeyRange range, Direction direction, Predicate<KeyValue> visitor) {
-        visit(range, direction, visitor);
+    /** Like {@link #scan}, for a visitor that needs each whole version. */
+    default void visit(KeyRange range, Direction direction, Predicate<KeyValue> visitor) {
+        scan(range, direction, true, stored -> visitor.test(stored.read()));
     }
 
     /** The number of live keys in {@code range}. */
     long count(KeyRange range);
 
-    /**
-     * Returns the first versions in {@code range}, in key order.
-     *
-     * @param max the maximum number of versions; 0 for all
-     */
-    default List<KeyValue> scan(KeyRange range, long max, Direction direction, AnswerRoom room) {
-        List<KeyValue> found = new ArrayList<>();
-        visit(
-                range,
-                direction,
-                version -> {
-                    room.take(version.getSerializedSize() + AnswerRoom.VERSION_BYTES);
-                    found.add(version);
-                    return found.size() != max;
-                });
-        return found;
-    }
+    /** The version of a key, or null if the key is not live. */
+    @Nullable KeyValue get(ByteString key);
 
     /**
      * Returns the cheapest implementation for {@code revision}, which must be readable in {@code

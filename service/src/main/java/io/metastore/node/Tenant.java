@@ -272,7 +272,14 @@ public final class Tenant {
 
     private KvService createKv() {
         var responses = new ResponseBuilder(messages(), environment.executors().workers());
-        var reader = new KvReader(stores.keys(), responses, node.guard, headers, node.stats());
+        var reader =
+                new KvReader(
+                        stores.keys(),
+                        responses,
+                        node.guard,
+                        headers,
+                        node.stats(),
+                        environment.timer());
         int bytesMax = settings.proposals().requestBytesMax();
         var warning = new LargeResponseWarning(environment);
         var writer = new KvWriter(stores.keys(), proposer, responses, bytesMax, warning);

@@ -81,7 +81,8 @@ final class TxnReadsTest {
 
     private TxnResponse read(TxnRequest txn) {
         try (ReadTxn view = fixture.store.read()) {
-            return TxnReads.read(view, txn, HEADER, AnswerRoom.UNBOUNDED);
+            return TxnReads.read(
+                    view, txn, HEADER, range -> view.range(range, AnswerRoom.UNBOUNDED));
         }
     }
 }

@@ -6,8 +6,6 @@ import com.google.protobuf.ByteString;
 import io.metastore.SeedSource;
 import io.metastore.api.EtcdException;
 import io.metastore.api.etcdserverpb.RangeRequest;
-import io.metastore.api.etcdserverpb.RangeRequest.SortOrder;
-import io.metastore.api.etcdserverpb.RangeRequest.SortTarget;
 import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.engine.Engine;
@@ -162,36 +160,36 @@ final class MvccModelTest {
         }
 
         private void chunks() {
-            RangeRequest request =
-                    requests.range(model.revision()).toBuilder()
-                            .setSortOrder(SortOrder.NONE)
-                            .setSortTarget(SortTarget.KEY)
-                            .clearMinModRevision()
-                            .clearMaxModRevision()
-                            .clearMinCreateRevision()
-                            .clearMaxCreateRevision()
-                            .build();
+            RangeRequest request = requests.range(model.revision());
             HistoryModel before = model.copy();
             assertSame(() -> inChunks(request), () -> before.range(request, before.revision()));
         }
 
         /** Joins the pieces, with writes between them. */
         private RangeResponse inChunks(RangeRequest request) {
-            RangeResponse.Builder joined = RangeResponse.newBuilder();
-            RangeChunks chunks;
+            RangePiece piece;
             try (ReadTxn txn = store.read()) {
-                chunks = txn.chunks(request);
+                piece =
+                        txn.firstPiece(
+                                request,
+                                new PieceBudget(AnswerRoom.UNBOUNDED, random.nextInt(4) * 150L));
             }
-            while (!chunks.isFinished()) {
-                try (ReadTxn txn = store.read()) {
-                    RangeResponse chunk =
-                            chunks.next(txn, 1 + random.nextInt(4), AnswerRoom.UNBOUNDED);
-                    boolean bare = chunk.getCount() == 0 && !chunk.getMore();
-                    assertThat(bare || chunks.isFinished()).isTrue();
-                    joined.mergeFrom(chunk);
-                }
+            RangeResponse.Builder joined = piece.response().toBuilder();
+            long announced =
+                    piece.response().getSerializedSize()
+                            + (piece.rest() == null ? 0 : piece.rest().bytes());
+            while (piece.rest() != null) {
                 batch();
+                try (ReadTxn txn = store.read()) {
+                    piece =
+                            txn.nextPiece(
+                                    piece.rest(),
+                                    new PieceBudget(
+                                            AnswerRoom.UNBOUNDED, 1L + random.nextInt(600)));
+                }
+                joined.addAllKvs(piece.response().getKvsList());
             }
+            assertThat(joined.build().getSerializedSize()).isEqualTo(announced);
             return joined.build();
         }
 

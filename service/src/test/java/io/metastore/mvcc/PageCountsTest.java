@@ -94,7 +94,11 @@ final class PageCountsTest {
 
     private RangeResponse page(int member, RangeRequest.Builder request) {
         try (var txn = new ReadTxn(countingRows(Snapshot.class, fixture.engine.snapshot()))) {
-            return txn.page(request.build(), AnswerRoom.UNBOUNDED, members.get(member));
+            return txn.firstPiece(
+                            request.build(),
+                            PieceBudget.whole(AnswerRoom.UNBOUNDED),
+                            members.get(member))
+                    .response();
         }
     }
 

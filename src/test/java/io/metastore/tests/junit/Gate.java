@@ -31,6 +31,7 @@ final class Gate {
                     entry("DurabilityIT", List.of(MIXED_X3)),
                     entry("FullDiskIT", List.of(MEMORY_X1, ROCKSDB_X1)),
                     entry("MembershipIT", List.of(ROCKSDB_X1)),
+                    entry("SmallMemberIT", List.of(MEMORY_X1, ROCKSDB_X1)),
                     entry("SnapshotIT", List.of(MIXED_X3)));
 
     private Gate() {}

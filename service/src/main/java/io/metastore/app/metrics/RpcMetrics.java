@@ -14,6 +14,7 @@ import io.grpc.Status;
 import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.LeaseGrpc;
 import io.metastore.grpc.interceptor.Presented;
+import io.metastore.message.ResponsePart;
 import io.metastore.metrics.Buckets;
 import io.metastore.metrics.Meters;
 import io.metastore.tracing.RequestTrace;
@@ -150,6 +151,9 @@ public final class RpcMetrics implements ServerInterceptor, Prioritized {
         private final RequestTrace trace = Presented.current().origin().trace();
         private final long startNanos;
 
+        /** The time until a response in parts began; else -1. The rest is up to its client. */
+        private long headNanos = -1;
+
         CountedCall(ServerCall<Q, S> call, RpcCounters counted) {
             super(call);
             this.counted = counted;
@@ -158,8 +162,14 @@ public final class RpcMetrics implements ServerInterceptor, Prioritized {
 
         @Override
         public void sendMessage(S message) {
-            counted.sent();
-            sentBytes.add(bytes(message));
+            if (message instanceof ResponsePart.Head) {
+                headNanos = trace.answered(timing.nanoTime().getAsLong() - startNanos);
+            }
+            if (!(message instanceof ResponsePart.Keys)) {
+                counted.sent();
+            }
+            sentBytes.add(
+                    message instanceof ResponsePart part ? part.encoded().size() : bytes(message));
             super.sendMessage(message);
         }
 
@@ -168,7 +178,7 @@ public final class RpcMetrics implements ServerInterceptor, Prioritized {
             long nanos = ended(status.getCode());
             String method = getMethodDescriptor().getFullMethodName();
             Outcomes outcomes = requests.get(method);
-            long served = outcomes == null ? nanos : trace.answered(nanos);
+            long served = outcomes == null || headNanos >= 0 ? nanos : trace.answered(nanos);
             if (outcomes != null && status.isOk()) {
                 outcomes.succeeded().accept(served);
                 timing.succeeded().accept(served);
@@ -191,7 +201,7 @@ public final class RpcMetrics implements ServerInterceptor, Prioritized {
 
         /** Returns how long it took. A call that is both closed and cancelled counts once. */
         long ended(Status.Code code) {
-            long nanos = timing.nanoTime().getAsLong() - startNanos;
+            long nanos = headNanos >= 0 ? headNanos : timing.nanoTime().getAsLong() - startNanos;
             if (handled.compareAndSet(false, true)) {
                 counted.handled(code);
                 counted.took(nanos);

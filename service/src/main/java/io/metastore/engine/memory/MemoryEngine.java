@@ -99,13 +99,7 @@ public final class MemoryEngine implements Engine {
 
     @Override
     public Snapshot slowSnapshot(Runnable end) {
-        // No state may be loaded meanwhile, because its figures begin anew.
-        beginWrite();
-        try {
-            return oldStates.open(this::state, end);
-        } finally {
-            endWrite();
-        }
+        return oldStates.open(this::state, end);
     }
 
     @Override
@@ -125,7 +119,9 @@ public final class MemoryEngine implements Engine {
         try {
             state();
             oldStates.endAll();
-            publish(new StateLoader(empty(), ++epoch).load(source));
+            state = new StateLoader(empty(), ++epoch).load(source);
+            // Those that were opened meanwhile have the whole former state.
+            oldStates.endAll();
         } finally {
             endWrite();
         }

@@ -1,8 +1,10 @@
 package io.metastore.engine.memory;
 
 import io.metastore.engine.Snapshot;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -29,6 +31,9 @@ final class OldStates {
 
     private final Map<Object, Long> slabBytes = new HashMap<>();
     private volatile boolean any;
+
+    /** When each slab was begun that the open batch has given up. Confined to the writer. */
+    private final List<Long> givenUp = new ArrayList<>();
 
     OldStates(long heapBytes) {
         this.heapBytes = heapBytes;
@@ -58,8 +63,13 @@ final class OldStates {
         any = !open.isEmpty();
     }
 
-    /** Charges a slab to the newest state that may have it. That passes it on when it is closed. */
+    /** Is charged with the commit, because a snapshot that opens before that still has the slab. */
     void slabGivenUp(long since) {
+        givenUp.add(since);
+    }
+
+    /** Charges a slab to the newest state that may have it. That passes it on when it is closed. */
+    private void charge(long since) {
         if (any) {
             synchronized (this) {
                 long slab = (long) Slabs.SLAB_BYTES;
@@ -88,6 +98,8 @@ final class OldStates {
 
     /** Ends snapshots until the rest fits beside a new state. */
     void fitBeside(State newest) {
+        givenUp.forEach(this::charge);
+        givenUp.clear();
         if (any) {
             long own = Math.max(newest.sizeBytes(), newest.slabs().bytes());
             endWhile(
@@ -95,7 +107,7 @@ final class OldStates {
         }
     }
 
-    /** Another whole state is about to be loaded. */
+    /** Another whole state replaces the newest one. */
     void endAll() {
         endWhile(() -> true);
     }

@@ -99,6 +99,11 @@ final class TreeCursor implements Cursor {
     }
 
     @Override
+    public ByteBuffer peekValue() {
+        return SlabValue.view(current(value));
+    }
+
+    @Override
     public int valueBytes() {
         return SlabValue.length(current(value));
     }

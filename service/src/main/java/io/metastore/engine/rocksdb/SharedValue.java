@@ -84,6 +84,12 @@ final class SharedValue {
         }
 
         @Override
+        public boolean skipTo(byte[] key) {
+            value = null;
+            return rows.skipTo(key);
+        }
+
+        @Override
         public byte[] key() {
             return rows.key();
         }

@@ -5,7 +5,9 @@ import com.google.protobuf.MessageLite;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.metastore.connection.ClientPipeline;
+import io.metastore.message.Encoded;
 import io.metastore.message.MessageWork;
+import io.metastore.message.ResponsePart;
 import io.metastore.message.VertxInternals;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
@@ -50,6 +52,9 @@ final class CallResponse {
     /** Encoding a larger message would keep the other clients of the event loop waiting. */
     private static final int ON_LOOP_BYTES_MAX = 256 << 10;
 
+    /** Parts come one at a time, so each would have to wait for the other thread and back. */
+    private static final int PART_ON_LOOP_BYTES_MAX = 1 << 20;
+
     private final HttpServerRequest request;
     private final HttpServerResponse response;
     private final Channel channel;
@@ -85,16 +90,40 @@ final class CallResponse {
     }
 
     void message(MessageLite message) {
+        data(prefixed(message.getSerializedSize(), Encoded.of(message)), ON_LOOP_BYTES_MAX);
+    }
+
+    void part(ResponsePart part) {
+        Encoded bytes =
+                part instanceof ResponsePart.Head head
+                        ? prefixed(Math.toIntExact(head.responseBytes()), head.encoded())
+                        : part.encoded();
+        data(bytes, PART_ON_LOOP_BYTES_MAX);
+    }
+
+    /** Puts gRPC's prefix before the beginning of a message. */
+    private static Encoded prefixed(int messageBytes, Encoded beginning) {
+        Encoded.Content prefixed =
+                output -> {
+                    output.write(UNCOMPRESSED);
+                    // gRPC's length has its most significant byte first, unlike protobuf's numbers.
+                    output.writeFixed32NoTag(Integer.reverseBytes(messageBytes));
+                    beginning.content().writeTo(output);
+                };
+        return new Encoded(PREFIX_BYTES + beginning.size(), prefixed);
+    }
+
+    private void data(Encoded message, int onLoopBytesMax) {
         if (behind != null) {
-            behind.add(() -> message(message));
+            behind.add(() -> data(message, onLoopBytesMax));
             return;
         }
         if (response.closed()) {
             return;
         }
         hasMessages = true;
-        int size = PREFIX_BYTES + message.getSerializedSize();
-        if (work == null || size <= ON_LOOP_BYTES_MAX) {
+        int size = message.size();
+        if (work == null || size <= onLoopBytesMax) {
             send(encode(message, size));
             return;
         }
@@ -120,7 +149,7 @@ final class CallResponse {
         }
     }
 
-    private static ByteBuf encode(MessageLite message, int size) {
+    private static ByteBuf encode(Encoded message, int size) {
         ByteBuf bytes = outsideHeap(size);
         if (bytes == null) {
             return Unpooled.wrappedBuffer(write(message, ByteBuffer.allocate(size)).array());
@@ -162,11 +191,10 @@ final class CallResponse {
         channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> bytes.release());
     }
 
-    private static ByteBuffer write(MessageLite message, ByteBuffer bytes) {
-        bytes.put(0, UNCOMPRESSED).putInt(1, bytes.capacity() - PREFIX_BYTES);
-        var content = CodedOutputStream.newInstance(bytes.position(PREFIX_BYTES));
+    private static ByteBuffer write(Encoded message, ByteBuffer bytes) {
+        var content = CodedOutputStream.newInstance(bytes);
         try {
-            message.writeTo(content);
+            message.content().writeTo(content);
             content.flush();
         } catch (IOException e) {
             throw new UncheckedIOException("the message is larger than it says", e);

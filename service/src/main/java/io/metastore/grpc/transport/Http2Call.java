@@ -14,6 +14,7 @@ import io.metastore.connection.ClientPipeline;
 import io.metastore.message.ClientTls;
 import io.metastore.message.Drain;
 import io.metastore.message.MessageWork;
+import io.metastore.message.ResponsePart;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.SocketAddress;
 import java.io.InputStream;
@@ -62,7 +63,7 @@ final class Http2Call<Q, A> extends ServerCall<Q, A> implements RequestMessages.
     void start(Metadata headers) {
         request.response().closeHandler(closed -> cancel());
         if (!getMethodDescriptor().getType().serverSendsOneMessage()) {
-            drain = Drain.whenever(request.response(), this::hasRoom).onlyIf(() -> waits);
+            listenForRoom();
         }
         guarded(() -> listener = method.getServerCallHandler().startCall(this, headers));
         if (request.response().closed()) {
@@ -136,6 +137,10 @@ final class Http2Call<Q, A> extends ServerCall<Q, A> implements RequestMessages.
         }
     }
 
+    private void listenForRoom() {
+        drain = Drain.whenever(request.response(), this::hasRoom).onlyIf(() -> waits);
+    }
+
     private void hasRoom() {
         waits = false;
         tell(Listener::onReady);
@@ -163,8 +168,16 @@ final class Http2Call<Q, A> extends ServerCall<Q, A> implements RequestMessages.
     // All services use protobuf.
     @Override
     public void sendMessage(A message) {
-        if (!ended) {
-            waits = true;
+        if (ended) {
+            return;
+        }
+        waits = true;
+        if (message instanceof ResponsePart.Head) {
+            listenForRoom();
+        }
+        if (message instanceof ResponsePart part) {
+            response.part(part);
+        } else {
             response.message((MessageLite) message);
         }
     }

@@ -7,6 +7,7 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.Status;
+import io.metastore.message.ResponsePart;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Executor;
@@ -149,6 +150,13 @@ final class GatewayCall<Q, S> extends ServerCall<Q, S> implements GatewayInput.R
 
     @Override
     public void sendMessage(S message) {
+        if (message instanceof ResponsePart part) {
+            // Parts are sent on the event loop.
+            if (!closed) {
+                setting.output().part(part);
+            }
+            return;
+        }
         unwritten.incrementAndGet();
         setting.output().announce((Message) message);
         setting.loop().execute(() -> write((Message) message));

@@ -2,10 +2,16 @@ package io.metastore.http.gateway;
 
 import com.google.protobuf.Message;
 import io.grpc.Status;
+import io.metastore.message.ResponsePart;
 
 /** Receives the responses of a call. Used on the request's event loop, except where noted. */
 interface GatewayOutput {
     void message(Message message);
+
+    /** Takes the next part of a single large response, while it {@link #isReady}. */
+    default void part(ResponsePart part) {
+        throw new IllegalStateException("only a unary response has parts");
+    }
 
     /** Announces a response for {@link #message}. Its memory counts from now on. Any thread. */
     default void announce(Message message) {}

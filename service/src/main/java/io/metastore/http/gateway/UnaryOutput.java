@@ -3,6 +3,8 @@ package io.metastore.http.gateway;
 import com.google.protobuf.Message;
 import io.grpc.Status;
 import io.metastore.message.MessageWork;
+import io.metastore.message.ResponsePart;
+import io.metastore.message.VertxInternals;
 import io.metastore.node.kv.MessageMemory.Reservation;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the single response of a call after the call has ended, because its status is not known
- * before.
+ * before. Only a response in parts is sent as they come.
  */
 final class UnaryOutput implements GatewayOutput {
     private static final Status NO_ANSWER =
@@ -32,6 +34,11 @@ final class UnaryOutput implements GatewayOutput {
     private final Reservation held;
     private final MessageWork work;
     private @Nullable Message answer;
+    private @Nullable PartsJson parts;
+    private volatile boolean printing;
+
+    /** Runs when a part has been written: it asks for the next, or ends the response. */
+    private Runnable afterPart = () -> {};
 
     /**
      * @param held holds a large response until it has been handed over
@@ -65,8 +72,53 @@ final class UnaryOutput implements GatewayOutput {
     }
 
     @Override
+    public void whenReady(Runnable task) {
+        afterPart = task;
+    }
+
+    @Override
+    public void part(ResponsePart part) {
+        if (parts == null) {
+            parts = new PartsJson();
+            response.setChunked(true).putHeader(HttpHeaders.CONTENT_TYPE, "application/json");
+        }
+        PartsJson json = parts;
+        printing = true;
+        work.call(request, COPIES * (long) part.encoded().size(), () -> json.print(part))
+                .onSuccess(this::writePart)
+                .onFailure(failure -> breakOff());
+    }
+
+    private void writePart(Buffer text) {
+        printing = false;
+        if (!response.closed()) {
+            response.write(text);
+            afterPart.run();
+        }
+    }
+
+    private void endParts(Status status) {
+        if (printing) {
+            afterPart = () -> endParts(status);
+        } else if (status.isOk()) {
+            response.end();
+        } else {
+            breakOff();
+        }
+    }
+
+    /** The status has been sent, so only a body without an end can tell the client of a failure. */
+    private void breakOff() {
+        if (!response.closed()) {
+            VertxInternals.cutOff(request);
+        }
+    }
+
+    @Override
     public void end(Status status) {
-        if (!status.isOk()) {
+        if (parts != null) {
+            endParts(status);
+        } else if (!status.isOk()) {
             release();
             refuse(response, status);
         } else if (answer == null) {
@@ -104,7 +156,7 @@ final class UnaryOutput implements GatewayOutput {
 
     @Override
     public boolean isReady() {
-        return true;
+        return !printing && !response.ended() && !response.writeQueueFull();
     }
 
     /** Responds with an error. Must be called before anything is written. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * right one. The walk skips other versions one by one. After {@link #STRIDE} of them it starts a
  * new scan behind the rest, so that a key with a long history costs no more than others.
  */
-public final class IndexWalk implements AutoCloseable {
+public final class IndexWalk implements LiveKeys {
     private static final int STRIDE = 8;
 
     private final View view;
@@ -24,6 +24,10 @@ public final class IndexWalk implements AutoCloseable {
     private byte @Nullable [] to;
     private Cursor cursor;
     private byte @Nullable [] decided;
+
+    /** The last row that was passed because it is above the revision. */
+    private byte @Nullable [] newer;
+
     private int readOver;
     private long rows;
     private boolean stopped;
@@ -53,6 +57,7 @@ public final class IndexWalk implements AutoCloseable {
     }
 
     /** Moves to the next live key. Returns false if there is none, or if the walk has stopped. */
+    @Override
     public boolean next() {
         while (cursor.next()) {
             byte[] row = cursor.key();
@@ -63,6 +68,7 @@ public final class IndexWalk implements AutoCloseable {
                 stopped = true;
                 return false;
             } else if (IndexKey.main(row) > revision) {
+                newer = row;
                 readOver(IndexKey.sameKeyAtMost(row, revision));
             } else {
                 decided = row;
@@ -80,19 +86,24 @@ public final class IndexWalk implements AutoCloseable {
         return stopped;
     }
 
-    /** The current key. */
+    @Override
     public ByteString key() {
         return IndexKey.userKey(cursor.key());
     }
 
-    /** The main revision of the current key's version. */
+    @Override
     public long main() {
         return IndexKey.main(cursor.key());
     }
 
-    /** The sub revision of the current key's version. */
+    @Override
     public long sub() {
         return IndexKey.sub(cursor.key());
+    }
+
+    @Override
+    public boolean isUnchanged() {
+        return newer == null || !IndexKey.sameKey(cursor.key(), newer);
     }
 
     private void readOver(byte[] target) {

@@ -1,10 +1,12 @@
 package io.metastore.mvcc.row;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.engine.EngineException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 
 /**
  * The metadata of a version: everything but its key and value. It suffices to write the next
@@ -34,7 +36,7 @@ public record KeyMetadata(long createRevision, long modRevision, long version, l
      * @throws EngineException if the bytes are not a record
      */
     public static byte[] ofRow(byte[] row) {
-        return parse(row).toRow();
+        return parse(row).withKey(ByteString.EMPTY).toByteArray();
     }
 
     /**
@@ -47,6 +49,15 @@ public record KeyMetadata(long createRevision, long modRevision, long version, l
             return parse(CodedInputStream.newInstance(row));
         } catch (IOException e) {
             throw new EngineException("record of " + row.length + " bytes is damaged", e);
+        }
+    }
+
+    /** Like {@link #parse(byte[])}. It does not touch the bytes of key and value. */
+    public static KeyMetadata parse(ByteBuffer row) {
+        try {
+            return parse(CodedInputStream.newInstance(row));
+        } catch (IOException e) {
+            throw new EngineException("record of " + row.remaining() + " bytes is damaged", e);
         }
     }
 
@@ -67,13 +78,14 @@ public record KeyMetadata(long createRevision, long modRevision, long version, l
         return new KeyMetadata(createRevision, modRevision, version, lease);
     }
 
-    private byte[] toRow() {
+    /** The version of a key without its value. */
+    public KeyValue withKey(ByteString key) {
         return KeyValue.newBuilder()
+                .setKey(key)
                 .setCreateRevision(createRevision)
                 .setModRevision(modRevision)
                 .setVersion(version)
                 .setLease(lease)
-                .build()
-                .toByteArray();
+                .build();
     }
 }

@@ -335,6 +335,19 @@ public final class Caller implements Executor {
                 () -> pacing.run(Empty.getDefaultInstance(), RequestKind.READ, this, charged));
     }
 
+    /** Counts a piece of a response, for the traffic of this client and the rate of its tenant. */
+    public void received(Message request, Message piece) {
+        rules.pacing().chargeRead(this, piece.getSerializedSize());
+        if (isMeasured()) {
+            count(Activity.ofResponse(request, piece));
+        }
+    }
+
+    /** Reads the next piece of a response as soon as the tenant's rate allows it. */
+    public <T> CompletionStage<T> continueReading(Supplier<CompletionStage<T>> read) {
+        return Failures.inStage(() -> rules.pacing().continueRead(this, read));
+    }
+
     private <T> CompletionStage<T> run(
             RequestKind kind,
             Message request,
@@ -395,10 +408,21 @@ public final class Caller implements Executor {
                 response -> {
                     AuthState after = rules.users().get();
                     if (after != before) {
-                        check(after, permission);
+                        checkAgain(after, permission, response);
                     }
                     return response;
                 });
+    }
+
+    private void checkAgain(AuthState users, Consumer<PermissionCheck> permission, Object result) {
+        try {
+            check(users, permission);
+        } catch (RuntimeException refusal) {
+            if (result instanceof Discardable unsent) {
+                unsent.discard();
+            }
+            throw refusal;
+        }
     }
 
     private void check(AuthState users, Consumer<PermissionCheck> permission) {

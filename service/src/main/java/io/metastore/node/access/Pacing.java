@@ -36,4 +36,11 @@ public interface Pacing {
 
     /** Counts the size of a result that is no message. */
     default void chargeRead(Caller caller, long bytes) {}
+
+    /**
+     * Goes on with a read that has begun, at once or later on the caller's executor. Never refuses.
+     */
+    default <T> CompletionStage<T> continueRead(Caller caller, Supplier<CompletionStage<T>> read) {
+        return read.get();
+    }
 }

@@ -1,8 +1,10 @@
 package io.metastore.node.kv;
 
+import com.google.protobuf.Message;
+import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.RangeRequest;
+import io.metastore.api.etcdserverpb.RangeRequest.SortTarget;
 import io.metastore.api.etcdserverpb.RangeResponse;
-import io.metastore.api.etcdserverpb.ResponseHeader;
 import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.etcdserverpb.TxnResponse;
 import io.metastore.apply.TxnReads;
@@ -10,33 +12,57 @@ import io.metastore.engine.LongScanException;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.mvcc.PageCounts;
-import io.metastore.mvcc.RangeChunks;
+import io.metastore.mvcc.PieceBudget;
+import io.metastore.mvcc.RangePiece;
+import io.metastore.mvcc.RangeRest;
 import io.metastore.mvcc.ReadTxn;
+import io.metastore.node.access.Caller;
 import io.metastore.node.replication.Headers;
 import io.metastore.node.runtime.CorruptionGuard;
+import io.metastore.node.runtime.Failures;
 import io.metastore.node.runtime.NodeStats;
+import io.metastore.node.runtime.TaskScheduler;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * Reads keys from the applied state; the caller has waited for a read point if it needs one. Small
- * ranges are read on the caller's thread. A worker reads large ones, those among many deleted rows,
- * and streams. Any thread.
+ * ranges are read on the caller's thread. A worker reads large ones, and those among many deleted
+ * rows. What is read counts for the caller's traffic and rate. Any thread.
  */
 public final class KvReader {
     /** Rows that a range may touch on the caller's thread. */
     static final long ROWS_ON_CALLER_MAX = 256;
 
-    /** A range that is larger waits for this much memory first, and then for more. */
-    private static final long EXPECTED_BYTES_MAX = 2 << 20;
+    /** About so much of a response is in memory at a time. */
+    static final long PIECE_BYTES = 512 << 10;
+
+    /** No piece is larger than one of so many parts of the memory for messages. */
+    private static final int PIECES_IN_MEMORY_MIN = 16;
+
+    /** The pause before a piece that has found a queue full tries again. */
+    private static final long RETRY_MILLIS = 100;
+
+    /** How much of a response its head may have. */
+    enum Extent {
+        WHOLE,
+        FIRST_PIECE
+    }
+
+    /** Makes a response of its ranges, which the function evaluates in the state. */
+    private interface Responder<T> {
+        T respond(ReadTxn txn, Function<RangeRequest, RangeResponse> ranges);
+    }
 
     private final MvccStore store;
     private final ResponseBuilder answers;
     private final CorruptionGuard guard;
     private final Headers headers;
     private final NodeStats stats;
+    private final TaskScheduler timer;
     private final PageCounts counts = new PageCounts();
 
     public KvReader(
@@ -44,88 +70,139 @@ public final class KvReader {
             ResponseBuilder answers,
             CorruptionGuard guard,
             Headers headers,
-            NodeStats stats) {
+            NodeStats stats,
+            TaskScheduler timer) {
         this.store = store;
         this.answers = answers;
         this.guard = guard;
         this.headers = headers;
         this.stats = stats;
+        this.timer = timer;
     }
 
-    CompletionStage<RangeResponse> range(RangeRequest request, Executor executor) {
+    CompletionStage<Listing<RangeResponse>> range(
+            RangeRequest request, Extent extent, Caller caller) {
         stats.ranged();
         long expectedBytes = 0;
         try (ReadTxn txn = store.readBriefly()) {
             if (txn.isAtMost(request, ROWS_ON_CALLER_MAX)) {
                 // Without memory for large values, reading them would only delay other clients.
-                expectedBytes =
-                        answers.isMemoryShort() ? txn.bytesUpTo(request, EXPECTED_BYTES_MAX) : 0;
-                RangeResponse response =
+                expectedBytes = answers.isMemoryShort() ? txn.bytesUpTo(request, pieceBytes()) : 0;
+                RangePiece piece =
                         answers.needsMemory(expectedBytes)
                                 ? null
-                                : answers.build(
-                                        room -> respond(txn, () -> txn.range(request, room)));
-                if (response != null) {
-                    return CompletableFuture.completedFuture(response);
+                                : answers.build(room -> firstPiece(txn, request, room));
+                if (piece != null && piece.rest() == null) {
+                    RangeResponse response = withHeader(txn, piece.response());
+                    caller.received(request, response);
+                    return CompletableFuture.completedFuture(Listing.whole(response));
                 }
             }
         } catch (LongScanException e) {
             // The worker has the time.
         }
+        long headBytes = extent == Extent.WHOLE ? Long.MAX_VALUE : pieceBytes(request);
+        Responder<RangeResponse> responder =
+                (txn, ranges) -> withHeader(txn, stats.times().range(() -> ranges.apply(request)));
         // Opens a view of its own: one passed along would stay open if the task were dropped.
-        return answers.buildLarge(room -> read(request, room), expectedBytes, executor);
-    }
-
-    private RangeResponse read(RangeRequest request, AnswerRoom room) {
-        try (ReadTxn txn = store.read()) {
-            return respond(txn, () -> txn.page(request, room, counts));
-        }
-    }
-
-    private RangeResponse respond(ReadTxn txn, Supplier<RangeResponse> range) {
-        return stats.times().range(() -> guard.read(range)).toBuilder()
-                .setHeader(headers.apply(txn.revision()))
-                .build();
+        return answers.buildLarge(
+                room -> begin(request, responder, new PieceBudget(room, headBytes), caller),
+                expectedBytes,
+                caller.executor());
     }
 
     /** Runs a txn that writes nothing. */
-    CompletionStage<TxnResponse> txn(TxnRequest request, Executor executor) {
-        return answers.buildLarge(room -> read(request, room), executor);
-    }
-
-    private TxnResponse read(TxnRequest request, AnswerRoom room) {
-        try (ReadTxn txn = store.read()) {
-            return guard.read(
-                    () -> TxnReads.read(txn, request, headers.apply(txn.revision()), room));
-        }
-    }
-
-    /** Opens a range that is to be read in pieces, all at the present revision. */
-    CompletionStage<RangeReader> open(RangeRequest request, int pieceBytes, Executor executor) {
-        Supplier<RangeReader> opening = () -> reader(request, pieceBytes, executor);
-        return RangeChunks.countsFirst(request)
-                ? answers.buildLarge(room -> guard.read(opening), executor)
-                : CompletableFuture.completedFuture(opening.get());
-    }
-
-    private RangeReader reader(RangeRequest request, int pieceBytes, Executor executor) {
-        try (ReadTxn txn = store.read()) {
-            return new RangeReader(this, txn, request, pieceBytes, executor);
-        }
-    }
-
-    ResponseHeader header(long revision) {
-        return headers.apply(revision);
-    }
-
-    /** Reads the next keys of an open range. */
-    CompletionStage<RangeResponse> next(RangeChunks range, long keysMax, Executor executor) {
+    CompletionStage<Listing<TxnResponse>> txn(TxnRequest request, Extent extent, Caller caller) {
+        long headBytes = extent == Extent.WHOLE ? Long.MAX_VALUE : pieceBytes();
+        Responder<TxnResponse> responder =
+                (txn, ranges) -> TxnReads.read(txn, request, headers.apply(txn.revision()), ranges);
         return answers.buildLarge(
+                room -> begin(request, responder, new PieceBudget(room, headBytes), caller),
+                caller.executor());
+    }
+
+    /** A response that has begun cannot be refused any more, so it waits until it is closed. */
+    CompletionStage<RangePiece> nextPiece(HeldSnapshot snapshot, RangeRest rest, Caller caller) {
+        long bytes = pieceBytes(rest.request());
+        Function<AnswerRoom, RangePiece> read =
                 room -> {
-                    try (ReadTxn txn = store.read()) {
-                        return guard.read(() -> range.next(txn, keysMax, room));
-                    }
-                },
-                executor);
+                    var budget = new PieceBudget(room, bytes);
+                    RangePiece piece =
+                            guard.read(() -> snapshot.read(txn -> txn.nextPiece(rest, budget)));
+                    caller.received(rest.request(), piece.response());
+                    return piece;
+                };
+        long expectedBytes = answers.isMemoryShort() ? Math.min(bytes, rest.bytes()) : 0;
+        return answers.buildLarge(read, expectedBytes, caller.executor())
+                .exceptionallyCompose(
+                        failure ->
+                                isBusy(failure) && !snapshot.isClosed()
+                                        ? pause(caller)
+                                                .thenCompose(
+                                                        over -> nextPiece(snapshot, rest, caller))
+                                        : CompletableFuture.failedFuture(failure));
+    }
+
+    private static boolean isBusy(Throwable failure) {
+        return Failures.is(failure, EtcdError.TOO_MANY_REQUESTS)
+                || Failures.is(failure, EtcdError.TENANT_SHARE);
+    }
+
+    private CompletionStage<Void> pause(Caller caller) {
+        var over = new CompletableFuture<Void>();
+        timer.after(RETRY_MILLIS, () -> over.complete(null));
+        return over.thenRunAsync(() -> {}, caller.executor());
+    }
+
+    private RangePiece firstPiece(ReadTxn txn, RangeRequest request, AnswerRoom room) {
+        var budget = new PieceBudget(room, pieceBytes());
+        return stats.times().range(() -> guard.read(() -> txn.firstPiece(request, budget)));
+    }
+
+    /** Reads the head of a response, and keeps its snapshot if keys are left. */
+    private <T extends Message> Listing<T> begin(
+            Message request, Responder<T> responder, PieceBudget budget, Caller caller) {
+        List<RangePiece> pieces = new ArrayList<>();
+        Function<ReadTxn, T> read =
+                txn ->
+                        responder.respond(
+                                txn,
+                                range -> {
+                                    RangePiece piece = txn.firstPiece(range, budget, counts);
+                                    pieces.add(piece);
+                                    return piece.response();
+                                });
+        var snapshot = new HeldSnapshot(store);
+        ListingTail tail = null;
+        try {
+            T head = guard.read(() -> snapshot.read(read));
+            caller.received(request, head);
+            if (pieces.stream().anyMatch(piece -> piece.rest() != null)) {
+                snapshot.releaseWhenIdle(timer);
+                tail = new ListingTail(this, snapshot, pieces, caller);
+            }
+            return new Listing<>(head, tail);
+        } finally {
+            if (tail == null) {
+                snapshot.close();
+            }
+        }
+    }
+
+    private RangeResponse withHeader(ReadTxn txn, RangeResponse range) {
+        return range.toBuilder().setHeader(headers.apply(txn.revision())).build();
+    }
+
+    private long pieceBytes() {
+        return Math.min(PIECE_BYTES, largestPieceBytes());
+    }
+
+    /** Each piece of a sorted range passes over all its keys, so there should be few. */
+    private long pieceBytes(RangeRequest request) {
+        return request.getSortTarget() == SortTarget.KEY ? pieceBytes() : largestPieceBytes();
+    }
+
+    private long largestPieceBytes() {
+        return Math.max(1, answers.memory().bytesMax() / PIECES_IN_MEMORY_MIN);
     }
 }

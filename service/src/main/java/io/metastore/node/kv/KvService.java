@@ -16,6 +16,7 @@ import io.metastore.command.IdentifiedAnswer;
 import io.metastore.command.RequestIdentity;
 import io.metastore.node.access.Caller;
 import io.metastore.node.admission.Admission;
+import io.metastore.node.kv.KvReader.Extent;
 import io.metastore.node.replication.LinearizableReads;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -50,24 +51,31 @@ public final class KvService {
         return limits.get();
     }
 
+    /** Reads a range whose response is small enough to be in memory at once. */
     public CompletionStage<RangeResponse> range(RangeRequest request, Caller caller) {
+        return range(request, Extent.WHOLE, caller).thenApply(Listing::head);
+    }
+
+    /** Reads a range of any size. */
+    public CompletionStage<Listing<RangeResponse>> list(RangeRequest request, Caller caller) {
+        return range(request, Extent.FIRST_PIECE, caller);
+    }
+
+    /** Like {@link #list}, without the options that etcd's RangeStream rejects. */
+    public CompletionStage<Listing<RangeResponse>> rangeStream(
+            RangeRequest request, Caller caller) {
+        return checked(() -> KvChecks.rangeStream(request))
+                .thenCompose(valid -> list(request, caller));
+    }
+
+    private CompletionStage<Listing<RangeResponse>> range(
+            RangeRequest request, Extent extent, Caller caller) {
         Consumer<PermissionCheck> permission = check -> check.range(request);
-        Supplier<CompletionStage<RangeResponse>> read =
-                () -> reader.range(request, caller.executor());
+        Supplier<CompletionStage<Listing<RangeResponse>>> read =
+                () -> reader.range(request, extent, caller);
         return checked(() -> KvChecks.range(request))
                 .thenCompose(valid -> upToDate(request, request.getSerializable(), caller))
                 .thenCompose(point -> caller.reading(request, permission, read));
-    }
-
-    /** Opens a range to be read in pieces, all at one revision. */
-    public CompletionStage<RangePieces> rangeStream(RangeRequest request, Caller caller) {
-        CompletionStage<Void> checked = checked(() -> KvChecks.rangeStream(request));
-        if (SortedPieces.isWanted(request)) {
-            return checked.thenCompose(valid -> range(request, caller))
-                    .thenApply(whole -> new SortedPieces(whole, limits().requestBytesMax()));
-        }
-        return checked.thenCompose(valid -> upToDate(request, request.getSerializable(), caller))
-                .thenCompose(point -> open(request, caller));
     }
 
     public CompletionStage<PutResponse> put(PutRequest request, Caller caller) {
@@ -90,11 +98,24 @@ public final class KvService {
                 .thenCompose(valid -> caller.changing(request, permission, write));
     }
 
+    /** Runs a txn whose response is small enough to be in memory at once. */
     public CompletionStage<TxnResponse> txn(TxnRequest request, Caller caller) {
+        return txn(request, Extent.WHOLE, caller).thenApply(Listing::head);
+    }
+
+    /** Runs a txn. If it only reads, its ranges may have any size. */
+    public CompletionStage<Listing<TxnResponse>> listingTxn(TxnRequest request, Caller caller) {
+        return txn(request, Extent.FIRST_PIECE, caller);
+    }
+
+    private CompletionStage<Listing<TxnResponse>> txn(
+            TxnRequest request, Extent extent, Caller caller) {
         if (!TxnReads.isReadOnly(request)) {
-            return write(request, () -> writer.txn(request, caller), caller);
+            return write(request, () -> writer.txn(request, caller), caller)
+                    .thenApply(Listing::whole);
         }
-        Supplier<CompletionStage<TxnResponse>> read = () -> reader.txn(request, caller.executor());
+        Supplier<CompletionStage<Listing<TxnResponse>>> read =
+                () -> reader.txn(request, extent, caller);
         return checked(() -> TxnChecks.txn(request, limits().txnOpsMax()))
                 .thenCompose(valid -> upToDate(request, TxnReads.isSerializable(request), caller))
                 .thenCompose(point -> caller.reading(request, check -> check.txn(request), read));
@@ -113,15 +134,6 @@ public final class KvService {
                 .admit(RequestCosts.txn(request), caller.executor())
                 .thenRun(() -> TxnChecks.txn(request, limits().txnOpsMax()))
                 .thenCompose(valid -> caller.changing(request, permission, write));
-    }
-
-    private CompletionStage<RangePieces> open(RangeRequest request, Caller caller) {
-        return caller.reading(
-                request,
-                check -> check.range(request),
-                () ->
-                        reader.open(request, limits().requestBytesMax(), caller.executor())
-                                .thenApply(pieces -> new CountedPieces(pieces, request, caller)));
     }
 
     /** Fails with what the check throws. */

@@ -183,6 +183,11 @@ public final class TenantPacing implements Pacing {
         }
     }
 
+    @Override
+    public <T> CompletionStage<T> continueRead(Caller caller, Supplier<CompletionStage<T>> read) {
+        return after(caller.hasEntered() ? 0 : readBytes.waitNanos(), caller, read);
+    }
+
     private <T> CompletionStage<T> paced(
             TokenBucket bucket,
             long tokens,

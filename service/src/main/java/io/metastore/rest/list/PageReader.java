@@ -13,8 +13,11 @@ import io.metastore.node.browse.LevelEntry;
 import io.metastore.node.browse.LevelRequest;
 import io.metastore.node.browse.ReadPoint;
 import io.metastore.node.kv.KvService;
+import io.metastore.node.kv.Listing;
+import io.metastore.node.runtime.Failures;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Reads one page of a list. Any thread. */
@@ -93,7 +96,19 @@ record PageReader(BrowseService browse, KvService kv) {
                         .setRevision(request.revision())
                         .setSerializable(request.at().serializable())
                         .build();
-        return kv.range(range, caller).thenApply(response -> page(request, response));
+        return kv.range(range, caller)
+                .exceptionallyCompose(
+                        failure ->
+                                Failures.is(failure, EtcdError.ANSWER_TOO_LARGE)
+                                        ? kv.list(range, caller).thenApply(PageReader::shortened)
+                                        : CompletableFuture.failedFuture(failure))
+                .thenApply(response -> page(request, response));
+    }
+
+    /** A page that does not fit into memory ends early. */
+    private static RangeResponse shortened(Listing<RangeResponse> page) {
+        page.discard();
+        return page.tail() == null ? page.head() : page.head().toBuilder().setMore(true).build();
     }
 
     private static Level page(ListRequest request, RangeResponse response) {

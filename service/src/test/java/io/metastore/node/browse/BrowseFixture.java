@@ -99,7 +99,13 @@ final class BrowseFixture {
                         new DiskSpace(() -> 1L << 40, 1L << 40, OptionalLong.of(1)),
                         new LeaderDiskStatus(member.timer::nanoTime));
         return new KvService(
-                new KvReader(member.store, responses, guard, headers, member.stats),
+                new KvReader(
+                        member.store,
+                        responses,
+                        guard,
+                        headers,
+                        member.stats,
+                        new TestEnvironment(member.timer).environment().timer()),
                 new KvWriter(
                         member.store,
                         member.proposals,

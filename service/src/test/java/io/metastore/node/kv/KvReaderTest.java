@@ -9,6 +9,8 @@ import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.RangeRequest.SortOrder;
 import io.metastore.api.etcdserverpb.RangeResponse;
+import io.metastore.api.etcdserverpb.RequestOp;
+import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.command.Command;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
@@ -19,6 +21,8 @@ import io.metastore.mvcc.WriteTxn;
 import io.metastore.mvcc.row.IndexKey;
 import io.metastore.mvcc.row.KeyMetadata;
 import io.metastore.node.ReplicaFixture;
+import io.metastore.node.TestEnvironment;
+import io.metastore.node.access.Caller;
 import io.metastore.node.runtime.CorruptionGuard;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -95,7 +99,7 @@ final class KvReaderTest {
                             .setLimit(1)
                             .build();
 
-            var response = reader(store).range(first, Runnable::run).toCompletableFuture();
+            var response = read(reader(store), first);
             assertThat(response).isNotDone();
 
             work.remove().run();
@@ -111,7 +115,7 @@ final class KvReaderTest {
             write(engine, txn -> txn.put(key("az"), key("v"), 0));
             RangeRequest all =
                     RangeRequest.newBuilder().setKey(key("a")).setRangeEnd(key("b")).build();
-            assertThat(reader(store).range(all, Runnable::run)).isCompleted();
+            assertThat(read(reader(store), all)).isCompleted();
             write(engine, txn -> range(0, 1000).forEach(i -> txn.put(key("a" + i), key(""), 0)));
             write(engine, txn -> txn.deleteRange(key("a0"), key("aa"), deleted -> {}));
 
@@ -157,31 +161,34 @@ final class KvReaderTest {
     }
 
     private RangeResponse readByWorker(MvccStore store, RangeRequest request) {
-        var response = reader(store).range(request, Runnable::run).toCompletableFuture();
+        var response = read(reader(store), request);
         assertThat(response).isNotDone();
         work.remove().run();
         return response.join();
     }
 
     @Test
-    void a_stream_is_counted_and_read_by_a_worker() {
-        put("a1", 1);
-        put("a2", 1);
+    void each_piece_of_a_large_range_is_read_by_a_worker() {
+        put("a1", 100_000);
+        put("a2", 100_000);
         RangeRequest.Builder request =
                 RangeRequest.newBuilder()
                         .setKey(ByteString.copyFromUtf8("a"))
                         .setRangeEnd(ByteString.copyFromUtf8("b"));
-        assertThat(reader.open(request.build(), 1000, Runnable::run)).isCompleted();
 
-        var opened = reader.open(request.setLimit(1).build(), 1000, Runnable::run);
+        var opened =
+                reader.range(
+                        request.build(),
+                        KvReader.Extent.FIRST_PIECE,
+                        Caller.ofMember(Runnable::run));
         assertThat(opened).isNotDone();
 
         work.remove().run();
-        var piece = opened.toCompletableFuture().join().next().toCompletableFuture();
+        var piece = opened.toCompletableFuture().join().tail().next().toCompletableFuture();
         assertThat(piece).isNotDone();
 
         work.remove().run();
-        assertThat(piece.join().getCount()).isEqualTo(2);
+        assertThat(piece.join().keys().getKvs(0).getKey()).isEqualTo(key("a2"));
     }
 
     @Test
@@ -194,7 +201,11 @@ final class KvReaderTest {
                         .setRevision(100)
                         .build();
 
-        var opened = reader.open(future, 1000, eventLoop::add);
+        var txn =
+                TxnRequest.newBuilder()
+                        .addSuccess(RequestOp.newBuilder().setRequestRange(future))
+                        .build();
+        var opened = reader.txn(txn, KvReader.Extent.FIRST_PIECE, Caller.ofMember(eventLoop::add));
         work.remove().run();
         assertThat(opened).isNotDone();
 
@@ -208,7 +219,8 @@ final class KvReaderTest {
                 new ResponseBuilder(memory, work::add),
                 new CorruptionGuard(cause -> {}),
                 member.headers,
-                member.stats);
+                member.stats,
+                new TestEnvironment(member.timer).environment().timer());
     }
 
     private void put(String key, int valueBytes) {
@@ -224,6 +236,12 @@ final class KvReaderTest {
     private CompletableFuture<RangeResponse> get(String key) {
         RangeRequest request =
                 RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build();
-        return reader.range(request, Runnable::run).toCompletableFuture();
+        return read(reader, request);
+    }
+
+    private static CompletableFuture<RangeResponse> read(KvReader reader, RangeRequest request) {
+        return reader.range(request, KvReader.Extent.WHOLE, Caller.ofMember(Runnable::run))
+                .thenApply(Listing::head)
+                .toCompletableFuture();
     }
 }

@@ -122,7 +122,8 @@ final class KvServiceTest {
                         responses,
                         new CorruptionGuard(cause -> {}),
                         headers,
-                        member.stats),
+                        member.stats,
+                        new TestEnvironment(member.timer).environment().timer()),
                 new KvWriter(
                         member.store,
                         member.proposals,

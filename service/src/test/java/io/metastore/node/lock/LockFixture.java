@@ -83,7 +83,8 @@ final class LockFixture {
                         responses,
                         new CorruptionGuard(cause -> {}),
                         member.headers,
-                        member.stats);
+                        member.stats,
+                        new TestEnvironment(member.timer).environment().timer());
         KvService kv =
                 new KvService(
                         reader,

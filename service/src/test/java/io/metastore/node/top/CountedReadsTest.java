@@ -12,7 +12,7 @@ import io.metastore.node.Node;
 import io.metastore.node.SoloMember;
 import io.metastore.node.access.Caller;
 import io.metastore.node.access.Origin;
-import io.metastore.node.kv.RangePieces;
+import io.metastore.node.kv.ListingTail;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -63,10 +63,16 @@ final class CountedReadsTest {
                         .measure(TopRequest.newBuilder().setIntervalMillis(intervalMillis).build());
         for (Origin origin : new Origin[] {new Origin("h:1", "grpc"), Origin.UNKNOWN}) {
             Caller caller = node.tenant().callers().anonymous(origin, Runnable::run);
-            RangePieces pieces =
-                    node.tenant().kv().rangeStream(RANGE, caller).toCompletableFuture().join();
-            while (!pieces.isFinished()) {
-                pieces.next().toCompletableFuture().join();
+            try (ListingTail tail =
+                    node.tenant()
+                            .kv()
+                            .rangeStream(RANGE, caller)
+                            .toCompletableFuture()
+                            .join()
+                            .tail()) {
+                while (tail != null && tail.hasNext()) {
+                    tail.next().toCompletableFuture().join();
+                }
             }
         }
         long tookMillis = (System.nanoTime() - start) / 1_000_000;

@@ -1,0 +1,28 @@
+package io.metastore.message;
+
+import com.google.protobuf.Message;
+import io.metastore.node.kv.ListingTail;
+import java.util.List;
+
+/**
+ * A part of a unary response that is too large to be in memory at once (ADR 0078). A service passes
+ * a {@link Head} and then all {@link Keys} to {@code ServerCall.sendMessage}, in place of the one
+ * message. The transport and the gateway join them, so clients see an ordinary response.
+ */
+public sealed interface ResponsePart {
+    /** Its bytes in the encoded response. */
+    Encoded encoded();
+
+    /**
+     * @param message a range response or a txn response, without the last keys of its ranges
+     * @param gapBytes for each range, the encoded size of the keys that it lacks
+     * @param responseBytes the encoded size of the whole response
+     */
+    record Head(Message message, List<Long> gapBytes, long responseBytes, Encoded encoded)
+            implements ResponsePart {}
+
+    /**
+     * @param piece the next keys of the first gap that is not full
+     */
+    record Keys(ListingTail.Piece piece, Encoded encoded) implements ResponsePart {}
+}

@@ -1,0 +1,17 @@
+package io.metastore.mvcc;
+
+import io.metastore.api.mvccpb.KeyValue;
+
+/**
+ * The version at which a scan stands. Nothing of it is read before it is asked for. Valid until the
+ * scan moves on.
+ */
+@FunctionalInterface
+interface StoredVersion {
+    KeyValue read();
+
+    /** The encoded size of what {@link #read} returns, found without the value where possible. */
+    default int bytes() {
+        return read().getSerializedSize();
+    }
+}

@@ -1,0 +1,233 @@
+package io.metastore.tests.kv;
+
+import static io.metastore.tests.client.Requests.get;
+import static io.metastore.tests.client.Requests.op;
+import static io.metastore.tests.client.Requests.prefix;
+import static io.metastore.tests.client.Requests.put;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.protobuf.ByteString;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.Metadata;
+import io.metastore.api.etcdserverpb.KVGrpc;
+import io.metastore.api.etcdserverpb.RangeRequest;
+import io.metastore.api.etcdserverpb.RangeRequest.SortOrder;
+import io.metastore.api.etcdserverpb.RangeRequest.SortTarget;
+import io.metastore.api.etcdserverpb.RangeResponse;
+import io.metastore.api.etcdserverpb.TxnRequest;
+import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.api.tenant.TenantLimits;
+import io.metastore.tests.client.Await;
+import io.metastore.tests.client.Client;
+import io.metastore.tests.client.Tenants;
+import io.metastore.tests.cluster.Launcher;
+import io.metastore.tests.cluster.Member;
+import io.metastore.tests.cluster.Product;
+import io.metastore.tests.cluster.Storage;
+import io.metastore.tests.http.Http;
+import io.metastore.tests.junit.OnCluster;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.function.DoublePredicate;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * What ordinary clients do within the quota works on a member with 512 MiB and default settings.
+ */
+@OnCluster(
+        members = 1,
+        storages = {Storage.MEMORY, Storage.ROCKSDB},
+        products = Product.METASTORE)
+@Tag("real-time")
+final class SmallMemberIT {
+    /**
+     * The heap of such a member. Its memory for messages holds a whole response of 21 or 34 MiB.
+     */
+    private static final Map<String, String> HEAP = Map.of("_JAVA_OPTIONS", "-Xmx256m");
+
+    private static final int KEYS = 150;
+    private static final int VALUE_BYTES = 300_000;
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final RangeRequest ALL = prefix("k").build();
+
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final Member member;
+
+    SmallMemberIT(Launcher launcher) {
+        member = launcher.prepare().member(0);
+        member.start(HEAP);
+        member.awaitReady();
+    }
+
+    @Test
+    void all_data_is_written_at_once_and_read_at_once() throws Exception {
+        var tenants = new Tenants(member.client());
+        tenants.addOpen("acme", TenantLimits.newBuilder().setQuotaBytes(64 << 20));
+        try (Client tenant = member.connect("acme")) {
+            fillAtOnce(tenant);
+            assertThatBothCallsReadAll(tenant);
+        }
+        tenants.remove("acme");
+        awaitMetric("etcd_mvcc_db_total_size_in_use_in_bytes", bytes -> bytes < 10 << 20);
+
+        Client client = member.client().withDeadline(PATIENCE);
+        fillAtOnce(client);
+        assertThatBothCallsReadAll(client);
+        assertThatEveryOptionReadsAll(client);
+        assertThatHttpReadsAll();
+        assertThatStoppedClientsHarmNobody(client);
+        putAtOnceOverHttp();
+        awaitMetric("metastore_message_memory_bytes", bytes -> bytes == 0);
+        assertThat(member.log().sinceMark()).doesNotContain("ERROR", "OutOfMemoryError");
+    }
+
+    private static String key(int number) {
+        return "k%03d".formatted(number);
+    }
+
+    /** The values sort in the reverse order of their keys. */
+    private static String value(int number) {
+        return "%03d".formatted(KEYS - number).repeat(VALUE_BYTES / 3);
+    }
+
+    private static void fillAtOnce(Client client) throws Exception {
+        var kv = KVGrpc.newFutureStub(client.channel()).withDeadlineAfter(PATIENCE);
+        for (Future<?> written :
+                IntStream.range(0, KEYS).mapToObj(i -> kv.put(put(key(i), value(i)))).toList()) {
+            written.get();
+        }
+    }
+
+    private static void assertThatBothCallsReadAll(Client client) {
+        RangeResponse whole = client.withDeadline(PATIENCE).kv().range(ALL);
+        assertAll(whole.getKvsList(), false);
+        RangeResponse.Builder joined = RangeResponse.newBuilder();
+        client.withDeadline(PATIENCE)
+                .kv()
+                .rangeStream(ALL)
+                .forEachRemaining(piece -> joined.mergeFrom(piece.getRangeResponse()));
+        assertThat(joined.build().equals(whole)).as("the stream equals the range").isTrue();
+    }
+
+    private static void assertThatEveryOptionReadsAll(Client client) {
+        long revision = client.revision();
+        client.kv().put(put("other", "v"));
+        assertAll(
+                client.kv()
+                        .range(
+                                prefix("k")
+                                        .setRevision(revision)
+                                        .setSortOrder(SortOrder.DESCEND)
+                                        .build())
+                        .getKvsList(),
+                true);
+        assertAll(
+                client.kv()
+                        .range(
+                                prefix("k")
+                                        .setSortTarget(SortTarget.VALUE)
+                                        .setMinModRevision(1)
+                                        .build())
+                        .getKvsList(),
+                true);
+        var txn =
+                client.kv()
+                        .txn(
+                                TxnRequest.newBuilder()
+                                        .addSuccess(op(ALL))
+                                        .addSuccess(op(get("other")))
+                                        .build());
+        assertAll(txn.getResponses(0).getResponseRange().getKvsList(), false);
+        assertThat(txn.getResponses(1).getResponseRange().getKvs(0).getValue().toStringUtf8())
+                .isEqualTo("v");
+    }
+
+    private void assertThatHttpReadsAll() throws Exception {
+        JsonNode range =
+                json(
+                        at("/v3/kv/range")
+                                .POST(
+                                        HttpRequest.BodyPublishers.ofString(
+                                                "{\"key\":\"aw==\",\"range_end\":\"bA==\"}")));
+        List<KeyValue> keys = new ArrayList<>();
+        for (JsonNode kv : range.get("kvs")) {
+            keys.add(
+                    KeyValue.newBuilder()
+                            .setKey(ByteString.copyFrom(kv.get("key").binaryValue()))
+                            .setValue(ByteString.copyFrom(kv.get("value").binaryValue()))
+                            .build());
+        }
+        assertAll(keys, false);
+        assertThat(range.get("count").asInt()).isEqualTo(KEYS);
+        assertThat(json(at("/kv?prefix=k&limit=1000&order=descending")).has("continue")).isTrue();
+    }
+
+    /** They ask for 5 GB together, on one connection, which needs more than 100 streams. */
+    private void assertThatStoppedClientsHarmNobody(Client client) {
+        try (Client stopped = member.connect()) {
+            for (int i = 0; i < 120; i++) {
+                var call = stopped.channel().newCall(KVGrpc.getRangeMethod(), CallOptions.DEFAULT);
+                call.start(new ClientCall.Listener<>() {}, new Metadata());
+                call.sendMessage(ALL);
+                call.halfClose();
+            }
+            awaitMetric(
+                    "grpc_server_started_total{grpc_method=\"Range\",grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"}",
+                    calls -> calls > 120);
+
+            client.kv().put(put("other", value(0)));
+            assertAll(client.kv().range(ALL).getKvsList(), false);
+        }
+    }
+
+    private void putAtOnceOverHttp() {
+        HttpRequest put =
+                at("/kv/http")
+                        .PUT(HttpRequest.BodyPublishers.ofString("v".repeat(1_000_000)))
+                        .build();
+        var responses =
+                IntStream.range(0, 30)
+                        .mapToObj(i -> http.sendAsync(put, HttpResponse.BodyHandlers.discarding()))
+                        .toList();
+        assertThat(responses.stream().map(response -> response.join().statusCode()))
+                .isSubsetOf(200, 201);
+    }
+
+    /** Prints no values if it fails. */
+    private static void assertAll(List<KeyValue> keys, boolean reversed) {
+        assertThat(keys.size()).isEqualTo(KEYS);
+        for (int i = 0; i < KEYS; i++) {
+            KeyValue found = keys.get(reversed ? KEYS - 1 - i : i);
+            assertThat(found.getKey().toStringUtf8()).isEqualTo(key(i));
+            assertThat(found.getValue().toStringUtf8().equals(value(i))).as(key(i)).isTrue();
+        }
+    }
+
+    private HttpRequest.Builder at(String path) {
+        return HttpRequest.newBuilder(URI.create(member.clientUrl() + path)).timeout(PATIENCE);
+    }
+
+    private JsonNode json(HttpRequest.Builder request) throws Exception {
+        var response = http.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
+        assertThat(response.statusCode()).isEqualTo(200);
+        return new ObjectMapper().readTree(response.body());
+    }
+
+    private void awaitMetric(String series, DoublePredicate wanted) {
+        Await.until(
+                series, Duration.ofSeconds(20), () -> wanted.test(new Http(member).metric(series)));
+    }
+}
