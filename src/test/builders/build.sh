@@ -81,9 +81,9 @@ provide_kubernetes() {
     fi
 }
 
-# [PROGRAM...]: Kubernetes 1.36; kube-apiserver, kube-controller-manager and kubectl by default
+# [PROGRAM...]: Kubernetes 1.37; kube-apiserver, kube-controller-manager and kubectl by default
 provide_newest-kubernetes() {
-    local minor=36 version=1.36.3 package program programs=()
+    local minor=37 version=1.37.2 package program programs=()
     (($#)) || set -- kube-apiserver kube-controller-manager kubectl
     for program; do programs+=("$program=k8s.io/kubernetes/cmd/$program"); done
     # As in a release: the API server derives its feature gates from its version.

@@ -27,16 +27,9 @@ fi
 store_open
 flags=() access=() agent=()
 if [[ $tls ]]; then
-    store_scheme=https
+    store_use_tls apiserver
+    flags=("${store_tls_flags[@]}")
     certificates=$store_directory/certificates
-    for command in ca "member member" "client apiserver"; do
-        # shellcheck disable=SC2086 # a command and its argument
-        "$store_launcher" cert $command --dir "$certificates" >/dev/null
-    done
-    for kind in "" peer-; do
-        flags+=("--${kind}cert-file" "$certificates/member.crt" "--${kind}key-file" "$certificates/member.key")
-        flags+=("--${kind}trusted-ca-file" "$certificates/ca.crt" "--${kind}client-cert-auth")
-    done
     access=(--certificates "$certificates")
     agent=(--cacert "$certificates/ca.crt" --cert "$certificates/apiserver.crt" --key "$certificates/apiserver.key")
 fi

@@ -16,8 +16,8 @@
 #   store_endpoints   host:port of every member, separated by commas
 #   store_pids        the process ids
 #
-# Members use plain connections. Set store_scheme=https before store_start and pass the certificates
-# as FLAGs to use TLS.
+# Members use plain connections. For TLS, call `store_use_tls CLIENT` before store_start, and pass
+# store_tls_flags as FLAGs. The files for that client are in $store_directory/certificates.
 #
 # Everything listens on 127.0.0.1. JAVA_HOME and METASTORE_JAVA_OPTS mean what they mean to the
 # launcher, which also builds MetaStore when it is older than its sources.
@@ -45,6 +45,19 @@ store_open() {
 store_attach() {
     store_directory=$1
     store_read
+}
+
+store_use_tls() {
+    local certificates=$store_directory/certificates kind
+    store_scheme=https
+    "$store_launcher" cert ca --dir "$certificates" >/dev/null
+    "$store_launcher" cert member member --dir "$certificates" >/dev/null
+    "$store_launcher" cert client "$1" --dir "$certificates" >/dev/null
+    store_tls_flags=()
+    for kind in "" peer-; do
+        store_tls_flags+=("--${kind}cert-file" "$certificates/member.crt" "--${kind}key-file" "$certificates/member.key")
+        store_tls_flags+=("--${kind}trusted-ca-file" "$certificates/ca.crt" "--${kind}client-cert-auth")
+    done
 }
 
 store_start() {
