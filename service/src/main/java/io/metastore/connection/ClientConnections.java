@@ -1,5 +1,6 @@
 package io.metastore.connection;
 
+import io.metastore.log.LimitWarning;
 import io.metastore.log.LogLine;
 import io.metastore.log.Occasional;
 import io.metastore.metrics.Meters;
@@ -12,6 +13,7 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -93,6 +95,16 @@ public final class ClientConnections {
                 "metastore_client_waiting_uploads",
                 "Large requests that wait for their turn to be received.",
                 uploads::waiting);
+        for (LimitWarning warning : LimitWarning.values()) {
+            meters.counter(
+                    "metastore_limit_reached_total",
+                    "Number of requests that failed at a limit which etcd lacks.",
+                    warning::times,
+                    "limit",
+                    warning.limit(),
+                    "cause",
+                    warning.name().toLowerCase(Locale.ROOT));
+        }
         for (ClientLimit limit : ClientLimit.values()) {
             meters.counter(
                     "metastore_client_refusals_total",
@@ -140,7 +152,7 @@ public final class ClientConnections {
     synchronized void refused(ClientLimit limit, Channel client) {
         long times = refusals.merge(limit, 1L, Long::sum);
         if (lines.computeIfAbsent(limit, first -> new Occasional(LOG_PAUSE, nanoTime)).takeTurn()) {
-            LogLine.warn(limit.consequence())
+            LogLine.warn(limit.consequence() + "; check that client, or raise the limit")
                     .detail("limit", limit.title())
                     .detail("client", String.valueOf(client.remoteAddress()))
                     .detail("times", times)

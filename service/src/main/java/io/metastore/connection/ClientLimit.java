@@ -13,7 +13,9 @@ public enum ClientLimit {
             "max-waiting-connections-per-address",
             "refused a connection because too many new ones of its address wait"),
     /** Connections to tenants whose clients have not signed in. */
-    STRANGERS("strangers", "closed a connection to a tenant because too many have not signed in"),
+    STRANGERS(
+            "strangers",
+            "closed a connection to a tenant because too many have not signed in, a sixteenth of max-connections"),
     /** Time until the first request has arrived or HTTP/2 has begun. */
     START_TIME("connection-start-timeout", "closed a connection that sent no request in time"),
     /** Calls in progress on all connections. */

@@ -1,5 +1,6 @@
 package io.metastore.connection;
 
+import io.metastore.log.LimitWarning;
 import io.metastore.message.UnfinishedMessage;
 import io.metastore.node.kv.MessageMemory;
 import io.netty.buffer.ByteBuf;
@@ -166,6 +167,7 @@ final class ConnectionAccount implements MessageMemory.Holder {
             pausedBytes.addAndGet(more);
         }
         if (full && more > 0 && bytes > SMALL_BYTES) {
+            LimitWarning.REQUEST_MEMORY.reached();
             memory.refused();
             end(stream);
             return false;

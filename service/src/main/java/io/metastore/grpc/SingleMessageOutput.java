@@ -3,6 +3,7 @@ package io.metastore.grpc;
 import com.google.protobuf.Message;
 import io.grpc.stub.StreamObserver;
 import io.metastore.api.EtcdError;
+import io.metastore.log.LimitWarning;
 import io.metastore.message.ResponsePart;
 import io.metastore.message.ResponseParts;
 import io.metastore.node.kv.Listing;
@@ -32,6 +33,7 @@ final class SingleMessageOutput<T extends Message> implements ListingCall.Output
         parts = new ResponseParts();
         ResponsePart.Head head = parts.head(listing.head(), tail.gapBytes());
         if (head.responseBytes() > MESSAGE_BYTES_MAX) {
+            LimitWarning.RESPONSE_SIZE.reached();
             throw EtcdError.ANSWER_TOO_LARGE.exception();
         }
         send(head);

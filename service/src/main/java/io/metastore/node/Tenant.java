@@ -33,7 +33,6 @@ import io.metastore.node.index.Indexes;
 import io.metastore.node.kv.KvReader;
 import io.metastore.node.kv.KvService;
 import io.metastore.node.kv.KvWriter;
-import io.metastore.node.kv.LargeResponseWarning;
 import io.metastore.node.kv.MessageMemory;
 import io.metastore.node.kv.RepeatableWrites;
 import io.metastore.node.kv.ResponseBuilder;
@@ -281,8 +280,7 @@ public final class Tenant {
                         node.stats(),
                         environment.timer());
         int bytesMax = settings.proposals().requestBytesMax();
-        var warning = new LargeResponseWarning(environment);
-        var writer = new KvWriter(stores.keys(), proposer, responses, bytesMax, warning);
+        var writer = new KvWriter(stores.keys(), proposer, responses, bytesMax);
         return new KvService(reader, writer, reads, guards.admission(), settings::kvLimits);
     }
 

@@ -152,7 +152,7 @@ final class TenantScope {
                 concurrentMax,
                 environment.executors().backups(),
                 StateSnapshots.durations(environment.meters()),
-                environment.nanoTime());
+                environment.timer());
     }
 
     boolean isDefault() {

@@ -18,7 +18,7 @@ final class LimitsPage {
             they would on etcd, or 100 ms if that is more. These are the exceptions:
 
             - As in etcd, a client that may write can fill the quota of its tenant. In `default`, that is the quota of the cluster.
-            - A client that does not read its responses can get large requests of its tenant rejected for some seconds. From `default`, that also hits the other tenants.
+            - Many clients that do not read their responses can delay the large responses of their tenant for some seconds. From `default`, that also hits the other tenants.
             - All wait for each single write. One that deletes 100,000 keys, or ends a lease with as many, can take seconds.
             - A new process is slower for its first minute or two.
             - A connection with TLS and a watch takes about 22 kB. With a heap below 1 GiB, lower `max-connections`.
@@ -29,9 +29,21 @@ final class LimitsPage {
             Each [tenant](tenants.md#limits) has its own quota and limits, and at most a quarter of several of these.
 
             - `metastore_client_refusals_total` counts refusals by the label `limit`, which is the name of the setting, or `strangers`.
-            - The member logs a warning when clients reach one of these limits, at most once a minute for each. For connections, it warns at four fifths.
+            - Where it can, a member makes a client wait. Where a request fails at a limit that etcd lacks, the member logs the limit and its remedy,
+              at most once a minute for each. For connections, it warns at four fifths. `metastore_limit_reached_total` counts the failed requests by `limit` and `cause`.
             - Programs behind one proxy or NAT share its IP address. If there are many, raise `max-connections-per-address`.
             - A connection also takes a file. The limit for open files (`ulimit -n`) should be higher than `max-connections`.
+
+            ## Large reads and writes
+
+            All data within the quota can be read in one Range, or in one transaction that only reads, up to 2 GiB as in etcd. RangeStream has no such
+            limit. The member reads a large response piece by piece, as fast as its client takes it, so it needs about a megabyte for each. Many lists take turns.
+
+            - A compaction does not disturb a response that is being sent. But if its client takes nothing for 30 to 60 s, or the [earlier states](#memory) of the
+              memory engine take too much, the member stops protecting it. If its revision is then compacted, the call ends with an error.
+            - A range that is sorted by anything but the key passes over all its keys once for each sixteenth of `message-memory-bytes` that it returns.
+            - A request above 64 KiB waits at its client while that client's other large requests take an eighth of `message-memory-bytes`, or
+              16 MiB. `metastore_client_waiting_uploads` counts those that wait. Over HTTP/1.1, a request can only wait if it has a `Content-Length`.
 
             ## Stopping a member
 
@@ -69,17 +81,19 @@ final class LimitsPage {
             # Requests
             Size of a request|max-request-bytes|grpc_server_handled_total|`etcdserver: request is too large`
             Operations in a transaction|max-txn-ops|grpc_server_handled_total|`etcdserver: too many operations in txn request`
-            Memory for requests and responses in progress|message-memory-bytes|metastore_message_memory_refusals_total|The request waits briefly, then `etcdserver: too many requests`. The requests of one client take half of it at most.
+            Memory for requests and responses in progress|message-memory-bytes|metastore_message_memory_refusals_total|A response waits for its turn, and gets `etcdserver: too many requests` only if no other has had one for 7 s. A request above 16 KiB gets that error if the memory is full, or if those of its client take half of it; each that waits takes 64 KiB.
+            The response to a write, with its previous values and ranges: a third of this memory|message-memory-bytes|metastore_limit_reached_total|`etcdserver: request is too large`, and nothing is written. Read the keys with a separate request.
+            The keys that a `limit` selects from a range that is not sorted by key, with 160 bytes more for each: a third of this memory. Values count if it is sorted by them|message-memory-bytes|metastore_limit_reached_total|`grpc: trying to send message larger than max`. Without the `limit`, the range succeeds.
             Values that one write keeps with `ignore_value`: a quarter of this memory. In a tenant, as much for the values that it compares, or twice the tenant's size if that is more|message-memory-bytes|grpc_server_handled_total|`this write keeps, compares or deletes more bytes than one write may`
             Keys that one write deletes with RocksDB. Each takes three times its size, and 270 bytes, of this memory|message-memory-bytes|grpc_server_handled_total|`this write keeps, compares or deletes more bytes than one write may`
             Time in which a client must take 64 KiB and a sixteenth of what it holds, while others need that memory|connection-stall-timeout|metastore_message_memory_dropped_connections_total|The connection is closed.
-            Writes that wait for a place in the log|max-waiting-writes|etcd_server_proposals_pending|`etcdserver: too many requests` for clients that already have such writes
+            Writes that wait for a place in the log. They also take at most half of `message-memory-bytes`, or 64 MiB|max-waiting-writes|etcd_server_proposals_pending|`etcdserver: too many requests` for clients that already have such writes
             Bytes per second that one client can write in values of 256 KiB or more while others write|large-write-bytes|etcd_server_proposals_pending|The next of these writes waits for its time.
             Linearizable reads that wait until the member is up to date|max-waiting-reads|grpc_server_handled_total|`etcdserver: too many requests`
             Passwords from one client that wait to be checked|max-waiting-passwords|metastore_passwords_rejected_total|`etcdserver: too many requests`
             Requests for lists and searches that wait for a thread|max-waiting-searches|metastore_browse_rejected_total|`etcdserver: too many requests`
             Calls that wait for a lock or an election|max-lock-waiters|metastore_lock_waiters_rejected_total|`etcdserver: too many requests`
-            Snapshots that are sent at the same time|max-concurrent-snapshots|grpc_server_handled_total|`etcdserver: too many requests`
+            Snapshots that are sent at the same time|max-concurrent-snapshots|metastore_limit_reached_total|The next one waits up to a minute, then `etcdserver: too many requests`
             # Watches and leases
             Watchers, for all clients together|max-watchers|metastore_watcher_refusals_total|The watcher is canceled with `mvcc: too many watchers`.
             Watchers on one stream|max-watchers-per-stream|metastore_watcher_refusals_total|The watcher is canceled with `mvcc: too many watchers`.

@@ -5,6 +5,7 @@ import static io.metastore.tests.client.Requests.op;
 import static io.metastore.tests.client.Requests.prefix;
 import static io.metastore.tests.client.Requests.put;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -22,6 +23,7 @@ import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.api.tenant.TenantLimits;
 import io.metastore.tests.client.Await;
 import io.metastore.tests.client.Client;
+import io.metastore.tests.client.Requests;
 import io.metastore.tests.client.Tenants;
 import io.metastore.tests.cluster.Launcher;
 import io.metastore.tests.cluster.Member;
@@ -89,6 +91,7 @@ final class SmallMemberIT {
         assertThatEveryOptionReadsAll(client);
         assertThatHttpReadsAll();
         assertThatStoppedClientsHarmNobody(client);
+        assertThatTheLogExplainsARefusal(client);
         putAtOnceOverHttp();
         awaitMetric("metastore_message_memory_bytes", bytes -> bytes == 0);
         assertThat(member.log().sinceMark()).doesNotContain("ERROR", "OutOfMemoryError");
@@ -191,6 +194,18 @@ final class SmallMemberIT {
             client.kv().put(put("other", value(0)));
             assertAll(client.kv().range(ALL).getKvsList(), false);
         }
+    }
+
+    /** A write cannot wait for its client, so its response must fit into memory. */
+    private void assertThatTheLogExplainsARefusal(Client client) {
+        var deletion = Requests.deletePrefix("k").toBuilder().setPrevKv(true).build();
+        for (int i = 0; i < 2; i++) {
+            assertThatThrownBy(() -> client.kv().deleteRange(deletion))
+                    .hasMessageContaining("request is too large");
+        }
+        String remedy = "no previous values, or raise the limit limit=message-memory-bytes";
+        Await.until("the warning", PATIENCE, () -> member.log().sinceMark().contains(remedy));
+        assertThat(member.log().sinceMark()).containsOnlyOnce(remedy);
     }
 
     private void putAtOnceOverHttp() {

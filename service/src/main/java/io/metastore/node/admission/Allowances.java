@@ -9,6 +9,7 @@ import io.metastore.command.Allowance;
 import io.metastore.command.Command;
 import io.metastore.command.TenantRecord;
 import io.metastore.level.Level;
+import io.metastore.log.LimitWarning;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.node.replication.Proposer;
 import io.metastore.node.state.Stores;
@@ -77,7 +78,7 @@ public record Allowances(Proposer log, Stores stores, Member member) implements 
                     AUTH_USER_GRANT_ROLE,
                     AUTH_ROLE_GRANT_PERMISSION,
                     AUTH_USER_CHANGE_PASSWORD ->
-                    fitsAmongUsers(command) ? null : EtcdError.USERS_TOO_LARGE;
+                    fitsAmongUsers(command) ? null : usersTooLarge();
             case IMPORT_PART -> fitsAsCopy(command) ? null : EtcdError.NO_SPACE;
             default -> null;
         };
@@ -158,5 +159,10 @@ public record Allowances(Proposer log, Stores stores, Member member) implements 
     @Override
     public boolean isLeaderKnown() {
         return log.isLeaderKnown();
+    }
+
+    private static EtcdError usersTooLarge() {
+        LimitWarning.USERS.reached();
+        return EtcdError.USERS_TOO_LARGE;
     }
 }

@@ -1,6 +1,7 @@
 package io.metastore.node.auth;
 
 import io.metastore.api.EtcdError;
+import io.metastore.log.LimitWarning;
 import io.metastore.turns.Turns;
 import java.util.HashMap;
 import java.util.Map;
@@ -79,6 +80,7 @@ final class PasswordTurns {
         }
         if (full) {
             refused.increment();
+            LimitWarning.WAITING_PASSWORDS.reached();
             throw EtcdError.TOO_MANY_REQUESTS.exception();
         }
     }

@@ -1,6 +1,7 @@
 package io.metastore.node.browse;
 
 import io.metastore.api.EtcdError;
+import io.metastore.log.LimitWarning;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.mvcc.ReadTxn;
@@ -133,6 +134,7 @@ public final class StateReader {
         Throwable cause = Failures.cause(failure);
         if (cause instanceof RejectedExecutionException) {
             rejected.increment();
+            LimitWarning.WAITING_SEARCHES.reached();
             return EtcdError.TOO_MANY_REQUESTS.exception();
         }
         return cause;

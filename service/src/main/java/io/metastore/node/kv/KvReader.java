@@ -137,7 +137,7 @@ public final class KvReader {
                 .exceptionallyCompose(
                         failure ->
                                 isBusy(failure) && !snapshot.isClosed()
-                                        ? pause(caller)
+                                        ? timer.pause(RETRY_MILLIS, caller.executor())
                                                 .thenCompose(
                                                         over -> nextPiece(snapshot, rest, caller))
                                         : CompletableFuture.failedFuture(failure));
@@ -146,12 +146,6 @@ public final class KvReader {
     private static boolean isBusy(Throwable failure) {
         return Failures.is(failure, EtcdError.TOO_MANY_REQUESTS)
                 || Failures.is(failure, EtcdError.TENANT_SHARE);
-    }
-
-    private CompletionStage<Void> pause(Caller caller) {
-        var over = new CompletableFuture<Void>();
-        timer.after(RETRY_MILLIS, () -> over.complete(null));
-        return over.thenRunAsync(() -> {}, caller.executor());
     }
 
     private RangePiece firstPiece(ReadTxn txn, RangeRequest request, AnswerRoom room) {

@@ -14,6 +14,7 @@ import io.metastore.command.Command;
 import io.metastore.command.IdentifiedAnswer;
 import io.metastore.command.RequestIdentity;
 import io.metastore.engine.LongScanException;
+import io.metastore.log.LimitWarning;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.mvcc.ReadTxn;
@@ -35,18 +36,12 @@ public final class KvWriter {
     private final MvccStore store;
     private final Proposer proposals;
     private final ResponseBuilder answers;
-    private final LargeResponseWarning warning;
 
     /** So many keys take at most a quarter of the memory, however large they are. */
     private final long unmeasuredKeysMax;
 
     public KvWriter(
-            MvccStore store,
-            Proposer proposals,
-            ResponseBuilder answers,
-            int requestBytesMax,
-            LargeResponseWarning warning) {
-        this.warning = warning;
+            MvccStore store, Proposer proposals, ResponseBuilder answers, int requestBytesMax) {
         this.store = store;
         this.proposals = proposals;
         this.answers = answers;
@@ -138,9 +133,11 @@ public final class KvWriter {
                     .filter(range -> !range.isEmpty())
                     .forEach(range -> txn.measureDeletion(range, room));
         } catch (EtcdException e) {
-            throw e.error() == EtcdError.ANSWER_TOO_LARGE
-                    ? EtcdError.WRITE_TOO_LARGE.exception()
-                    : e;
+            if (e.error() != EtcdError.ANSWER_TOO_LARGE) {
+                throw e;
+            }
+            LimitWarning.WRITE_SIZE.reached();
+            throw EtcdError.WRITE_TOO_LARGE.exception();
         }
         return true;
     }
@@ -169,7 +166,7 @@ public final class KvWriter {
         }
         Throwable cause = Failures.cause(failure);
         if (Failures.is(cause, EtcdError.ANSWER_TOO_LARGE)) {
-            warning.refused(answers.memory().bytesMax() / ResponseRoom.COPIES);
+            LimitWarning.WRITE_RESPONSE.reached();
             throw EtcdError.REQUEST_TOO_LARGE.exception();
         }
         throw new CompletionException(cause);

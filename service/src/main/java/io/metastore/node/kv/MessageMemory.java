@@ -1,6 +1,7 @@
 package io.metastore.node.kv;
 
 import io.metastore.api.EtcdError;
+import io.metastore.log.LimitWarning;
 import io.metastore.metrics.Meters;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -368,6 +369,7 @@ public final class MessageMemory {
             left -= next.bytes();
             if (holders.remove(next.holder())) {
                 (whole == null ? this : whole).dropped.increment();
+                LimitWarning.STALLED_CLIENT.reached();
                 next.holder().drop();
             }
         }
@@ -387,6 +389,7 @@ public final class MessageMemory {
         }
         for (Waiting waiting : late) {
             refused();
+            LimitWarning.RESPONSE_MEMORY.reached();
             waiting.room().completeExceptionally(EtcdError.TOO_MANY_REQUESTS.exception());
         }
     }

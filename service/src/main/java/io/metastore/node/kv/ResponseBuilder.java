@@ -2,6 +2,7 @@ package io.metastore.node.kv;
 
 import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdException;
+import io.metastore.log.LimitWarning;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.node.runtime.Failures;
 import java.util.concurrent.CompletableFuture;
@@ -78,6 +79,8 @@ public final class ResponseBuilder {
                             // From here on, the transport counts it.
                             if (failure == null) {
                                 built.room().close();
+                            } else if (Failures.is(failure, EtcdError.ANSWER_TOO_LARGE)) {
+                                LimitWarning.RESPONSE_IN_MEMORY.reached();
                             }
                         },
                         executor)

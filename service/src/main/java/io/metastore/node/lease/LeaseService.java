@@ -17,6 +17,7 @@ import io.metastore.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.metastore.apply.RequestCosts;
 import io.metastore.auth.PermissionCheck;
 import io.metastore.command.Command;
+import io.metastore.log.LimitWarning;
 import io.metastore.metrics.Meters;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.node.access.Caller;
@@ -87,6 +88,7 @@ public final class LeaseService {
         int limit = max.getAsInt();
         if (limit > 0 && reader.count() >= limit) {
             refusals.increment();
+            LimitWarning.LEASES.reached();
             throw EtcdError.TOO_MANY_REQUESTS.exception();
         }
         Command.Builder command = Command.newBuilder().setLeaseGrant(grants.complete(request));

@@ -271,8 +271,6 @@ public final class TenantPacing implements Pacing {
             return operation.get();
         }
         counts.delayed(caller.trace(), TimeUnit.MILLISECONDS.toNanos(millis));
-        var due = new CompletableFuture<Void>();
-        timer.after(millis, () -> due.complete(null));
-        return due.thenComposeAsync(now -> operation.get(), caller.executor());
+        return timer.pause(millis, caller.executor()).thenCompose(over -> operation.get());
     }
 }

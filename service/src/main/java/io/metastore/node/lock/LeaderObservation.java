@@ -10,6 +10,7 @@ import io.metastore.api.mvccpb.Event;
 import io.metastore.api.mvccpb.Event.EventType;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.api.v3electionpb.LeaderResponse;
+import io.metastore.log.LimitWarning;
 import io.metastore.node.access.Caller;
 import io.metastore.node.runtime.Failures;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,7 @@ public final class LeaderObservation implements KeyWatch.Listener {
             look();
         } else {
             closed = true;
+            LimitWarning.LOCK_WAITERS.reached();
             sink.fail(EtcdError.TOO_MANY_REQUESTS.exception());
         }
     }

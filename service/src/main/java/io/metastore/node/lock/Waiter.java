@@ -5,6 +5,7 @@ import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.ResponseHeader;
 import io.metastore.api.etcdserverpb.WatchCreateRequest.FilterType;
 import io.metastore.api.etcdserverpb.WatchResponse;
+import io.metastore.log.LimitWarning;
 import io.metastore.node.access.Caller;
 import io.metastore.node.runtime.Failures;
 import java.util.concurrent.CompletableFuture;
@@ -63,6 +64,7 @@ final class Waiter<T> implements KeyWatch.Listener {
     /** Enters the queue. To leave it, cancel the future on the executor of the caller. */
     CompletableFuture<T> start() {
         if (!environment.waiters().add()) {
+            LimitWarning.LOCK_WAITERS.reached();
             return CompletableFuture.failedFuture(EtcdError.TOO_MANY_REQUESTS.exception());
         }
         result.minimalCompletionStage()

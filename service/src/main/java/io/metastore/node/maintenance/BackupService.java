@@ -3,8 +3,11 @@ package io.metastore.node.maintenance;
 import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdException;
 import io.metastore.api.etcdserverpb.SnapshotRequest;
+import io.metastore.auth.PermissionCheck;
 import io.metastore.engine.Engine;
+import io.metastore.log.LimitWarning;
 import io.metastore.node.access.Caller;
+import io.metastore.node.runtime.TaskScheduler;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -13,7 +16,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,10 +37,15 @@ public final class BackupService {
         }
     }
 
+    /** How long a backup waits for others to end, and how often it looks. */
+    static final long WAIT_MILLIS_MAX = 60_000;
+
+    static final long RETRY_MILLIS = 250;
+
     private final Engine engine;
     private final Executor threads;
     private final LongConsumer sentNanos;
-    private final LongSupplier nanoTime;
+    private final TaskScheduler timer;
     private final Permits own;
 
     /**
@@ -58,12 +65,12 @@ public final class BackupService {
             int backupsMax,
             Executor threads,
             LongConsumer sentNanos,
-            LongSupplier nanoTime) {
+            TaskScheduler timer) {
         this.engine = engine;
         this.own = new Permits(backupsMax);
         this.threads = threads;
         this.sentNanos = sentNanos;
-        this.nanoTime = nanoTime;
+        this.timer = timer;
     }
 
     /** Lets this tenant take turns with others. */
@@ -83,12 +90,12 @@ public final class BackupService {
      *
      * @param alone whether it leaves the other tenants out
      * @param available run on the caller's executor whenever there may be a message to poll
-     * @return fails with TOO_MANY_REQUESTS if too many are being sent
+     * @return fails with TOO_MANY_REQUESTS if too many others are being sent for a minute
      */
     public CompletionStage<BackupStream> open(
             SnapshotRequest request, boolean alone, Caller caller, Runnable available) {
         return caller.asRoot(
-                request, () -> CompletableFuture.completedFuture(open(alone, caller, available)));
+                request, () -> openWithin(WAIT_MILLIS_MAX, alone, caller.established(), available));
     }
 
     /** The backups that were sent to their end since the process started. */
@@ -96,15 +103,35 @@ public final class BackupService {
         return sent.get();
     }
 
-    private BackupStream open(boolean alone, Caller caller, Runnable available) {
+    private CompletionStage<BackupStream> openWithin(
+            long millis, boolean alone, Caller caller, Runnable available) {
+        // The user may have lost the role while it waited.
+        EtcdError refusal = caller.refusal(PermissionCheck::root);
+        if (refusal != null) {
+            throw refusal.exception();
+        }
+        BackupStream stream = tryOpen(alone, caller, available);
+        if (stream != null) {
+            return CompletableFuture.completedFuture(stream);
+        }
+        if (millis <= 0) {
+            LimitWarning.SNAPSHOTS.reached();
+            throw EtcdError.TOO_MANY_REQUESTS.exception();
+        }
+        return timer.pause(RETRY_MILLIS, caller.executor())
+                .thenCompose(over -> openWithin(millis - RETRY_MILLIS, alone, caller, available));
+    }
+
+    /** Returns null if too many are being sent. */
+    private @Nullable BackupStream tryOpen(boolean alone, Caller caller, Runnable available) {
         Semaphore free = own.of(caller);
         Semaphore turns = shared == null ? new Semaphore(1) : shared.of(caller);
         if (!free.tryAcquire()) {
-            throw new EtcdException(EtcdError.TOO_MANY_REQUESTS);
+            return null;
         }
         if (!turns.tryAcquire()) {
             free.release();
-            throw new EtcdException(EtcdError.TOO_MANY_REQUESTS);
+            return null;
         }
         BackupStream stream = new BackupStream(caller, available);
         try {
@@ -118,11 +145,11 @@ public final class BackupService {
     private void send(BackupStream stream, boolean alone, Semaphore free, Semaphore turns) {
         var hasTurn = new AtomicBoolean(true);
         Runnable endTurn = () -> turns.release(hasTurn.getAndSet(false) ? 1 : 0);
-        long startNanos = nanoTime.getAsLong();
+        long startNanos = timer.nanoTime();
         try {
             if (stream.send(engine, alone, endTurn)) {
                 sent.incrementAndGet();
-                sentNanos.accept(nanoTime.getAsLong() - startNanos);
+                sentNanos.accept(timer.nanoTime() - startNanos);
             }
         } finally {
             endTurn.run();

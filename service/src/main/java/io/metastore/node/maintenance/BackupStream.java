@@ -4,6 +4,7 @@ import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.SnapshotRequest;
 import io.metastore.api.etcdserverpb.SnapshotResponse;
 import io.metastore.engine.Engine;
+import io.metastore.log.LimitWarning;
 import io.metastore.node.access.Caller;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -137,6 +138,7 @@ public final class BackupStream implements AutoCloseable {
             throw new IOException("the client is gone");
         }
         if (tooSlow) {
+            LimitWarning.SLOW_SNAPSHOT.reached();
             throw EtcdError.SNAPSHOT_TOO_SLOW.exception();
         }
         waiting.add(message);

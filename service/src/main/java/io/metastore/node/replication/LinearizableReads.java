@@ -1,6 +1,7 @@
 package io.metastore.node.replication;
 
 import io.metastore.api.EtcdError;
+import io.metastore.log.LimitWarning;
 import io.metastore.node.runtime.NodeStats;
 import io.metastore.node.runtime.TaskScheduler;
 import io.metastore.raft.Consensus;
@@ -113,6 +114,7 @@ public final class LinearizableReads {
                 return CompletableFuture.failedFuture(refused);
             }
             if (unanswered >= waitingMax.getAsInt()) {
+                LimitWarning.WAITING_READS.reached();
                 return CompletableFuture.failedFuture(EtcdError.TOO_MANY_REQUESTS.exception());
             }
             unanswered++;

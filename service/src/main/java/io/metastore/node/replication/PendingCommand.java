@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.metastore.api.EtcdError;
 import io.metastore.apply.EntryEncoder;
 import io.metastore.apply.Outcome;
+import io.metastore.log.LimitWarning;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.node.runtime.StandbyException;
 import io.metastore.tracing.Phase;
@@ -116,8 +117,12 @@ final class PendingCommand {
         if (outcome instanceof Outcome.Answered answered) {
             answer.complete(answered.response());
         } else if (outcome instanceof Outcome.TooLarge) {
+            LimitWarning.RESPONSE_IN_MEMORY.reached();
             answer.completeExceptionally(EtcdError.ANSWER_TOO_LARGE.exception());
         } else if (outcome instanceof Outcome.Refused refused) {
+            if (refused.error() == EtcdError.WRITE_TOO_LARGE) {
+                LimitWarning.WRITE_SIZE.reached();
+            }
             answer.completeExceptionally(refused.error().exception());
         } else if (outcome instanceof Outcome.NotPrimary standby) {
             answer.completeExceptionally(new StandbyException(standby.primary()));

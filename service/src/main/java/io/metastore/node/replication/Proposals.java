@@ -8,6 +8,7 @@ import io.metastore.apply.ClientWrites;
 import io.metastore.apply.Outcome;
 import io.metastore.apply.RequestCosts;
 import io.metastore.command.Command;
+import io.metastore.log.LimitWarning;
 import io.metastore.metrics.Meters;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.node.replication.EntriesInFlight.ProposedEntry;
@@ -120,6 +121,7 @@ public final class Proposals implements Proposer {
                 return refused(EtcdError.STOPPED);
             }
             if (!queue.offer(pending)) {
+                LimitWarning.WAITING_WRITES.reached();
                 return refused(EtcdError.TOO_MANY_REQUESTS);
             }
             if (gathering || inFlight.isFull()) {

@@ -1,5 +1,7 @@
 package io.metastore.node.runtime;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -56,5 +58,12 @@ public final class TaskScheduler implements Executor {
     /** The time of the node's monotonic clock. */
     public long nanoTime() {
         return nanoTime.getAsLong();
+    }
+
+    /** Completes on the executor when so much time has passed. */
+    public CompletionStage<Void> pause(long millis, Executor executor) {
+        var over = new CompletableFuture<Void>();
+        after(millis, () -> over.complete(null));
+        return over.thenRunAsync(() -> {}, executor);
     }
 }

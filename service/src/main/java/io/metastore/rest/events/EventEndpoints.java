@@ -2,6 +2,7 @@ package io.metastore.rest.events;
 
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
+import io.metastore.log.LimitWarning;
 import io.metastore.rest.exchange.Call;
 import io.metastore.rest.exchange.Exchange;
 import io.metastore.rest.exchange.Reply;
@@ -46,6 +47,7 @@ public final class EventEndpoints {
             }
             if (streams.incrementAndGet() > limits.streamsMax().getAsInt()) {
                 streams.decrementAndGet();
+                LimitWarning.EVENT_STREAMS.reached();
                 throw EtcdError.TOO_MANY_REQUESTS.exception();
             }
             EventStream.open(source(exchange), exchange, options, streams::decrementAndGet);

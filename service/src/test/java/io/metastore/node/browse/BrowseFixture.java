@@ -28,7 +28,6 @@ import io.metastore.node.kv.KvLimits;
 import io.metastore.node.kv.KvReader;
 import io.metastore.node.kv.KvService;
 import io.metastore.node.kv.KvWriter;
-import io.metastore.node.kv.LargeResponseWarning;
 import io.metastore.node.kv.MessageMemory;
 import io.metastore.node.kv.ResponseBuilder;
 import io.metastore.node.replication.Headers;
@@ -106,12 +105,7 @@ final class BrowseFixture {
                         headers,
                         member.stats,
                         new TestEnvironment(member.timer).environment().timer()),
-                new KvWriter(
-                        member.store,
-                        member.proposals,
-                        responses,
-                        REQUEST_BYTES_MAX,
-                        new LargeResponseWarning(new TestEnvironment(member.timer).environment())),
+                new KvWriter(member.store, member.proposals, responses, REQUEST_BYTES_MAX),
                 reads,
                 space.admission(),
                 () -> limits);

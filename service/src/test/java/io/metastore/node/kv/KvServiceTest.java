@@ -124,12 +124,7 @@ final class KvServiceTest {
                         headers,
                         member.stats,
                         new TestEnvironment(member.timer).environment().timer()),
-                new KvWriter(
-                        member.store,
-                        member.proposals,
-                        responses,
-                        1 << 20,
-                        new LargeResponseWarning(new TestEnvironment(member.timer).environment())),
+                new KvWriter(member.store, member.proposals, responses, 1 << 20),
                 reads(),
                 space.admission(),
                 () -> new KvLimits(1 << 20, 128));

@@ -11,8 +11,8 @@ import io.metastore.api.etcdserverpb.RequestOp;
 import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.etcdserverpb.TxnResponse;
 import io.metastore.command.Command;
+import io.metastore.log.LimitWarning;
 import io.metastore.node.ReplicaFixture;
-import io.metastore.node.TestEnvironment;
 import io.metastore.node.access.Caller;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,14 +24,12 @@ final class KvWriterTest {
     private final ReplicaFixture member = new ReplicaFixture(1);
     private final MessageMemory memory =
             new MessageMemory(1 << 20, 7_000, 3_000, member.timer::nanoTime);
-    private final TestEnvironment environment = new TestEnvironment(member.timer);
     private final KvWriter writer =
             new KvWriter(
                     member.store,
                     member.proposals,
                     new ResponseBuilder(memory, Runnable::run),
-                    1 << 20,
-                    new LargeResponseWarning(environment.environment()));
+                    1 << 20);
 
     @BeforeEach
     void fill() {
@@ -63,14 +61,12 @@ final class KvWriterTest {
     }
 
     @Test
-    void the_log_names_the_setting_once_a_minute() {
-        assertThat(putAndRanges(100)).isCompletedExceptionally();
-        assertThat(putAndRanges(100)).isCompletedExceptionally();
-        assertThat(environment.lines).singleElement().asString().contains("message-memory-bytes");
+    void a_refusal_is_reported_with_its_limit() {
+        long before = LimitWarning.WRITE_RESPONSE.times();
 
-        member.timer.passMillis(60_000);
         assertThat(putAndRanges(100)).isCompletedExceptionally();
-        assertThat(environment.lines).hasSize(2);
+
+        assertThat(LimitWarning.WRITE_RESPONSE.times()).isEqualTo(before + 1);
     }
 
     @Test

@@ -27,7 +27,6 @@ import io.metastore.node.kv.KvLimits;
 import io.metastore.node.kv.KvReader;
 import io.metastore.node.kv.KvService;
 import io.metastore.node.kv.KvWriter;
-import io.metastore.node.kv.LargeResponseWarning;
 import io.metastore.node.kv.MessageMemory;
 import io.metastore.node.kv.ResponseBuilder;
 import io.metastore.node.lease.LeaseGrants;
@@ -88,13 +87,7 @@ final class LockFixture {
         KvService kv =
                 new KvService(
                         reader,
-                        new KvWriter(
-                                member.store,
-                                member.proposals,
-                                responses,
-                                1 << 20,
-                                new LargeResponseWarning(
-                                        new TestEnvironment(member.timer).environment())),
+                        new KvWriter(member.store, member.proposals, responses, 1 << 20),
                         reads,
                         space.admission(),
                         () -> new KvLimits(1 << 20, 128));

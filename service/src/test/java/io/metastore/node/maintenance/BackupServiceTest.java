@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.metastore.Eventually;
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.SnapshotRequest;
 import io.metastore.api.etcdserverpb.SnapshotResponse;
@@ -13,14 +14,17 @@ import io.metastore.engine.WriteBatch;
 import io.metastore.engine.memory.MemoryEngine;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.mvcc.WriteTxn;
+import io.metastore.node.ManualTimer;
+import io.metastore.node.TestEnvironment;
 import io.metastore.node.access.Caller;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
@@ -35,13 +39,14 @@ final class BackupServiceTest {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final LinkedBlockingQueue<Runnable> signals = new LinkedBlockingQueue<>();
     private final AtomicLong sent = new AtomicLong();
+    private final ManualTimer timer = new ManualTimer();
     private final BackupService backups =
             new BackupService(
                     engine,
                     BACKUPS_MAX,
                     threads,
                     nanos -> sent.incrementAndGet(),
-                    System::nanoTime);
+                    new TestEnvironment(timer).environment().timer());
 
     @BeforeEach
     void fill() {
@@ -100,25 +105,37 @@ final class BackupServiceTest {
     }
 
     @Test
-    void one_backup_too_many_is_refused_until_another_has_ended() throws Exception {
+    void one_backup_too_many_waits_up_to_a_minute_for_another_to_end() throws Exception {
         List<BackupStream> streams = new ArrayList<>();
         for (int i = 0; i < BACKUPS_MAX; i++) {
             streams.add(open());
         }
 
-        assertThatThrownBy(this::open).hasMessageContaining(EtcdError.TOO_MANY_REQUESTS.message());
+        CompletableFuture<BackupStream> refused = openWhenFree();
+        timer.passMillis(BackupService.WAIT_MILLIS_MAX - 1);
+        assertThat(refused).isNotDone();
+        CompletableFuture<BackupStream> next = openWhenFree();
+        timer.passMillis(1);
+        assertThat(refused).isDone();
+        assertThatThrownBy(refused::join)
+                .hasMessageContaining(EtcdError.TOO_MANY_REQUESTS.message());
 
         streams.get(0).close();
-        BackupStream next = null;
-        for (long deadline = System.nanoTime() + 120_000_000_000L; next == null; ) {
-            assertThat(System.nanoTime()).isLessThan(deadline);
-            try {
-                next = open();
-            } catch (CompletionException e) {
-                Thread.onSpinWait();
-            }
-        }
-        assertThat(receiveAll(next)).hasSizeGreaterThan(20);
+        Eventually.until(
+                "its thread has ended",
+                () -> ((ThreadPoolExecutor) threads).getCompletedTaskCount() == 1);
+        timer.passMillis(BackupService.RETRY_MILLIS);
+
+        assertThat(next).isCompleted();
+        assertThat(receiveAll(next.join())).hasSizeGreaterThan(20);
+    }
+
+    private CompletableFuture<BackupStream> openWhenFree() {
+        return backups.open(
+                        SnapshotRequest.getDefaultInstance(),
+                        Caller.ofMember(Runnable::run),
+                        () -> signals.add(() -> {}))
+                .toCompletableFuture();
     }
 
     @Test
