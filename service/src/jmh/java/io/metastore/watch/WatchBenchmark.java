@@ -8,12 +8,15 @@ import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.api.mvccpb.Event.EventType;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.mvcc.Change;
+import io.metastore.mvcc.HistoryFinder;
 import io.metastore.mvcc.HistoryPage;
 import io.metastore.mvcc.HistoryRequest;
+import io.metastore.mvcc.HistorySpans;
 import io.metastore.mvcc.PreviousVersions;
 import io.metastore.node.kv.MessageMemory;
 import io.metastore.node.kv.WatchPages;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -68,7 +71,12 @@ public class WatchBenchmark {
                         new WatchPages(new MessageMemory(1 << 20, 0, 0, () -> 0), Runnable::run),
                         new Random(7),
                         new Budget(() -> Long.MAX_VALUE),
-                        WatchTime.FREE);
+                        WatchTime.FREE,
+                        new WatchQuota(
+                                new Budget(() -> Long.MAX_VALUE),
+                                new Budget(() -> Long.MAX_VALUE),
+                                line -> {},
+                                () -> 0));
         hub = new WatchHub(environment, WatchLimits.defaults(), revision);
         switch (audience) {
             case NOBODY -> {}
@@ -136,6 +144,16 @@ public class WatchBenchmark {
     private static final class NoHistory implements History {
         @Override
         public HistoryPage read(HistoryRequest request, PreviousVersions previous) {
+            throw new IllegalStateException("nobody is behind");
+        }
+
+        @Override
+        public Optional<HistorySpans> lookUp(HistoryFinder.Lookup lookup) {
+            throw new IllegalStateException("nobody is behind");
+        }
+
+        @Override
+        public long scan(long fromRevision, long toRevision, HistoryFinder.Visitor visitor) {
             throw new IllegalStateException("nobody is behind");
         }
 

@@ -30,6 +30,12 @@ final class HistoryPageBuilder {
 
     private static final int AHEAD_MAX = 64;
 
+    /** A page also ends after so much of other keys, so that no read keeps its thread for long. */
+    private static final long PASSED_BYTES_MAX = 16 << 20;
+
+    /** Passing a row takes about as long as reading so many bytes. */
+    private static final int ROW_BYTES = 1024;
+
     private record Pending(long revision, Change change, Supplier<@Nullable KeyValue> previous) {}
 
     private final View view;
@@ -42,6 +48,7 @@ final class HistoryPageBuilder {
     private long admitted;
     private int revisions;
     private long bytes;
+    private long passedBytes;
     private long largestBytes = 1;
     private long takenBytes;
 
@@ -70,12 +77,15 @@ final class HistoryPageBuilder {
     @SuppressWarnings("ReturnValueIgnored") // The supplier keeps the result.
     boolean add(long revision, ChangeKind kind, KeyValue stored) {
         if (revision != admitted
-                && (revisions++ == request.revisionsMax() || bytes >= request.bytesMax())) {
+                && (revisions++ == request.revisionsMax()
+                        || bytes >= request.bytesMax()
+                        || passedBytes >= PASSED_BYTES_MAX)) {
             end = revision;
             return false;
         }
         admitted = revision;
         if (!request.range().contains(stored.getKey())) {
+            passedBytes += ROW_BYTES + stored.getValue().size();
             return true;
         }
         boolean put = kind == ChangeKind.PUT;

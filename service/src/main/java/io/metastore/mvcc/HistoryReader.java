@@ -31,7 +31,7 @@ public final class HistoryReader {
 
     /**
      * Reads the first page of the requested part. A single key is looked up in the index; a range
-     * requires a scan of all changes in these revisions.
+     * requires a scan of the changes in the spans of the request.
      *
      * @throws EtcdException COMPACTED if the first revision is less than the compact revision. The
      *     compact revision itself is still readable
@@ -67,7 +67,8 @@ public final class HistoryReader {
         byte[] start = HistoryKey.startOf(new Revision(request.fromRevision(), 0));
         byte[] end = HistoryKey.startOf(new Revision(to + 1, 0));
         try (Cursor cursor = view.scan(Keyspace.HISTORY, start, end, Direction.FORWARD)) {
-            while (cursor.next()) {
+            var wanted = new SpanWalk(cursor, request.spans(), request.fromRevision());
+            while (wanted.next()) {
                 long main = HistoryKey.main(cursor.key());
                 if (!page.add(main, HistoryKey.kind(cursor.key()), Records.parse(cursor.value()))) {
                     break;

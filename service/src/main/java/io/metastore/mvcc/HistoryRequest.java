@@ -1,6 +1,7 @@
 package io.metastore.mvcc;
 
 import io.metastore.mvcc.row.KeyRange;
+import java.util.List;
 
 /**
  * Selects a part of history to replay.
@@ -11,6 +12,7 @@ import io.metastore.mvcc.row.KeyRange;
  * @param prevKv whether changes carry their previous versions
  * @param revisionsMax the maximum number of revisions in a page
  * @param bytesMax the page ends with the revision that reaches this size. A revision is never split
+ * @param spans the changes that are in none of these may be left out
  */
 public record HistoryRequest(
         KeyRange range,
@@ -18,7 +20,26 @@ public record HistoryRequest(
         long toRevision,
         boolean prevKv,
         int revisionsMax,
-        long bytesMax) {
+        long bytesMax,
+        List<HistorySpans> spans) {
+    /** A request that looks at all changes. */
+    public HistoryRequest(
+            KeyRange range,
+            long fromRevision,
+            long toRevision,
+            boolean prevKv,
+            int revisionsMax,
+            long bytesMax) {
+        this(
+                range,
+                fromRevision,
+                toRevision,
+                prevKv,
+                revisionsMax,
+                bytesMax,
+                List.of(HistorySpans.ALL));
+    }
+
     /** Rejects limits that would allow no progress. */
     public HistoryRequest {
         if (fromRevision < 1 || revisionsMax < 1 || bytesMax < 1) {

@@ -67,6 +67,13 @@ public final class Node implements AutoCloseable {
     final Budget indexMemory;
     final Budget watchMemory =
             new Budget(() -> HeapShares.watchBytes(Runtime.getRuntime().maxMemory()));
+
+    /** The part of that memory that long keys take. Events that wait keep no watcher out. */
+    final Budget watchedKeys = new Budget(watchMemory::limitBytes);
+
+    /** Counts the watchers of all tenants, not bytes. */
+    final Budget watchers = new Budget(() -> tenant().watches().limits().watchersMax());
+
     private final NodeStats stats;
 
     private final MessageMemory messages;

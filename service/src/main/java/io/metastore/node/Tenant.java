@@ -69,6 +69,7 @@ import io.metastore.tenant.PlaceRules;
 import io.metastore.turns.Budget;
 import io.metastore.watch.WatchEnvironment;
 import io.metastore.watch.WatchHub;
+import io.metastore.watch.WatchQuota;
 import java.util.SplittableRandom;
 import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
@@ -220,8 +221,16 @@ public final class Tenant {
         var replays = new WatchPages(messages(), environment.executors().replays());
         var memory = node.watchMemory.part(scope.shares, () -> Long.MAX_VALUE);
         var history = stores.history(node.guard, environment.executors().readAhead());
+        var quota =
+                new WatchQuota(
+                        node.watchers.part(
+                                scope.shares, () -> scope.limit(TenantLimits::getWatchers)),
+                        node.watchedKeys.part(scope.shares, () -> Long.MAX_VALUE),
+                        environment.events()::happened,
+                        environment.nanoTime());
         var watching =
-                new WatchEnvironment(history, headers, replays, random, memory, scope.watchTime);
+                new WatchEnvironment(
+                        history, headers, replays, random, memory, scope.watchTime, quota);
         return new WatchHub(watching, settings.watches(), stores.keys().revision());
     }
 

@@ -20,8 +20,6 @@ import io.metastore.peer.TenantLoadsResponse;
 import io.metastore.tenant.Register;
 import io.metastore.tenant.TenantRules;
 import io.metastore.text.ByteSize;
-import io.metastore.turns.Budget;
-import io.metastore.watch.WatchLimits;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -93,9 +91,6 @@ public final class Tenants {
     private volatile long changedIndex;
     private volatile NodeSettings settings;
 
-    /** Whether all tenants together have as many watchers as the member may have. */
-    private volatile boolean crowded;
-
     Tenants(Node node) {
         this.node = node;
         settings = node.settings;
@@ -163,7 +158,6 @@ public final class Tenants {
     private void tick(long nowNanos) {
         boolean leads = node.leadership().isSelf();
         boolean leases = false;
-        long watchers = 0;
         for (Tenant tenant : all()) {
             if (leads && tenant.leaseCount() > 0) {
                 tenant.expirer().expireIfDue();
@@ -172,15 +166,10 @@ public final class Tenants {
             tenant.indexes().tick();
             if (tenant.watches().stats().streams() > 0) {
                 tenant.watches().tick(nowNanos);
-                watchers += tenant.watches().stats().watchers();
             }
         }
         if (leases) {
             node.tenant().expirer().tickForTenants(node.stores.clockMillis());
-        }
-        if (crowded != watchers >= settings.watches().watchersMax()) {
-            crowded = !crowded;
-            limitAll();
         }
     }
 
@@ -384,9 +373,7 @@ public final class Tenants {
 
     private void limit(Tenant tenant) {
         TenantLimits limits = tenant.limits();
-        WatchLimits member = settings.watches();
-        long watchers = Math.min(limits.getWatchers(), member.watchersMax() / Budget.SHARES);
-        tenant.watches().setLimits(member.withWatchersMax(crowded ? 1 : Math.max(1, watchers)));
+        tenant.watches().setLimits(settings.watches());
         tenant.guards().setQuotaBytes(limits.getQuotaBytes());
         tenant.maintenance()
                 .compaction()

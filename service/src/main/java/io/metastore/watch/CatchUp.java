@@ -4,6 +4,7 @@ import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.Change;
 import io.metastore.mvcc.HistoryPage;
 import io.metastore.mvcc.HistoryRequest;
+import io.metastore.mvcc.HistorySpans;
 import io.metastore.mvcc.PreviousVersions;
 import io.metastore.mvcc.row.KeyRange;
 import java.util.ArrayList;
@@ -11,15 +12,16 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One read of history, shared by watchers of a stream whose cursors are close together.
  *
  * @param members the watchers with their cursors; not empty
- * @param toRevision the last revision to read
+ * @param hubRevision the hub's revision when the read was planned
  */
-record CatchUp(List<Member> members, long toRevision) {
+record CatchUp(List<Member> members, long hubRevision) {
     /** The events of one read for all its watchers together, unless a single one has more. */
     private static final int FAN_OUT_MAX = 1 << 18;
 
@@ -34,11 +36,10 @@ record CatchUp(List<Member> members, long toRevision) {
      * Plans a read for the first unsynced watcher and others with a similar cursor. Looks at a
      * limited number of watchers.
      *
-     * @param toRevision the last revision to read
      * @return null if there are no unsynced watchers
      */
     static @Nullable CatchUp next(
-            Collection<Watcher> unsynced, long toRevision, WatchLimits limits) {
+            Collection<Watcher> unsynced, long hubRevision, WatchLimits limits) {
         if (unsynced.isEmpty()) {
             return null;
         }
@@ -52,10 +53,11 @@ record CatchUp(List<Member> members, long toRevision) {
             long cursor = watcher.cursor();
             head = members.isEmpty() ? cursor : head;
             if (cursor >= head && cursor - head < limits.catchUpRevisionsMax()) {
-                members.add(new Member(watcher, cursor));
+                HistorySpans spans = Objects.requireNonNullElse(watcher.spans(), HistorySpans.ALL);
+                members.add(new Member(watcher, cursor, spans));
             }
         }
-        return members.isEmpty() ? null : new CatchUp(members, toRevision);
+        return members.isEmpty() ? null : new CatchUp(members, hubRevision);
     }
 
     /** Reads one page. An early one takes memory for its changes. Called by {@link PageReads}. */
@@ -63,17 +65,17 @@ record CatchUp(List<Member> members, long toRevision) {
         RangeIndex<Member> all = index();
         var previous = new PreviousVersions(change -> wantsPrevious(all, change), room);
         HistoryPage page = history.read(request(limits), previous);
-        if (page.nextRevision() <= fromRevision() || page.nextRevision() > toRevision + 1) {
+        if (page.nextRevision() <= fromRevision() || page.nextRevision() > toRevision() + 1) {
             throw new IllegalStateException(
                     "history covered up to revision %d when asked for %d to %d"
-                            .formatted(page.nextRevision(), fromRevision(), toRevision));
+                            .formatted(page.nextRevision(), fromRevision(), toRevision()));
         }
         // The others read it again.
         CatchUp served = this;
         RangeIndex<Member> index = all;
         long events = events(page, index);
         while (events > FAN_OUT_MAX && served.members.size() > 1) {
-            served = new CatchUp(members.subList(0, served.members.size() / 2), toRevision);
+            served = new CatchUp(members.subList(0, served.members.size() / 2), hubRevision);
             index = served.index();
             events = events(page, index);
         }
@@ -100,12 +102,19 @@ record CatchUp(List<Member> members, long toRevision) {
 
     /** The same read for only its first watcher. */
     CatchUp first() {
-        return new CatchUp(members.subList(0, 1), toRevision);
+        return new CatchUp(members.subList(0, 1), hubRevision);
     }
 
     /** The first revision to read. */
     long fromRevision() {
         return members.stream().mapToLong(Member::cursor).min().orElseThrow();
+    }
+
+    /** The last revision to read. */
+    long toRevision() {
+        return members.stream()
+                .mapToLong(member -> member.spans().through())
+                .reduce(hubRevision, Math::min);
     }
 
     private HistoryRequest request(WatchLimits limits) {
@@ -117,10 +126,11 @@ record CatchUp(List<Member> members, long toRevision) {
         return new HistoryRequest(
                 range,
                 fromRevision(),
-                toRevision,
+                toRevision(),
                 members.stream().anyMatch(member -> member.watcher().spec().prevKv()),
                 limits.catchUpRevisionsMax(),
-                limits.catchUpBytesMax());
+                limits.catchUpBytesMax(),
+                members.stream().map(Member::spans).distinct().toList());
     }
 
     /** A read covers the keys between the ranges of its watchers too. */
@@ -159,8 +169,8 @@ record CatchUp(List<Member> members, long toRevision) {
         return deliveries;
     }
 
-    /** A watcher and its cursor when the read was planned. */
-    record Member(Watcher watcher, long cursor) {
+    /** A watcher with its cursor and its spans when the read was planned. */
+    record Member(Watcher watcher, long cursor, HistorySpans spans) {
         boolean wants(Change change) {
             return change.revision() >= cursor && watcher.spec().wants(change.type());
         }

@@ -1,8 +1,11 @@
 package io.metastore.watch;
 
+import io.metastore.mvcc.HistoryFinder;
 import io.metastore.mvcc.HistoryPage;
 import io.metastore.mvcc.HistoryRequest;
+import io.metastore.mvcc.HistorySpans;
 import io.metastore.mvcc.PreviousVersions;
+import java.util.Optional;
 
 /** The history of the store, for watchers that are behind. Called by {@link PageReads}. */
 public interface History {
@@ -19,6 +22,12 @@ public interface History {
      *     previous versions of the first revision do not fit into their room
      */
     HistoryPage read(HistoryRequest request, PreviousVersions previous);
+
+    /** See {@link HistoryFinder#lookUp}. */
+    Optional<HistorySpans> lookUp(HistoryFinder.Lookup lookup);
+
+    /** See {@link HistoryFinder#scan}. */
+    long scan(long fromRevision, long toRevision, HistoryFinder.Visitor visitor);
 
     /** The compact revision; less than 1 if there is none. */
     long compactRevision();

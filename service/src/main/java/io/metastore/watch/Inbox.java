@@ -23,6 +23,7 @@ final class Inbox {
     private final WatchLimits limits;
     private final WatchStats stats;
     private final Set<Watcher> unsynced = new LinkedHashSet<>();
+    private final Set<Watcher> searching = new LinkedHashSet<>();
     private final Budget memory;
 
     /**
@@ -57,8 +58,19 @@ final class Inbox {
         return stream;
     }
 
+    /** The unsynced watchers that can read. */
     Set<Watcher> unsynced() {
         return unsynced;
+    }
+
+    /** The unsynced watchers that wait for the {@link HistorySearch}. */
+    Set<Watcher> searching() {
+        return searching;
+    }
+
+    /** The number of all unsynced watchers. */
+    int behind() {
+        return unsynced.size() + searching.size();
     }
 
     /**
@@ -154,6 +166,7 @@ final class Inbox {
         taken = List.of();
         waiting = new ArrayList<>();
         unsynced.clear();
+        searching.clear();
     }
 
     /** Whether the stream must be woken. Returns false if a wake-up is already on its way. */

@@ -1,11 +1,14 @@
 package io.metastore.watch;
 
 import io.metastore.mvcc.Change;
+import io.metastore.mvcc.HistorySpans;
 import io.metastore.turns.Budget;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The watchers that get live events, by their keys, and the revision up to which they have them.
@@ -19,13 +22,22 @@ final class SyncedWatchers {
     private final RangeIndex<Watcher> index = new RangeIndex<>();
     private final WatchStats stats;
     private final Budget memory;
+    private final WatchQuota quota;
+    private final HistorySearch search;
+    private final QuietWatchers quiet = new QuietWatchers();
     private long revision;
 
     /** The number of all watchers that want previous versions. Read without the lock. */
     private volatile int prevKvWatchers;
 
-    SyncedWatchers(WatchStats stats, Budget memory, long initialRevision) {
-        this.memory = memory;
+    SyncedWatchers(
+            WatchStats stats,
+            WatchEnvironment environment,
+            HistorySearch search,
+            long initialRevision) {
+        this.memory = environment.memory();
+        this.quota = environment.quota();
+        this.search = search;
         this.stats = stats;
         this.revision = initialRevision;
     }
@@ -79,6 +91,7 @@ final class SyncedWatchers {
         Set<Inbox> touched = new LinkedHashSet<>();
         long next = revision + 1;
         revision = newRevision;
+        quiet.clear();
         for (Watcher watcher : index.values()) {
             long cursor = Math.max(watcher.cursor(), next);
             if (cursor <= newRevision) {
@@ -92,6 +105,7 @@ final class SyncedWatchers {
     /** Adds a new watcher. It is unsynced if it starts in the past. */
     void add(Watcher watcher) {
         stats.addWatchers(1);
+        quota.count(watcher.spec().range(), 1);
         memory.add(WatcherSpec.keyBytes(watcher.spec().range()));
         watcher.inbox().countProgress(watcher.spec().progressNotify() ? 1 : 0);
         countPrevKv(watcher, 1);
@@ -113,10 +127,16 @@ final class SyncedWatchers {
             watcher.setSynced(false);
         } else if (watcher.inbox().unsynced().remove(watcher)) {
             stats.addSlowWatchers(-1);
+        } else if (watcher.inbox().searching().remove(watcher)) {
+            stats.addSlowWatchers(-1);
+            search.remove(watcher);
         } else {
             return;
         }
         stats.addWatchers(-1);
+        quota.count(watcher.spec().range(), -1);
+        quiet.remove(watcher);
+        setSpans(watcher, null);
         memory.add(-WatcherSpec.keyBytes(watcher.spec().range()));
         watcher.inbox().countProgress(watcher.spec().progressNotify() ? -1 : 0);
         countPrevKv(watcher, -1);
@@ -127,19 +147,78 @@ final class SyncedWatchers {
         return index.values().stream().filter(watcher -> watcher.inbox() == inbox).toList();
     }
 
+    /**
+     * Plans the next read of a stream that has none in progress. Watchers for which a search is
+     * useful wait for that first.
+     *
+     * @return null if no watcher can read now
+     */
+    @Nullable CatchUp plan(Inbox inbox, WatchLimits limits) {
+        if (inbox.unsynced().isEmpty()) {
+            return null;
+        }
+        int readers = 0;
+        Iterator<Watcher> unsynced = inbox.unsynced().iterator();
+        while (readers < limits.catchUpWatchersMax() && unsynced.hasNext()) {
+            Watcher watcher = unsynced.next();
+            quiet.observe(watcher, revision);
+            if (watcher.spans() == null && search.isUseful(watcher, revision)) {
+                unsynced.remove();
+                inbox.searching().add(watcher);
+                search.add(watcher, revision);
+            } else {
+                readers++;
+            }
+        }
+        return CatchUp.next(inbox.unsynced(), revision, limits);
+    }
+
+    /**
+     * Moves a watcher to the first event that a search has found. Ignores one that has been
+     * removed.
+     */
+    void found(Watcher watcher, HistorySpans spans) {
+        if (watcher.inbox().searching().remove(watcher)) {
+            setSpans(watcher, spans);
+            continueAt(watcher, watcher.cursor());
+        }
+    }
+
     /** Moves the cursor of a watcher that has read history before {@code nextRevision}. */
     void advance(Watcher watcher, long nextRevision) {
-        Set<Watcher> unsynced = watcher.inbox().unsynced();
-        if (watcher.cursor() >= nextRevision || !unsynced.remove(watcher)) {
-            return;
+        if (watcher.cursor() < nextRevision && watcher.inbox().unsynced().remove(watcher)) {
+            continueAt(watcher, nextRevision);
         }
-        watcher.moveTo(nextRevision);
-        if (nextRevision > revision) {
+    }
+
+    /** Skips what is known not to concern the watcher, and syncs it if nothing else is left. */
+    private void continueAt(Watcher watcher, long nextRevision) {
+        HistorySpans spans = watcher.spans();
+        long cursor = spans == null ? nextRevision : spans.nextFrom(nextRevision);
+        if (quiet.isQuietFrom(watcher, cursor)) {
+            cursor = revision + 1;
+        }
+        if (spans != null && cursor > spans.through()) {
+            setSpans(watcher, null);
+        }
+        watcher.moveTo(cursor);
+        if (cursor > revision) {
             stats.addSlowWatchers(-1);
+            quiet.remove(watcher);
             sync(watcher);
         } else {
-            unsynced.add(watcher);
+            watcher.inbox().unsynced().add(watcher);
         }
+    }
+
+    private void setSpans(Watcher watcher, @Nullable HistorySpans spans) {
+        memory.add(countedBytes(spans) - countedBytes(watcher.spans()));
+        watcher.setSpans(spans);
+    }
+
+    private static long countedBytes(@Nullable HistorySpans spans) {
+        long counted = spans == null ? 0 : Math.max(0, spans.size() - HistorySearch.SPANS_MIN);
+        return counted * HistorySpans.SPAN_BYTES;
     }
 
     private static int endOfRevision(List<Change> changes, int start) {
@@ -176,6 +255,7 @@ final class SyncedWatchers {
         List<Watcher> readers = new ArrayList<>();
         boolean complete = isComplete(changes);
         for (Change change : changes) {
+            quiet.published(change);
             SharedEvent event = new SharedEvent(change);
             index.forEachMatch(
                     change.kv().getKey(),

@@ -13,7 +13,8 @@ import java.util.random.RandomGenerator;
  *     compaction. Called on event loops
  * @param pageReads runs the reads of history
  * @param random spreads the progress notifications over time. Used under the hub's lock
- * @param memory for long keys of watchers, and for the events of clients that do not read
+ * @param memory for long keys of watchers, for the spans of those that are behind, and for the
+ *     events of clients that do not read
  */
 public record WatchEnvironment(
         History history,
@@ -21,4 +22,5 @@ public record WatchEnvironment(
         PageReads pageReads,
         RandomGenerator random,
         Budget memory,
-        WatchTime time) {}
+        WatchTime time,
+        WatchQuota quota) {}

@@ -2,10 +2,12 @@ package io.metastore.watch;
 
 import io.metastore.api.EtcdError;
 import io.metastore.mvcc.Change;
+import io.metastore.mvcc.HistorySpans;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -38,6 +40,10 @@ import org.jspecify.annotations.Nullable;
  * published before that step, and gets everything published later through the index. So there are
  * no gaps and no duplicates, and the apply thread never waits. The stream preserves the order: it
  * empties its inbox before it appends a page, and the inbox gets no events for unsynced watchers.
+ *
+ * <p>C also moves over revisions that are known to have no event for the watcher: from a {@link
+ * HistorySearch}, or because they were published while it read ({@link QuietWatchers}). A watcher
+ * is never in a search and in a read at once.
  */
 public final class WatchHub implements AutoCloseable {
     private final Object lock = new Object();
@@ -45,6 +51,8 @@ public final class WatchHub implements AutoCloseable {
     private volatile WatchLimits limits;
     private final WatchStats stats = new WatchStats();
     private final SyncedWatchers watchers;
+    private final ReadQueue reads;
+    private final HistorySearch search;
     private final Set<WatchStream> streams = new LinkedHashSet<>();
     private long compactRevision;
     private boolean closed;
@@ -53,7 +61,11 @@ public final class WatchHub implements AutoCloseable {
     public WatchHub(WatchEnvironment environment, WatchLimits limits, long initialRevision) {
         this.environment = environment;
         this.limits = limits;
-        this.watchers = new SyncedWatchers(stats, environment.memory(), initialRevision);
+        this.reads = new ReadQueue(environment.pageReads());
+        this.search =
+                new HistorySearch(
+                        environment, reads, stats, limits.catchUpRevisionsMax(), this::found);
+        this.watchers = new SyncedWatchers(stats, environment, search, initialRevision);
         this.compactRevision = environment.history().compactRevision();
     }
 
@@ -190,7 +202,11 @@ public final class WatchHub implements AutoCloseable {
         return environment;
     }
 
-    WatchLimits limits() {
+    ReadQueue reads() {
+        return reads;
+    }
+
+    public WatchLimits limits() {
         return limits;
     }
 
@@ -233,6 +249,7 @@ public final class WatchHub implements AutoCloseable {
     void abandon(WatchStream stream) {
         synchronized (lock) {
             List<Watcher> itsWatchers = new ArrayList<>(stream.inbox().unsynced());
+            itsWatchers.addAll(stream.inbox().searching());
             itsWatchers.addAll(watchers.of(stream.inbox()));
             remove(stream, itsWatchers);
         }
@@ -240,18 +257,38 @@ public final class WatchHub implements AutoCloseable {
 
     /** Returns what there is for a stream. It must have sent everything it took before. */
     PendingEvents take(Inbox inbox, List<Watcher> askedAbout, boolean mayRead) {
+        PendingEvents taken;
         synchronized (lock) {
             List<Delivery> deliveries = inbox.take();
             List<Watcher> compacted = mayRead ? takeCompacted(inbox) : List.of();
-            return new PendingEvents(
-                    deliveries,
-                    compacted,
-                    compactRevision,
-                    watchers.revision(),
-                    inbox.unsynced().isEmpty(),
-                    synced(askedAbout),
-                    mayRead ? CatchUp.next(inbox.unsynced(), watchers.revision(), limits) : null);
+            taken =
+                    new PendingEvents(
+                            deliveries,
+                            compacted,
+                            compactRevision,
+                            watchers.revision(),
+                            inbox.behind() == 0,
+                            synced(askedAbout),
+                            mayRead ? watchers.plan(inbox, limits) : null);
         }
+        if (!taken.allSynced()) {
+            search.wake();
+        }
+        return taken;
+    }
+
+    private void found(Map<Watcher, HistorySpans> results) {
+        results.forEach(
+                (watcher, spans) -> {
+                    boolean wake;
+                    synchronized (lock) {
+                        watchers.found(watcher, spans);
+                        wake = watcher.inbox().requestWakeUp();
+                    }
+                    if (wake) {
+                        watcher.inbox().stream().wakeUp();
+                    }
+                });
     }
 
     /** Notes that a stream cannot send now. */
@@ -295,13 +332,16 @@ public final class WatchHub implements AutoCloseable {
 
     /** Advances the watchers of a page of history. If it was full, returns the next read. */
     @Nullable CatchUp advance(Inbox inbox, CatchUp.Result result) {
+        CatchUp next;
         synchronized (lock) {
             for (CatchUp.Member member : result.request().members()) {
                 watchers.advance(member.watcher(), result.nextRevision());
             }
-            boolean full = result.nextRevision() <= result.request().toRevision();
-            return full ? CatchUp.next(inbox.unsynced(), watchers.revision(), limits) : null;
+            boolean full = result.nextRevision() <= result.request().hubRevision();
+            next = full ? watchers.plan(inbox, limits) : null;
         }
+        search.wake();
+        return next;
     }
 
     /** The number of watchers and tree nodes that {@link #publish} has visited. */

@@ -3,7 +3,7 @@ package io.metastore.watch;
 /**
  * The limits of watchers and watch streams.
  *
- * @param watchersMax watchers of all streams. Further ones are rejected
+ * @param watchersMax watchers of all tenants of the member. Further ones are rejected
  * @param watchersPerStreamMax watchers per stream. The stream rejects further ones
  * @param bufferedResponsesMax buffered event responses per stream. Beyond this number, the watchers
  *     of the stream read history instead. The buffer accepts a revision as a whole, so it may
@@ -69,13 +69,6 @@ public record WatchLimits(
                 2 * MEBIBYTE,
                 4_096,
                 600_000_000_000L);
-    }
-
-    /** The same with another number of watchers. */
-    public WatchLimits withWatchersMax(long max) {
-        int requestBytes = fragmentBytesMax - ENVELOPE_BYTES;
-        return with(
-                max, watchersPerStreamMax, bufferedBytesMax, requestBytes, progressIntervalNanos);
     }
 
     private static long watchersMax(long heapBytes) {

@@ -48,6 +48,10 @@ public final class WatchStats {
         return refusals.sum();
     }
 
+    long slowWatchers() {
+        return slowWatchers.get();
+    }
+
     void refused() {
         refusals.increment();
     }

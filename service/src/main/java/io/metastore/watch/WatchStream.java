@@ -218,10 +218,8 @@ public final class WatchStream {
         if (request.getWatchId() != 0 && watchers.isTaken(request.getWatchId())) {
             return WatchCancelReason.DUPLICATE_ID;
         }
-        long keyBytes = WatcherSpec.keyBytes(WatcherSpec.rangeOf(request));
-        if ((keyBytes > 0 && keyBytes > hub.environment().memory().freeBytes())
-                || watchers.size() >= hub.limits().watchersPerStreamMax()
-                || hub.stats().watchers() >= hub.limits().watchersMax()) {
+        WatchQuota quota = hub.environment().quota();
+        if (!quota.admits(rangeOf(request), watchers.size(), hub.limits().watchersPerStreamMax())) {
             hub.stats().refused();
             return TOO_MANY_WATCHERS;
         }
@@ -345,20 +343,17 @@ public final class WatchStream {
 
     private void read(CatchUp catchUp, boolean early) {
         reading = true;
-        PageReads reads = hub.environment().pageReads();
+        ReadQueue reads = hub.reads();
+        int lane = ReadQueue.lane(catchUp.hubRevision() - catchUp.fromRevision());
         Function<AnswerRoom, CatchUp.Result> work =
                 room -> catchUp.read(hub.environment().history(), limits, room, early);
-        try {
-            (early ? reads.runEarly(limits.catchUpBytesMax(), work) : reads.run(work))
-                    .whenComplete(
-                            (read, failure) ->
-                                    later(
-                                            failure == null
-                                                    ? () -> onPage(read)
-                                                    : () -> onFailure(catchUp, early, failure)));
-        } catch (RejectedExecutionException e) {
-            fail(EtcdError.STOPPED);
-        }
+        (early ? reads.runEarly(lane, limits.catchUpBytesMax(), work) : reads.run(lane, work))
+                .whenComplete(
+                        (read, failure) ->
+                                later(
+                                        failure == null
+                                                ? () -> onPage(read)
+                                                : () -> onFailure(catchUp, early, failure)));
     }
 
     private void onPage(Held<CatchUp.Result> read) {
@@ -404,6 +399,7 @@ public final class WatchStream {
             // Its earlier events have left the inbox before the read began.
             watchers.remove(watcher.id());
             hub.stats().refused();
+            hub.environment().quota().previousValuesTooLarge(catchUp.fromRevision());
             String reason = TOO_LARGE.formatted(catchUp.fromRevision());
             outbox.add(responses.canceled(watcher.id(), hub.remove(watcher), reason));
         }

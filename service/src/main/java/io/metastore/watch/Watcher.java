@@ -1,6 +1,7 @@
 package io.metastore.watch;
 
 import io.metastore.api.mvccpb.Event;
+import io.metastore.mvcc.HistorySpans;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,9 @@ final class Watcher {
 
     /** Guarded by the hub's lock. */
     private boolean synced;
+
+    /** Where its next events are in the history, if that is known. Guarded by the hub's lock. */
+    private @Nullable HistorySpans spans;
 
     /** The delivery in the inbox that may still grow. Guarded by the hub's lock. */
     private @Nullable Delivery openDelivery;
@@ -65,6 +69,14 @@ final class Watcher {
 
     void moveTo(long revision) {
         cursor = revision;
+    }
+
+    @Nullable HistorySpans spans() {
+        return spans;
+    }
+
+    void setSpans(@Nullable HistorySpans spans) {
+        this.spans = spans;
     }
 
     boolean synced() {

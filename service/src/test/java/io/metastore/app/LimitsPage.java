@@ -95,10 +95,10 @@ final class LimitsPage {
             Calls that wait for a lock or an election|max-lock-waiters|metastore_lock_waiters_rejected_total|`etcdserver: too many requests`
             Snapshots that are sent at the same time|max-concurrent-snapshots|metastore_limit_reached_total|The next one waits up to a minute, then `etcdserver: too many requests`
             # Watches and leases
-            Watchers, for all clients together|max-watchers|metastore_watcher_refusals_total|The watcher is canceled with `mvcc: too many watchers`.
-            Watchers on one stream|max-watchers-per-stream|metastore_watcher_refusals_total|The watcher is canceled with `mvcc: too many watchers`.
+            Watchers, for all clients and tenants together; a tenant always gets its first|max-watchers|metastore_watcher_refusals_total|The watcher is canceled with `mvcc: too many watchers`, and the log names the limit.
+            Watchers on one stream|max-watchers-per-stream|metastore_watcher_refusals_total|The watcher is canceled with `mvcc: too many watchers`, and the log names the limit.
             Events on one stream that the client has not read|watch-buffer-bytes|etcd_debugging_mvcc_slow_watcher_total|The stream continues from the history and loses nothing.
-            Previous values of one revision for a watcher: a third of this memory, and at most 1 GiB|message-memory-bytes|metastore_watcher_refusals_total|The watcher gets all earlier events. Then it is canceled with `mvcc: previous values are too large` and the revision.
+            Previous values of one revision for a watcher: a third of this memory, and at most 1 GiB|message-memory-bytes|metastore_watcher_refusals_total|The watcher gets all earlier events. Then it is canceled with `mvcc: previous values are too large` and the revision, and the log names the remedies.
             Event streams over HTTP|max-event-streams|metastore_http_requests_in_progress|429 with the code `TOO_MANY_REQUESTS`; an `EventSource` is told to [try again](../using/rest.md#events)
             Leases in the tenant `default`, by their number|max-leases|metastore_lease_refusals_total|The grant is rejected with `too many requests`.
             Keys that end with their lease in one revision. Each takes five times its size, and 500 bytes, of this memory|message-memory-bytes|metastore_leases|They are deleted in several revisions. The lease cannot be renewed meanwhile.
@@ -121,7 +121,7 @@ final class LimitsPage {
 
             | What | Limit | Metric | At the limit |
             |---|---|---|---|
-            | The keys of watchers, beyond 512 bytes for each, and the events that wait for clients who do not read | A sixteenth of the heap | `metastore_watch_memory_bytes` | Such a watcher is canceled with `mvcc: too many watchers`. Such a stream continues from the history. At twice the limit, the stream that holds most ends after 3 s with `etcdserver: server stopped`, and its client resumes it |
+            | The keys of watchers, beyond 512 bytes for each, and the events that wait for clients who do not read | A sixteenth of the heap | `metastore_watch_memory_bytes` | If such keys alone fill it, the next such watcher is canceled with `mvcc: too many watchers`, and the log says so. Such a stream continues from the history. At twice the limit, the stream that holds most ends after 3 s with `etcdserver: server stopped`, and its client resumes it |
             | Users and roles. Those of a restore or of a follower are never refused | A sixteenth of the heap for `default`, and as much for the other tenants | `grpc_server_handled_total` | `the users and roles take all the memory that they may have` |
             | With the memory engine, the earlier states of snapshots that are being sent | 55 %% of the heap together with the data, and at least 10 %% | `metastore_old_states_memory_bytes` | The oldest snapshot ends with `the snapshot holds too much memory` |
 

@@ -104,7 +104,8 @@ public final class ReplicaFixture {
                                 AmpleMemory.pages(Runnable::run),
                                 new SplittableRandom(1),
                                 new Budget(() -> Long.MAX_VALUE),
-                                WatchTime.FREE),
+                                WatchTime.FREE,
+                                AmpleMemory.watchers()),
                         WatchLimits.defaults(),
                         store.revision());
         Applier applier = new Applier(stores.state(), headers, watches::isPrevKvWanted);

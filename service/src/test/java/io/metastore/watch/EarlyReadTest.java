@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.mvcc.HistoryRequest;
+import io.metastore.node.kv.AmpleMemory;
 import io.metastore.node.kv.MessageMemory;
 import io.metastore.node.kv.WatchPages;
 import io.metastore.turns.Budget;
@@ -38,7 +39,8 @@ final class EarlyReadTest {
                         new WatchPages(memory, reader),
                         new Random(1),
                         new Budget(() -> Long.MAX_VALUE),
-                        WatchTime.FREE);
+                        WatchTime.FREE,
+                        AmpleMemory.watchers());
         hub = new WatchHub(environment, WatchFixture.limits(2), LAST_REVISION);
         stream = hub.open(sink, eventLoop);
     }

@@ -5,13 +5,17 @@ import io.metastore.api.EtcdError;
 import io.metastore.api.mvccpb.Event.EventType;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.mvcc.Change;
+import io.metastore.mvcc.HistoryFinder;
 import io.metastore.mvcc.HistoryPage;
 import io.metastore.mvcc.HistoryRequest;
+import io.metastore.mvcc.HistorySpans;
 import io.metastore.mvcc.PreviousVersions;
+import io.metastore.mvcc.row.Revision;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A store that is a list of its revisions, the first of which is 2. */
@@ -59,6 +63,29 @@ final class FakeHistory implements History {
 
     synchronized List<HistoryRequest> queries() {
         return List.copyOf(queries);
+    }
+
+    @Override
+    public synchronized Optional<HistorySpans> lookUp(HistoryFinder.Lookup lookup) {
+        return Optional.empty();
+    }
+
+    @Override
+    public synchronized long scan(
+            long fromRevision, long toRevision, HistoryFinder.Visitor visitor) {
+        if (fromRevision < compactRevision) {
+            throw EtcdError.COMPACTED.exception();
+        }
+        long revision = fromRevision;
+        do {
+            int sub = 0;
+            for (Change change : changesOf(revision)) {
+                visitor.visit(
+                        new Revision(revision, sub++), change.type(), change.kv().getKey(), 0);
+            }
+            revision++;
+        } while (revision <= toRevision && visitor.goesOn());
+        return revision;
     }
 
     @Override

@@ -10,13 +10,11 @@ import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.api.etcdserverpb.WatchCreateRequest.FilterType;
 import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.api.mvccpb.Event;
-import io.metastore.mvcc.HistoryPage;
-import io.metastore.mvcc.HistoryRequest;
-import io.metastore.mvcc.PreviousVersions;
 import io.metastore.mvcc.StoreFixture;
 import io.metastore.node.kv.MessageMemory;
 import io.metastore.node.kv.WatchPages;
 import io.metastore.turns.Budget;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
@@ -37,6 +35,7 @@ final class LargeRevisionTest {
     private final FakeSink sink = new FakeSink();
     private final ManualExecutor threads = new ManualExecutor();
     private final AtomicLong nanos = new AtomicLong();
+    private final List<String> log = new ArrayList<>();
     private MessageMemory memory;
     private WatchStream stream;
 
@@ -54,12 +53,17 @@ final class LargeRevisionTest {
         memory = new MessageMemory(memoryBytes, 1, 1, nanos::get);
         var environment =
                 new WatchEnvironment(
-                        new Stored(),
+                        new StoredHistory(data.store),
                         WatchFixture::header,
                         new WatchPages(memory, threads),
                         new Random(1),
                         new Budget(() -> Long.MAX_VALUE),
-                        WatchTime.FREE);
+                        WatchTime.FREE,
+                        new WatchQuota(
+                                new Budget(() -> 10),
+                                new Budget(() -> 0),
+                                line -> log.add(line.message()),
+                                nanos::get));
         stream = new WatchHub(environment, WatchLimits.defaults(), 5).open(sink, threads);
     }
 
@@ -161,23 +165,12 @@ final class LargeRevisionTest {
                             assertThat(canceled.getCancelReason())
                                     .contains("too large at revision 4", "message-memory-bytes");
                         });
+        assertThat(log).singleElement().asString().contains("revision 4", "message-memory-bytes");
         assertThat(events(1)).map(FakeSink::text).containsExactly("PUT large/small@3");
         assertThat(events(2)).hasSize(1 + KEYS + 1);
         assertThat(events(3)).hasSize(1);
         assertThat(events(4).get(0).getPrevKv().getValue().size()).isEqualTo(VALUE_BYTES);
         assertThat(events(5)).hasSize(1);
         assertThat(memory.usedBytes()).isZero();
-    }
-
-    private final class Stored implements History {
-        @Override
-        public HistoryPage read(HistoryRequest request, PreviousVersions previous) {
-            return data.store.history().read(request, previous);
-        }
-
-        @Override
-        public long compactRevision() {
-            return data.store.compactRevision();
-        }
     }
 }

@@ -36,7 +36,8 @@ final class WatchFixture {
                 AmpleMemory.pages(catchUp),
                 new Random(1),
                 new Budget(() -> Long.MAX_VALUE),
-                WatchTime.FREE);
+                WatchTime.FREE,
+                AmpleMemory.watchers());
     }
 
     static ResponseHeader header(long revision) {

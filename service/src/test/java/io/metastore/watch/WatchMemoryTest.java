@@ -10,6 +10,7 @@ import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.node.kv.AmpleMemory;
 import io.metastore.turns.Budget;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -20,6 +21,8 @@ class WatchMemoryTest {
     private final FakeHistory history = new FakeHistory();
     private final ManualExecutor thread = new ManualExecutor();
     private final Budget memory = new Budget(() -> 10_000);
+    private final Budget ofMember = new Budget(() -> 1000);
+    private final List<String> log = new ArrayList<>();
     private boolean overdue;
     private final WatchTime time =
             new WatchTime() {
@@ -36,7 +39,12 @@ class WatchMemoryTest {
                             AmpleMemory.pages(thread),
                             new Random(1),
                             memory,
-                            time),
+                            time,
+                            new WatchQuota(
+                                    ofMember.part(1, () -> Long.MAX_VALUE),
+                                    new Budget(memory::limitBytes),
+                                    line -> log.add(line.message()),
+                                    () -> 0)),
                     WatchLimits.defaults(),
                     history.revision());
 
@@ -61,12 +69,33 @@ class WatchMemoryTest {
         assertThat(open(watch("k".repeat(1200)), 3).take())
                 .extracting(WatchResponse::getCancelReason)
                 .containsExactly("", "", WatchStream.TOO_MANY_WATCHERS);
+        assertThat(log).singleElement().asString().contains("long keys", "more memory");
         WatchStream large = stream;
         assertThat(open(watch("k".repeat(200)), 100).take()).noneMatch(WatchResponse::getCanceled);
 
         large.close();
 
         assertThat(memory.usedBytes()).isZero();
+    }
+
+    @Test
+    void events_that_wait_for_other_clients_keep_no_watcher_out() {
+        memory.add(memory.limitBytes());
+
+        assertThat(open(watch("k".repeat(1200)), 1).take()).noneMatch(WatchResponse::getCanceled);
+    }
+
+    @Test
+    void the_watchers_of_other_tenants_count_and_the_log_names_the_limit_once() {
+        ofMember.add(998);
+
+        assertThat(open(watch("k"), 4).take())
+                .map(WatchResponse::getCanceled)
+                .containsExactly(false, false, true, true);
+
+        assertThat(log).singleElement().asString().contains("raise max-watchers");
+        stream.close();
+        assertThat(ofMember.usedBytes()).isEqualTo(998);
     }
 
     @Test

@@ -42,7 +42,8 @@ class WatchStressTest {
                                 AmpleMemory.pages(catchUp),
                                 new Random(3),
                                 new Budget(() -> Long.MAX_VALUE),
-                                WatchTime.FREE),
+                                WatchTime.FREE,
+                                AmpleMemory.watchers()),
                         WatchFixture.limits(4),
                         1);
         List<StopAndGo> sinks = new ArrayList<>();

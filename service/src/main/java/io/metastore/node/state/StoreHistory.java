@@ -1,11 +1,14 @@
 package io.metastore.node.state;
 
+import io.metastore.mvcc.HistoryFinder;
 import io.metastore.mvcc.HistoryPage;
 import io.metastore.mvcc.HistoryRequest;
+import io.metastore.mvcc.HistorySpans;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.mvcc.PreviousVersions;
 import io.metastore.node.runtime.CorruptionGuard;
 import io.metastore.watch.History;
+import java.util.Optional;
 
 /** The history of the store, for watchers. Any thread. */
 record StoreHistory(MvccStore store, CorruptionGuard guard, ReadAhead readAhead)
@@ -13,6 +16,16 @@ record StoreHistory(MvccStore store, CorruptionGuard guard, ReadAhead readAhead)
     @Override
     public HistoryPage read(HistoryRequest request, PreviousVersions previous) {
         return guard.read(() -> store.history(readAhead::ifCold).read(request, previous));
+    }
+
+    @Override
+    public Optional<HistorySpans> lookUp(HistoryFinder.Lookup lookup) {
+        return guard.read(() -> new HistoryFinder(store).lookUp(lookup));
+    }
+
+    @Override
+    public long scan(long fromRevision, long toRevision, HistoryFinder.Visitor visitor) {
+        return guard.read(() -> new HistoryFinder(store).scan(fromRevision, toRevision, visitor));
     }
 
     @Override

@@ -12,8 +12,10 @@ import io.metastore.auth.AuthStore;
 import io.metastore.command.Author;
 import io.metastore.command.Command;
 import io.metastore.log.AuditLog;
+import io.metastore.mvcc.HistoryFinder;
 import io.metastore.mvcc.HistoryPage;
 import io.metastore.mvcc.HistoryRequest;
+import io.metastore.mvcc.HistorySpans;
 import io.metastore.mvcc.PreviousVersions;
 import io.metastore.node.ReplicaFixture;
 import io.metastore.node.kv.AmpleMemory;
@@ -26,6 +28,7 @@ import io.metastore.watch.WatchSink;
 import io.metastore.watch.WatchTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -50,7 +53,8 @@ class WatchAccessTest {
                                 AmpleMemory.pages(Runnable::run),
                                 new Random(1),
                                 new Budget(() -> Long.MAX_VALUE),
-                                WatchTime.FREE),
+                                WatchTime.FREE,
+                                AmpleMemory.watchers()),
                         WatchLimits.defaults(),
                         1);
         users.onChange(hub::permissionsChanged);
@@ -119,6 +123,16 @@ class WatchAccessTest {
         @Override
         public HistoryPage read(HistoryRequest request, PreviousVersions previous) {
             throw new IllegalStateException("the watch begins now");
+        }
+
+        @Override
+        public Optional<HistorySpans> lookUp(HistoryFinder.Lookup lookup) {
+            throw new IllegalStateException("nobody is behind");
+        }
+
+        @Override
+        public long scan(long fromRevision, long toRevision, HistoryFinder.Visitor visitor) {
+            throw new IllegalStateException("nobody is behind");
         }
 
         @Override

@@ -1,5 +1,7 @@
 package io.metastore.node.kv;
 
+import io.metastore.turns.Budget;
+import io.metastore.watch.WatchQuota;
 import java.util.concurrent.Executor;
 
 /** Memory for messages, for tests that are not about it. */
@@ -12,6 +14,14 @@ public final class AmpleMemory {
 
     public static WatchPages pages(Executor readers) {
         return new WatchPages(create(), readers);
+    }
+
+    public static WatchQuota watchers() {
+        return new WatchQuota(
+                new Budget(() -> Long.MAX_VALUE),
+                new Budget(() -> Long.MAX_VALUE),
+                line -> {},
+                () -> 0);
     }
 
     public static MessageMemory.Reservation open() {

@@ -1,0 +1,32 @@
+package io.metastore.watch;
+
+import io.metastore.mvcc.HistoryFinder;
+import io.metastore.mvcc.HistoryPage;
+import io.metastore.mvcc.HistoryRequest;
+import io.metastore.mvcc.HistorySpans;
+import io.metastore.mvcc.MvccStore;
+import io.metastore.mvcc.PreviousVersions;
+import java.util.Optional;
+
+/** The history of a real store. */
+record StoredHistory(MvccStore store) implements History {
+    @Override
+    public HistoryPage read(HistoryRequest request, PreviousVersions previous) {
+        return store.history().read(request, previous);
+    }
+
+    @Override
+    public Optional<HistorySpans> lookUp(HistoryFinder.Lookup lookup) {
+        return new HistoryFinder(store).lookUp(lookup);
+    }
+
+    @Override
+    public long scan(long fromRevision, long toRevision, HistoryFinder.Visitor visitor) {
+        return new HistoryFinder(store).scan(fromRevision, toRevision, visitor);
+    }
+
+    @Override
+    public long compactRevision() {
+        return store.compactRevision();
+    }
+}
