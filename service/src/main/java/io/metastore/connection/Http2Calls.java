@@ -2,6 +2,7 @@ package io.metastore.connection;
 
 import io.metastore.api.EtcdError;
 import io.metastore.message.UnfinishedMessage;
+import io.metastore.message.RequestedAddress;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
@@ -120,6 +121,7 @@ final class Http2Calls extends Http2FrameListenerDecorator {
             } else {
                 headers.authority(RequestedHost.mended(authority));
             }
+            RequestedAddress.sent(context.channel(), headers.authority());
         }
         // Only the headers at the beginning of a call have a method.
         if (clients.openCalls() > clients.limits().openCallsMax()

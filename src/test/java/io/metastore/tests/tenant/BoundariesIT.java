@@ -116,6 +116,7 @@ final class BoundariesIT {
         assertThatTopAndSnapshotsShowOneTenant();
         assertThatRefusalsTellNoNames();
         assertThatNamesChooseOnce();
+        assertThatTheMemberListLeadsThroughTheBalancer();
         assertThatTheRevisionOfDefaultStaysOutside();
         assertThatTheHandshakeTellsNoNames();
         assertThatThePeerPortIsClosed();
@@ -251,6 +252,20 @@ final class BoundariesIT {
         for (String other : List.of(host("alpha"), host("in-another-cluster"))) {
             assertThat(browser.askingFor(other).send(page).head()).startsWith("HTTP/2 421");
         }
+    }
+
+    private void assertThatTheMemberListLeadsThroughTheBalancer() {
+        String name = host("alpha");
+        Identity own = ofAlpha.client("app");
+        Request list = Request.grpc("etcdserverpb.Cluster/MemberList", ByteString.EMPTY);
+        Request gateway = Request.http("POST", "/v3/cluster/member/list", "{}");
+
+        for (String address : List.of(name + ":443", name + ":8443", host("balancer") + ":443")) {
+            assertThat(named(name, address, own).send(list).toString()).contains("://" + address);
+            assertThat(named(DEFAULT, address, own).send(gateway).toString())
+                    .contains("://" + address);
+        }
+        assertThat(named(name, name, own).send(gateway).toString()).contains("://" + name + ":443");
     }
 
     private Visitor named(String handshake, String request, Identity own) {

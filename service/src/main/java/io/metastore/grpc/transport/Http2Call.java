@@ -15,11 +15,11 @@ import io.metastore.message.ClientTls;
 import io.metastore.message.Drain;
 import io.metastore.message.MessageWork;
 import io.metastore.message.ResponsePart;
+import io.metastore.message.RequestedAddress;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.SocketAddress;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
-import java.util.Objects;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLSession;
 import org.jboss.logging.Logger;
@@ -222,7 +222,7 @@ final class Http2Call<Q, A> extends ServerCall<Q, A> implements RequestMessages.
 
     @Override
     public @Nullable String getAuthority() {
-        return Objects.toString(request.authority(), null);
+        return RequestedAddress.ofGrpc(request);
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.grpc.Status;
 import io.metastore.connection.ClientPipeline;
 import io.metastore.message.Drain;
 import io.metastore.message.MessageWork;
+import io.metastore.message.RequestedAddress;
 import io.metastore.message.VertxInternals;
 import io.metastore.node.kv.MessageMemory.Reservation;
 import io.vertx.core.Context;
@@ -125,8 +126,8 @@ public final class GatewayHandler implements Handler<RoutingContext> {
         Context context = routing.vertx().getOrCreateContext();
         Executor loop = task -> context.runOnContext(ignored -> task.run());
         HttpServerRequest request = routing.request();
-        String host = request.getHeader("host");
-        return new GatewayCall.Setting(loop, output, attributes(request), host == null ? "" : host);
+        return new GatewayCall.Setting(
+                loop, output, attributes(request), RequestedAddress.ofHttp(request));
     }
 
     private static Attributes attributes(HttpServerRequest request) {

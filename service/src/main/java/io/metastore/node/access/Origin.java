@@ -8,7 +8,7 @@ import io.metastore.tracing.RequestTrace;
  * @param address the client's address and port, or empty if there is none
  * @param api the interface that the client used: {@code grpc}, {@code gateway} or {@code rest}
  * @param trace learns where the time of the request goes
- * @param authority the host and the port that a client of etcd's API has asked for; may be empty
+ * @param authority the host and the port that the client has asked for; may be empty
  */
 public record Origin(String address, String api, RequestTrace trace, String authority) {
     /** The member itself. */

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,11 +50,7 @@ public final class ClusterService {
         this.promotion = promotion;
     }
 
-    /**
-     * The member list for the clients of another tenant. It has no peer URLs, and its client URLs
-     * have the tenant's first host name, so that clients which take their endpoints from it stay
-     * there.
-     */
+    /** The member list for the clients of another tenant. See {@link TenantUrls}. */
     public ClusterService ofTenant(Headers itsHeaders, Supplier<List<String>> itsHosts) {
         var service = new ClusterService(cluster, reads, itsHeaders, changes, promotion);
         service.hosts = itsHosts;
@@ -68,29 +63,7 @@ public final class ClusterService {
         if (hosts == null || caller.hasEntered()) {
             return members;
         }
-        List<String> names = hosts.get();
-        // A port that no member has is that of a balancer, where the host name leads.
-        String asked = caller.origin().authority().replaceFirst("^.*?(:[0-9]+)?$", "$1");
-        boolean direct =
-                members.stream()
-                        .flatMap(member -> member.getClientURLsList().stream())
-                        .anyMatch(url -> url.endsWith(asked));
-        return members.stream().map(member -> shown(member, names, direct ? "$3" : asked)).toList();
-    }
-
-    private static Member shown(Member member, List<String> names, String port) {
-        String address = names.isEmpty() ? "$0" : "$1" + names.get(0) + port;
-        Stream<String> urls =
-                member.getClientURLsList().stream()
-                        .map(
-                                url ->
-                                        url.replaceFirst(
-                                                "^(https?://)(\\[.*]|[^:/]*)(:[0-9]+)?", address));
-        return member.toBuilder()
-                .clearPeerURLs()
-                .clearClientURLs()
-                .addAllClientURLs(urls.distinct().toList())
-                .build();
+        return TenantUrls.shown(members, hosts.get(), caller.origin().authority());
     }
 
     /** The members, ascending by id. */

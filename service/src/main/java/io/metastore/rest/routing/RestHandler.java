@@ -2,6 +2,7 @@ package io.metastore.rest.routing;
 
 import io.metastore.message.EventLoops;
 import io.metastore.message.MessageWork;
+import io.metastore.message.RequestedAddress;
 import io.metastore.node.Tenant;
 import io.metastore.node.access.Caller;
 import io.metastore.node.access.Callers;
@@ -150,7 +151,11 @@ public final class RestHandler implements Handler<RoutingContext> {
     private CompletionStage<Caller> caller(Exchange exchange, Route route, Callers callers) {
         SocketAddress remote = exchange.request().remoteAddress();
         Origin origin =
-                new Origin(remote == null ? "" : remote.toString(), "rest", exchange.trace());
+                new Origin(
+                        remote == null ? "" : remote.toString(),
+                        "rest",
+                        exchange.trace(),
+                        RequestedAddress.ofHttp(exchange.request()));
         return callers.mustSignIn() && !route.open()
                 ? callers.authenticate(
                         HttpCredentials.of(exchange.request(), member.certificateUsers()),
