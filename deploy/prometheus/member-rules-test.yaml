@@ -93,7 +93,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: prod, instance: m1, severity: warning}
             exp_annotations:
-              summary: A certificate of this member expires within two weeks.
+              summary: A certificate or a CA of this member or agent expires within two weeks, or has expired.
               runbook_url: running/security.md#renew-certificates
   - interval: 1m
     input_series:

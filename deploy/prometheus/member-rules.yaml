@@ -62,7 +62,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: A certificate of this member expires within two weeks.
+          summary: A certificate or a CA of this member or agent expires within two weeks, or has expired.
           runbook_url: "{{ $externalLabels.metastore_docs }}running/security.md#renew-certificates"
       - alert: MetaStoreCertificateUnusable
         expr: metastore_certificate_problem == 1

@@ -1,7 +1,7 @@
 package io.metastore.tls;
 
+import io.metastore.api.DatedTrust;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.CertPathBuilder;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertStore;
@@ -11,12 +11,11 @@ import java.security.cert.PKIXBuilderParameters;
 import java.security.cert.TrustAnchor;
 import java.security.cert.X509CertSelector;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Date;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509TrustManager;
 
 /**
  * The trusted authorities. Verifies chains with Java's implementation of RFC 5280, but without the
@@ -29,26 +28,14 @@ final class Authorities {
 
     private final List<X509Certificate> trusted;
 
-    /**
-     * Only names and keys. With a certificate, Java would also compare its serial number and key
-     * identifier, which may change when an authority is renewed.
-     */
-    private final Set<TrustAnchor> issuers;
-
     Authorities(List<X509Certificate> trusted) {
         this.trusted = List.copyOf(trusted);
-        Stream<X509Certificate> issuing = trusted.stream().filter(Authorities::mayIssue);
-        this.issuers = issuing.map(Authorities::anchor).collect(Collectors.toUnmodifiableSet());
     }
 
     /** Those that Java trusts by default. */
     static Authorities ofSystem() {
         try {
-            var factory =
-                    TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            factory.init((KeyStore) null);
-            var system = (X509TrustManager) factory.getTrustManagers()[0];
-            return new Authorities(List.of(system.getAcceptedIssuers()));
+            return new Authorities(List.of(DatedTrust.ofSystem().getAcceptedIssuers()));
         } catch (GeneralSecurityException e) {
             throw new UnusableCertificateException(
                     "the certificates of trusted authorities cannot be used: " + e.getMessage(), e);
@@ -62,6 +49,10 @@ final class Authorities {
                         && (usage == null || usage[SIGNS_CERTIFICATES]));
     }
 
+    /**
+     * Only name and key. With a certificate, Java would also compare its serial number and key
+     * identifier, which may change when an authority is renewed.
+     */
     private static TrustAnchor anchor(X509Certificate authority) {
         return new TrustAnchor(authority.getSubjectX500Principal(), authority.getPublicKey(), null);
     }
@@ -72,24 +63,31 @@ final class Authorities {
 
     /**
      * Verifies that the first certificate is valid, and that it is trusted itself or that the
-     * others lead from it to an authority.
+     * others lead from it to an authority. All of them, and the authority, must be valid now.
      */
-    void verify(List<X509Certificate> chain) throws CertificateException {
-        chain.get(0).checkValidity();
+    void verify(List<X509Certificate> chain, Instant now) throws CertificateException {
+        chain.get(0).checkValidity(Date.from(now));
         if (trusted.contains(chain.get(0))) {
             return;
         }
+        Set<TrustAnchor> issuers =
+                DatedTrust.validAt(trusted, now).stream()
+                        .filter(Authorities::mayIssue)
+                        .map(Authorities::anchor)
+                        .collect(Collectors.toSet());
         if (issuers.isEmpty()) {
+            DatedTrust.blameDates(chain, trusted, now);
             throw new CertificateException(
                     "unable to find valid certification path: no trusted certificate is that of"
                             + " an authority");
         }
         try {
-            CertPathBuilder.getInstance("PKIX").build(search(chain));
+            CertPathBuilder.getInstance("PKIX").build(search(chain, issuers, now));
         } catch (CertPathBuilderException noPath) {
-            // The search does not say that it has left out an expired certificate.
+            DatedTrust.blameDates(chain, trusted, now);
+// The search does not say that it has left out an expired certificate.
             for (X509Certificate certificate : chain) {
-                certificate.checkValidity();
+                certificate.checkValidity(Date.from(now));
             }
             throw new CertificateException(
                     "PKIX path building failed: " + noPath.getMessage(), noPath);
@@ -100,7 +98,7 @@ final class Authorities {
 
     boolean accept(List<X509Certificate> chain) {
         try {
-            verify(chain);
+            verify(chain, Instant.now());
             return true;
         } catch (CertificateException e) {
             return false;
@@ -124,13 +122,15 @@ final class Authorities {
         }
     }
 
-    private PKIXBuilderParameters search(List<X509Certificate> chain)
+    private static PKIXBuilderParameters search(
+            List<X509Certificate> chain, Set<TrustAnchor> issuers, Instant now)
             throws GeneralSecurityException {
         var first = new X509CertSelector();
         first.setCertificate(chain.get(0));
         var search = new PKIXBuilderParameters(issuers, first);
         search.addCertStore(
                 CertStore.getInstance("Collection", new CollectionCertStoreParameters(chain)));
+        search.setDate(Date.from(now));
         search.setMaxPathLength(chain.size());
         search.setPolicyQualifiersRejected(false);
         // PeerTrust has the revocation lists.

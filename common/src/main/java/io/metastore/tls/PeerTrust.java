@@ -4,9 +4,13 @@ import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
@@ -21,9 +25,19 @@ public final class PeerTrust extends X509ExtendedTrustManager {
     private final List<X509CRL> revocations;
     private final AllowedNames names;
     private final boolean anyServer;
+    private final InstantSource clock;
+
+    /** The first date on which a verdict of this object may cease to hold. */
+    private final AtomicReference<Instant> verdictsEnd = new AtomicReference<>(Instant.MAX);
+
     private Supplier<AuthorityIndex> ofTenants = () -> AuthorityIndex.EMPTY;
 
-    private PeerTrust(Authorities authorities, List<X509CRL> revocations, TrustSettings settings) {
+    private PeerTrust(
+            Authorities authorities,
+            List<X509CRL> revocations,
+            TrustSettings settings,
+            InstantSource clock) {
+        this.clock = clock;
         this.authorities = authorities;
         this.revocations = List.copyOf(revocations);
         this.names = settings.names();
@@ -31,6 +45,10 @@ public final class PeerTrust extends X509ExtendedTrustManager {
     }
 
     public static PeerTrust of(TrustSettings settings, FileContents contents) {
+        return of(settings, contents, InstantSource.system());
+    }
+
+    public static PeerTrust of(TrustSettings settings, FileContents contents, InstantSource clock) {
         Authorities authorities =
                 settings.authorities()
                         .map(file -> PemFile.parse(file, contents.of(file)).certificates())
@@ -40,7 +58,7 @@ public final class PeerTrust extends X509ExtendedTrustManager {
                 settings.revocations()
                         .map(file -> PemFile.revocations(file, contents.of(file)))
                         .orElse(List.of());
-        return new PeerTrust(authorities, revocations, settings);
+        return new PeerTrust(authorities, revocations, settings, clock);
     }
 
     /**
@@ -70,6 +88,37 @@ public final class PeerTrust extends X509ExtendedTrustManager {
         return authorities.areRelatedTo(authority);
     }
 
+    /** The own authorities, valid or not. */
+    public List<X509Certificate> authorities() {
+        return authorities.certificates();
+    }
+
+    /**
+     * Whether a certificate has expired on which an accepted handshake may have relied. A resumed
+     * session passes no trust manager, so the sessions that were made with this one must then be
+     * dropped.
+     */
+    public boolean hasOutdatedVerdicts() {
+        return clock.instant().isAfter(verdictsEnd.get());
+    }
+
+    /** Verifies the chain of a server apart from any handshake, and so without its host name. */
+    public void checkServerChain(X509Certificate[] chain) throws CertificateException {
+        if (!anyServer) {
+            check(chain, Purpose.SERVER);
+        }
+    }
+
+    private void noteVerdict(X509Certificate[] chain, List<X509Certificate> issuers, Instant now) {
+        Stream.concat(Stream.of(chain), issuers.stream())
+                .map(certificate -> certificate.getNotAfter().toInstant())
+                .filter(end -> !end.isBefore(now))
+                .forEach(
+                        end ->
+                                verdictsEnd.updateAndGet(
+                                        first -> end.isBefore(first) ? end : first));
+    }
+
     private void checkUse(X509Certificate[] chain, Purpose purpose) throws CertificateException {
         purpose.require(chain[0]);
         for (X509Certificate certificate : chain) {
@@ -81,7 +130,9 @@ public final class PeerTrust extends X509ExtendedTrustManager {
     }
 
     private void check(X509Certificate[] chain, Purpose purpose) throws CertificateException {
-        authorities.verify(List.of(chain));
+        Instant now = clock.instant();
+        authorities.verify(List.of(chain), now);
+        noteVerdict(chain, authorities.certificates(), now);
         checkUse(chain, purpose);
         if (!names.allow(chain[0])) {
             throw new CertificateException(
@@ -97,10 +148,13 @@ public final class PeerTrust extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine)
             throws CertificateException {
-        if (ofTenants.get().issuersOf(List.of(chain)).isEmpty()) {
+        Instant now = clock.instant();
+        List<X509Certificate> issuers = ofTenants.get().issuersOf(List.of(chain));
+        if (issuers.isEmpty()) {
             check(chain, Purpose.CLIENT);
         } else {
             checkUse(chain, Purpose.CLIENT);
+            noteVerdict(chain, issuers, now);
         }
     }
 

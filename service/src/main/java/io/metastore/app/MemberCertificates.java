@@ -2,13 +2,13 @@ package io.metastore.app;
 
 import io.metastore.app.config.NodeConfig;
 import io.metastore.metrics.Meters;
+import io.metastore.tls.Expiry;
 import io.metastore.tls.issue.SelfSignedCertificate;
 import io.metastore.tls.member.Certificates;
 import io.metastore.tls.member.TlsSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -45,11 +45,22 @@ record MemberCertificates(Optional<Certificates> clients, Optional<Certificates>
             String use = entry.getKey();
             var current = entry.getValue();
             meters.gauge(
-                    "metastore_certificate_days_left",
-                    "Days until the certificate in use expires; negative if it has.",
-                    () -> Duration.between(clock.instant(), current.state().expiry()).toDays(),
+                    Expiry.METRIC,
+                    Expiry.HELP,
+                    () -> Expiry.daysLeft(clock.instant(), current.state().expiry()),
                     "use",
                     use);
+            if (current.authorityExpiry().isPresent()) {
+                meters.gauge(
+                        Expiry.METRIC,
+                        Expiry.HELP,
+                        () ->
+                                Expiry.daysLeft(
+                                        clock.instant(),
+                                        current.authorityExpiry().orElseThrow().date()),
+                        "use",
+                        use + "-ca");
+            }
             meters.flag(
                     "metastore_certificate_problem",
                     "Whether the certificate in use has expired, or a new one is unusable.",

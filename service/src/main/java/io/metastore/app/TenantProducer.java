@@ -10,6 +10,7 @@ import io.metastore.grpc.interceptor.CertificateUsers;
 import io.metastore.http.gateway.GatewayHandler;
 import io.metastore.log.LogLine;
 import io.metastore.node.Node;
+import io.metastore.node.tenancy.TenantExpiries;
 import io.metastore.node.tenancy.TenantService;
 import io.metastore.node.tenancy.TenantTrust;
 import io.metastore.rest.RestRoutes;
@@ -28,6 +29,7 @@ final class TenantProducer {
         certificates.clients().ifPresent(own -> own.admit(trust::clients));
         Runnable warnAll = () -> trust.chains().forEach(warning -> warn(node, warning));
         node.ready().thenRunAsync(warnAll, node.parts().environment().executors().workers());
+        new TenantExpiries(trust, node.parts().environment()).start();
         return trust;
     }
 

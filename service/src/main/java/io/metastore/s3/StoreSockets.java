@@ -1,6 +1,9 @@
 package io.metastore.s3;
 
+import io.metastore.api.DatedTrust;
 import io.metastore.text.Reasons;
+import io.metastore.tls.ClientContext;
+import io.metastore.tls.Expiry;
 import io.metastore.tls.PemFile;
 import io.metastore.tls.UnusableCertificateException;
 import java.io.IOException;
@@ -9,13 +12,14 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.X509Certificate;
+import java.time.InstantSource;
 import java.util.Arrays;
+import java.util.Optional;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSessionContext;
 import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.http.SystemPropertyTlsKeyManagersProvider;
 
@@ -23,21 +27,21 @@ import software.amazon.awssdk.http.SystemPropertyTlsKeyManagersProvider;
  * Creates sockets with TLS that trust the authorities in {@code AWS_CA_BUNDLE}, or else those of
  * Java, and that can be closed while a write is blocked. Any thread.
  */
-final class StoreSockets extends SSLSocketFactory {
+public final class StoreSockets extends SSLSocketFactory {
     /** Without such a limit, closing waits for the thread that writes. */
     private static final int LINGER_SECONDS = 1;
 
     private final byte @Nullable [] bundle;
     private final SSLSocketFactory sockets;
+    private final SSLSessionContext sessions;
 
-    private StoreSockets(byte @Nullable [] bundle, @Nullable KeyStore authorities)
+    private StoreSockets(byte @Nullable [] bundle, DatedTrust trust)
             throws GeneralSecurityException {
-        var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(authorities);
         SSLContext context = SSLContext.getInstance("TLS");
         KeyManager[] keys = SystemPropertyTlsKeyManagersProvider.create().keyManagers();
-        context.init(keys, trust.getTrustManagers(), null);
+        context.init(keys, new TrustManager[] {trust}, null);
         this.bundle = bundle;
+        this.sessions = context.getClientSessionContext();
         this.sockets = context.getSocketFactory();
     }
 
@@ -51,16 +55,32 @@ final class StoreSockets extends SSLSocketFactory {
         Path file = StoreVariable.AWS_CA_BUNDLE.file().orElse(null);
         try {
             if (file == null) {
-                return last == null ? new StoreSockets(null, null) : last;
+                return last == null ? new StoreSockets(null, DatedTrust.ofSystem()) : last;
             }
             byte[] bundle = read(file);
             return last != null && Arrays.equals(last.bundle, bundle)
                     ? last
-                    : new StoreSockets(bundle, authorities(PemFile.parse(file, bundle)));
+                    : new StoreSockets(
+                            bundle,
+                            new DatedTrust(
+                                    PemFile.parse(file, bundle).certificates(),
+                                    InstantSource.system()));
         } catch (GeneralSecurityException | IOException | UnusableCertificateException e) {
             String source = file == null ? "Java's trust store" : "AWS_CA_BUNDLE";
             throw new UnusableCertificateException(
                     "cannot use %s: %s".formatted(source, e.getMessage()), e);
+        }
+    }
+
+    /** When the first authority in {@code AWS_CA_BUNDLE} expires. Empty without a usable bundle. */
+    public static Optional<Expiry> expiry() {
+        Path file = StoreVariable.AWS_CA_BUNDLE.file().orElse(null);
+        try {
+            return file == null
+                    ? Optional.empty()
+                    : Expiry.firstOf(PemFile.parse(file, read(file)).certificates());
+        } catch (IOException | UnusableCertificateException reportedByEachRequest) {
+            return Optional.empty();
         }
     }
 
@@ -72,17 +92,9 @@ final class StoreSockets extends SSLSocketFactory {
         }
     }
 
-    private static KeyStore authorities(PemFile bundle)
-            throws GeneralSecurityException, IOException {
-        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-        store.load(null, null);
-        for (X509Certificate certificate : bundle.certificates()) {
-            store.setCertificateEntry(String.valueOf(store.size()), certificate);
-        }
-        return store;
-    }
-
-    private static Socket closable(Socket socket) throws IOException {
+    /** Prepares a socket whose handshake has not begun. */
+    private Socket prepared(Socket socket) throws IOException {
+        ClientContext.forgetSessions(sessions);
         socket.setSoLinger(true, LINGER_SECONDS);
         return socket;
     }
@@ -90,29 +102,29 @@ final class StoreSockets extends SSLSocketFactory {
     @Override
     public Socket createSocket(Socket plain, String host, int port, boolean autoClose)
             throws IOException {
-        return closable(sockets.createSocket(plain, host, port, autoClose));
+        return prepared(sockets.createSocket(plain, host, port, autoClose));
     }
 
     @Override
     public Socket createSocket(String host, int port) throws IOException {
-        return closable(sockets.createSocket(host, port));
+        return prepared(sockets.createSocket(host, port));
     }
 
     @Override
     public Socket createSocket(InetAddress host, int port) throws IOException {
-        return closable(sockets.createSocket(host, port));
+        return prepared(sockets.createSocket(host, port));
     }
 
     @Override
     public Socket createSocket(String host, int port, InetAddress local, int localPort)
             throws IOException {
-        return closable(sockets.createSocket(host, port, local, localPort));
+        return prepared(sockets.createSocket(host, port, local, localPort));
     }
 
     @Override
     public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort)
             throws IOException {
-        return closable(sockets.createSocket(host, port, local, localPort));
+        return prepared(sockets.createSocket(host, port, local, localPort));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.metastore.tests.tenant;
 
+import java.time.Instant;
+import java.util.Date;
 import io.metastore.tests.client.Tenants;
 import io.metastore.tls.Identity;
 import io.metastore.tls.KeyFiles;
@@ -63,7 +65,16 @@ final class Authority {
                         new Identity(keys.getPrivate(), List.of(signed)), Clock.systemUTC()));
     }
 
-    X509Certificate certificate() {
+    /** Its certificate in PEM format, signed again so that it ends this long from now. */
+String textEndingIn(Duration left) throws Exception {
+X509Certificate own = certificate();
+Instant end = Instant.now().plus(left);
+var draft = new JcaX509v3CertificateBuilder(own, BigInteger.TWO, Date.from(end.minus(VALIDITY)), Date.from(end), own.getSubjectX500Principal(), own.getPublicKey()).addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
+var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(issuer.identity().key());
+return PemFile.text(new JcaX509CertificateConverter().getCertificate(draft.build(signer)));
+}
+
+X509Certificate certificate() {
         return issuer.identity().certificate();
     }
 

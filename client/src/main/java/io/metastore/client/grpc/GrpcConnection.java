@@ -1,12 +1,12 @@
 package io.metastore.client.grpc;
 
 import io.grpc.CallOptions;
-import io.grpc.ChannelCredentials;
 import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
 import io.grpc.Metadata;
 import io.grpc.TlsChannelCredentials;
 import io.grpc.stub.ClientCalls;
@@ -67,9 +67,7 @@ public final class GrpcConnection implements Connection {
     public GrpcConnection(ConnectionOptions options) {
         timeout = options.timeout();
         ManagedChannel own =
-                Grpc.newChannelBuilder(
-                                EndpointResolverProvider.target(options.endpoints()),
-                                credentials(options))
+                channelTo(options)
                         .defaultLoadBalancingPolicy("round_robin")
                         .keepAliveTime(SILENCE_MAX.toSeconds(), TimeUnit.SECONDS)
                         .keepAliveTimeout(CHECK_MAX.toSeconds(), TimeUnit.SECONDS)
@@ -104,15 +102,15 @@ public final class GrpcConnection implements Connection {
         return calls.options().withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    private static ChannelCredentials credentials(ConnectionOptions options) {
+    private static ManagedChannelBuilder<?> channelTo(ConnectionOptions options) {
+        String target = EndpointResolverProvider.target(options.endpoints());
         if (!Endpoint.areSecure(options.endpoints())) {
-            return InsecureChannelCredentials.create();
+            return Grpc.newChannelBuilder(target, InsecureChannelCredentials.create());
         }
         TlsChannelCredentials.Builder credentials = TlsChannelCredentials.newBuilder();
         try {
             if (options.tls().isPresent()) {
                 ConnectionOptions.Tls tls = options.tls().get();
-                credentials.trustManager(PemInput.of(tls.trusted()));
                 if (tls.own().isPresent()) {
                     ConnectionOptions.KeyPair own = tls.own().get();
                     credentials.keyManager(PemInput.of(own.certificate()), PemInput.of(own.key()));
@@ -123,15 +121,13 @@ public final class GrpcConnection implements Connection {
                             .map(Endpoint::parse)
                             .filter(Endpoint::isUnusual)
                             .toList();
-            if (!unusual.isEmpty()) {
-                credentials.trustManager(
-                        UnusualNameTrust.of(
-                                options.tls().map(ConnectionOptions.Tls::trusted), unusual));
-            }
+            var trust =
+                    UnusualNameTrust.of(options.tls().map(ConnectionOptions.Tls::trusted), unusual);
+            return Grpc.newChannelBuilder(target, credentials.trustManager(trust).build())
+                    .addTransportFilter(trust.resumedSessions());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return credentials.build();
     }
 
     @Override

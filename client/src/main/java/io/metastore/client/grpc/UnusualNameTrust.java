@@ -1,14 +1,12 @@
 package io.metastore.client.grpc;
 
+import io.metastore.api.DatedTrust;
+import io.metastore.api.ResumedSessionCheck;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
@@ -16,20 +14,19 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
  * Verifies members whose names Java rejects whatever their certificate says, such as those with an
- * underscore. Java still verifies everything else. Any thread.
+ * underscore. {@link DatedTrust} verifies everything else. Any thread.
  */
 final class UnusualNameTrust extends X509ExtendedTrustManager {
     private static final int DNS_NAME = 2;
 
-    private final X509ExtendedTrustManager java;
+    private final DatedTrust java;
     private final List<Endpoint> unusual;
 
-    private UnusualNameTrust(X509ExtendedTrustManager java, List<Endpoint> unusual) {
+    private UnusualNameTrust(DatedTrust java, List<Endpoint> unusual) {
         this.java = java;
         this.unusual = List.copyOf(unusual);
     }
@@ -40,26 +37,18 @@ final class UnusualNameTrust extends X509ExtendedTrustManager {
     static UnusualNameTrust of(Optional<Path> authorities, List<Endpoint> unusual)
             throws IOException {
         try {
-            var factory =
-                    TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            factory.init(authorities.isPresent() ? store(authorities.get()) : null);
             return new UnusualNameTrust(
-                    (X509ExtendedTrustManager) factory.getTrustManagers()[0], unusual);
+                    authorities.isPresent()
+                            ? DatedTrust.of(PemInput.of(authorities.get()))
+                            : DatedTrust.ofSystem(),
+                    unusual);
         } catch (GeneralSecurityException e) {
             throw new IOException("the trusted certificates cannot be used: " + e.getMessage(), e);
         }
     }
 
-    private static KeyStore store(Path file) throws IOException, GeneralSecurityException {
-        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-        store.load(null, null);
-        try (InputStream in = PemInput.of(file)) {
-            for (Certificate each :
-                    CertificateFactory.getInstance("X.509").generateCertificates(in)) {
-                store.setCertificateEntry(Integer.toString(store.size()), each);
-            }
-        }
-        return store;
+    ResumedSessionCheck resumedSessions() {
+        return new ResumedSessionCheck(java::checkChain);
     }
 
     @Override

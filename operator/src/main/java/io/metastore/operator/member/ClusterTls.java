@@ -1,10 +1,13 @@
 package io.metastore.operator.member;
 
 import io.grpc.netty.GrpcSslContexts;
+import io.metastore.api.DatedTrust;
+import io.metastore.api.ResumedSessionCheck;
 import io.netty.handler.ssl.SslContext;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
 import javax.net.ssl.SSLException;
 
 /**
@@ -12,7 +15,7 @@ import javax.net.ssl.SSLException;
  *
  * @param host a name in the certificate of every member, because the operator connects to addresses
  */
-public record ClusterTls(SslContext context, String host) {
+public record ClusterTls(SslContext context, ResumedSessionCheck resumedSessions, String host) {
     /**
      * Creates a context from texts in PEM format.
      *
@@ -20,13 +23,15 @@ public record ClusterTls(SslContext context, String host) {
      */
     public static ClusterTls of(String authority, String certificate, String key, String host) {
         try {
+            DatedTrust trust = DatedTrust.of(stream(authority));
             return new ClusterTls(
                     GrpcSslContexts.forClient()
-                            .trustManager(stream(authority))
+                            .trustManager(trust)
                             .keyManager(stream(certificate), stream(key))
                             .build(),
+                    new ResumedSessionCheck(trust::checkChain),
                     host);
-        } catch (SSLException e) {
+        } catch (SSLException | CertificateException e) {
             throw new IllegalArgumentException("the certificates cannot be used", e);
         }
     }

@@ -244,7 +244,10 @@ public final class GrpcMemberCalls implements MemberCalls {
         ManagedChannel channel =
                 tls == null
                         ? builder.usePlaintext().build()
-                        : builder.sslContext(tls.context()).overrideAuthority(tls.host()).build();
+                        : builder.sslContext(tls.context())
+                                .addTransportFilter(tls.resumedSessions())
+                                .overrideAuthority(tls.host())
+                                .build();
         try {
             return call.apply(channel);
         } finally {

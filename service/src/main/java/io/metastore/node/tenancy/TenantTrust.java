@@ -9,6 +9,7 @@ import io.metastore.tenant.TenantAuthorities;
 import io.metastore.tenant.TenantChoice;
 import io.metastore.tls.AuthorityIndex;
 import io.metastore.tls.CertificateNames;
+import io.metastore.tls.Expiry;
 import io.metastore.tls.member.Certificates;
 import io.metastore.tls.member.TenantClients;
 import java.security.cert.X509Certificate;
@@ -172,6 +173,20 @@ public final class TenantTrust {
         return related
                 ? "is an authority of the cluster itself, or in a chain with one, so its clients could reach the members or \"default\"; give the tenant its own"
                 : "";
+    }
+
+    /** The first end among the authorities of each tenant that has any, by its name. */
+    Map<String, Expiry> expiries() {
+        Known now = known();
+        Map<String, Expiry> all = new HashMap<>();
+        for (TenantRecord tenant : now.register().all()) {
+            List<X509Certificate> authorities =
+                    tenant.getAuthoritiesList().stream()
+                            .map(authority -> now.certificates().get(authority.getCertificate()))
+                            .toList();
+            Expiry.firstOf(authorities).ifPresent(first -> all.put(tenant.getName(), first));
+        }
+        return all;
     }
 
     boolean hasExpired(X509Certificate authority) {

@@ -12,6 +12,7 @@ import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
@@ -39,11 +40,14 @@ record CertificateVersion(
      * @throws UnusableCertificateException naming the file that cannot be used
      */
     static CertificateVersion of(
-            TlsSettings settings, FileContents contents, Supplier<AuthorityIndex> ofTenants) {
+            TlsSettings settings,
+            FileContents contents,
+            Supplier<AuthorityIndex> ofTenants,
+            InstantSource clock) {
         Identity server = Identity.of(settings.server().orElseThrow(), contents);
         Identity client =
                 settings.client().map(files -> Identity.of(files, contents)).orElse(server);
-        PeerTrust trust = PeerTrust.of(settings.trust(), contents).alsoTrusting(ofTenants);
+        PeerTrust trust = PeerTrust.of(settings.trust(), contents, clock).alsoTrusting(ofTenants);
         try {
             return new CertificateVersion(
                     ServerContext.of(server, trust, settings),

@@ -1,17 +1,21 @@
 package io.metastore.tls.member;
 
+import io.metastore.api.DatedTrust;
 import io.metastore.jdk.Threads;
 import io.metastore.log.LogLine;
 import io.metastore.tls.AuthorityIndex;
+import io.metastore.tls.Expiry;
 import io.metastore.tls.FileContents;
 import io.metastore.tls.PeerTrust;
 import io.metastore.tls.UnusableCertificateException;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
+import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -42,11 +46,14 @@ public final class Certificates implements AutoCloseable {
     private volatile String problem = "";
     private volatile Supplier<TenantClients> tenants = () -> TenantClients.NONE;
 
-    /** The files that {@code current} was made from. Only for {@link #refresh}. */
-    private FileContents used;
+    /** The files that {@code current} was made from. Both change under the lock of this object. */
+    private volatile FileContents used;
 
     /** The files as they were the last time. Only for {@link #refresh}. */
     private FileContents latest;
+
+    /** The last warning about an authority. Only for {@link #refresh}. */
+    private String warned = "";
 
     Certificates(String use, TlsSettings settings, Clock clock) {
         this.use = use;
@@ -81,12 +88,15 @@ public final class Certificates implements AutoCloseable {
      */
     public static void check(TlsSettings settings) {
         CertificateVersion.of(
-                settings, FileContents.read(settings.files()), () -> AuthorityIndex.EMPTY);
+                settings,
+                FileContents.read(settings.files()),
+                () -> AuthorityIndex.EMPTY,
+                Clock.systemUTC());
     }
 
     /** A new engine for a connection that another program has opened. */
     public SSLEngine serverEngine() {
-        return current.server().newEngine(ByteBufAllocator.DEFAULT);
+        return forHandshake().server().newEngine(ByteBufAllocator.DEFAULT);
     }
 
     /**
@@ -105,7 +115,7 @@ public final class Certificates implements AutoCloseable {
      * is for this host.
      */
     public SSLEngine clientEngine(String host, int port) {
-        return current.client().newEngine(ByteBufAllocator.DEFAULT, host, port);
+        return forHandshake().client().newEngine(ByteBufAllocator.DEFAULT, host, port);
     }
 
     /**
@@ -117,14 +127,22 @@ public final class Certificates implements AutoCloseable {
     public SslContext serverContext(
             Function<String, Executor> handshakes, HandshakeObserver observer) {
         return new CurrentServerContext(
-                () -> current.server(),
+                () -> forHandshake().server(),
                 engine -> tenants.get().adjust(engine),
                 handshakes,
                 observer);
     }
 
+    /** The current version, made anew if one of its sessions could outlive a certificate. */
+    private synchronized CertificateVersion forHandshake() {
+        if (current.trust().hasOutdatedVerdicts()) {
+            current = versionOf(used);
+        }
+        return current;
+    }
+
     private CertificateVersion versionOf(FileContents files) {
-        return CertificateVersion.of(settings, files, () -> tenants.get().authorities());
+        return CertificateVersion.of(settings, files, () -> tenants.get().authorities(), clock);
     }
 
     /**
@@ -152,6 +170,15 @@ public final class Certificates implements AutoCloseable {
     /** How the certificates are now. */
     public CertificateState state() {
         return new CertificateState(current.expiry(), problem);
+    }
+
+    /**
+     * The first end among the authorities in the file. Empty if those of the system are trusted.
+     */
+    public Optional<Expiry> authorityExpiry() {
+        return settings.trust()
+                .authorities()
+                .flatMap(file -> Expiry.firstOf(trust().authorities()));
     }
 
     /** Looks for new files. Only one thread calls this. */
@@ -182,8 +209,10 @@ public final class Certificates implements AutoCloseable {
                     "%s is valid only from %s to %s"
                             .formatted(name(), next.start(), next.expiry()));
         }
-        current = next;
-        used = files;
+        synchronized (this) {
+            current = next;
+            used = files;
+        }
         LogLine.info("uses new certificates for " + use).detail("expiry", next.expiry()).to(LOG);
     }
 
@@ -193,10 +222,22 @@ public final class Certificates implements AutoCloseable {
         if (now.isEmpty() && current.expiry().isBefore(clock.instant())) {
             now = "%s expired on %s".formatted(name(), current.expiry());
         }
+        Optional<Path> file = settings.trust().authorities();
+        if (now.isEmpty()
+                && file.isPresent()
+                && DatedTrust.validAt(trust().authorities(), clock.instant()).isEmpty()) {
+            now = "no authority in %s is valid now".formatted(file.get());
+        }
         if (!now.equals(problem) && !now.isEmpty()) {
             LogLine.warn("certificates for %s: %s".formatted(use, now)).to(LOG);
         }
         problem = now;
+        String warning =
+                authorityExpiry().flatMap(first -> first.warning(clock.instant())).orElse("");
+        if (!warning.isEmpty() && !warning.equals(warned)) {
+            LogLine.warn("certificates for %s: %s".formatted(use, warning)).to(LOG);
+        }
+        warned = warning;
     }
 
     private String name() {

@@ -72,6 +72,12 @@ public final class Draft {
         return this;
     }
 
+    /** It begins two days earlier. */
+    Draft until(Instant end) {
+        expiry = end;
+        return this;
+    }
+
     public Identity bySelf() throws Exception {
         return new Identity(keys.getPrivate(), List.of(signed(subject, keys.getPrivate())));
     }

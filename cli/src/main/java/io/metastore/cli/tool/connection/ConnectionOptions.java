@@ -21,7 +21,9 @@ import java.net.URI;
 import java.net.UnixDomainSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -309,9 +311,17 @@ public final class ConnectionOptions {
                 .overrideAuthority(String.valueOf(socket.getFileName()));
     }
 
+    /**
+     * When the client's certificate expires, under the name {@code use}, and its first authority,
+     * with {@code -ca} appended. Empty until a connection has used TLS.
+     */
+    public Map<String, Instant> expiries(String use) {
+        return tls.expiries(use);
+    }
+
     private NettyChannelBuilder builder(Endpoint endpoint) {
         NettyChannelBuilder builder = to(endpoint);
-        return (endpoint.usesTls() ? builder.sslContext(tls.context()) : builder.usePlaintext())
+        return (endpoint.usesTls() ? tls.secure(builder) : builder.usePlaintext())
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) dialTimeout.toMillis())
                 .keepAliveTime(timeouts.duration("keepalive-time").toNanos(), TimeUnit.NANOSECONDS)
                 .keepAliveTimeout(

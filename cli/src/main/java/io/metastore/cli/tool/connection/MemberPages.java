@@ -2,6 +2,7 @@ package io.metastore.cli.tool.connection;
 
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.text.Reasons;
+import io.metastore.tls.ClientContext;
 import io.netty.handler.ssl.JdkSslContext;
 import java.io.IOException;
 import java.io.InputStream;
@@ -90,6 +91,7 @@ record MemberPages(TlsOptions tls, int timeoutMillis) {
         var connection = (HttpURLConnection) page.toURL().openConnection();
         if (connection instanceof HttpsURLConnection secure
                 && tls.context() instanceof JdkSslContext context) {
+            ClientContext.forgetSessions(context.sessionContext());
             secure.setSSLSocketFactory(context.context().getSocketFactory());
         }
         if (!authorization.isEmpty()) {

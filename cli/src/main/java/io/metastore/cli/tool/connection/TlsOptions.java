@@ -1,11 +1,14 @@
 package io.metastore.cli.tool.connection;
 
 import io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.NettyChannelBuilder;
+import io.metastore.api.ResumedSessionCheck;
 import io.metastore.cli.flags.GoBoolean;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.tls.AllowedNames;
 import io.metastore.tls.ClientContext;
+import io.metastore.tls.Expiry;
 import io.metastore.tls.KeyFiles;
 import io.metastore.tls.TrustSettings;
 import io.metastore.tls.UnusableCertificateException;
@@ -13,8 +16,12 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslProvider;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
@@ -28,6 +35,7 @@ final class TlsOptions {
     private final boolean anyServer;
     private final boolean plain;
     private @Nullable SslContext context;
+    private ClientContext.@Nullable Loaded loaded;
 
     /** When the files of the context were last changed. */
     private List<Long> changed = List.of();
@@ -71,14 +79,43 @@ final class TlsOptions {
                         .toList();
         if (context == null || !times.equals(changed)) {
             try {
-                var builder = ClientContext.builder(identity(), trust());
+                ClientContext.Loaded files = ClientContext.load(identity(), trust());
+                var builder = ClientContext.builder(files.identity(), files.trust());
                 context = GrpcSslContexts.configure(builder, SslProvider.JDK).build();
+                loaded = files;
                 changed = times;
             } catch (UnusableCertificateException | SSLException e) {
                 throw new ToolFailure(String.valueOf(e.getMessage()), e);
             }
         }
         return context;
+    }
+
+    /** Makes a channel use TLS. */
+    synchronized NettyChannelBuilder secure(NettyChannelBuilder channel) {
+        channel.sslContext(context());
+        return channel.addTransportFilter(
+                new ResumedSessionCheck(Objects.requireNonNull(loaded).trust()::checkServerChain));
+    }
+
+    /** See {@link ConnectionOptions#expiries}. */
+    synchronized Map<String, Instant> expiries(String use) {
+        if (loaded == null) {
+            return Map.of();
+        }
+        try {
+            context();
+        } catch (ToolFailure unusable) {
+            // The next connection reports it. The dates are those of the last files that could be
+            // used.
+        }
+        Map<String, Instant> dates = new TreeMap<>();
+        Optional.ofNullable(loaded.identity()).ifPresent(own -> dates.put(use, own.expiry()));
+        if (authorities != null && !anyServer) {
+            Expiry.firstOf(loaded.trust().authorities())
+                    .ifPresent(first -> dates.put(use + "-ca", first.date()));
+        }
+        return dates;
     }
 
     private Optional<KeyFiles> identity() {

@@ -6,6 +6,7 @@ import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.copy.AgentLog;
 import io.metastore.copy.ClusterClient;
 import io.metastore.copy.Health;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The options of the commands that keep running. */
@@ -50,7 +52,8 @@ public final class AgentOptions {
     }
 
     /** Null without {@code --listen-metrics-url}. */
-    public @Nullable StatusServer serve(Health status, AgentLog log) {
+    public @Nullable StatusServer serve(
+            Health status, Map<String, ConnectionOptions> connections, AgentLog log) {
         if (listen == null) {
             return null;
         }
@@ -64,7 +67,8 @@ public final class AgentOptions {
         try {
             var server =
                     new StatusServer(
-                            new InetSocketAddress(listen.getHost(), listen.getPort()), status);
+                            new InetSocketAddress(listen.getHost(), listen.getPort()),
+                            new CertificateHealth(status, connections));
             log.log("serving /metrics and /readyz on port " + server.port());
             return server;
         } catch (IOException e) {

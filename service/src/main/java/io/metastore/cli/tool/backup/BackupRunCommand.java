@@ -27,6 +27,7 @@ import io.metastore.copy.agent.Reporter;
 import io.metastore.copy.agent.TenantBackups;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -94,7 +95,8 @@ public final class BackupRunCommand {
             AgentLog log = AgentOptions.log(cluster, call.console());
             var status = new AgentStatus(cluster.platform(), log, settings);
             try (var tenants = new EachTenant(cluster, status, log, "metastore_backup_");
-                    StatusServer unused = running.serve(tenants, log)) {
+                    StatusServer unused =
+                            running.serve(tenants, Map.of("source", connection), log)) {
                 return options.use(
                         location,
                         (shelf, key) -> {

@@ -24,6 +24,7 @@ import io.metastore.text.ExplainedFailure;
 import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -90,7 +91,11 @@ Exits with 0 after a promotion, and with 3 if revisions are missing for good."""
                                     all ? backups : null);
                     var tenants =
                             new EachTenant(sites.source(), status, log, "metastore_follower_");
-                    StatusServer unusedServer = running.serve(tenants, log)) {
+                    StatusServer unusedServer =
+                            running.serve(
+                                    tenants,
+                                    Map.of("source", sites.from(), "target", sites.to()),
+                                    log)) {
                 if ((sites.from().tenant() + sites.to().tenant()).isEmpty()) {
                     tenants.start(standbys);
                 }
