@@ -1,5 +1,6 @@
 package io.metastore.app;
 
+import io.metastore.jdk.Background;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.config.UnixSocket;
 import io.metastore.app.reload.ReloadSignal;
@@ -99,7 +100,7 @@ public final class NodeApplication implements QuarkusApplication {
             }
             vertx.setPeriodic(
                     config.values().count("election-timeout"), tick -> calls.checkLeader());
-            node.ready().thenRun(this::announce);
+            node.ready().thenRun(Background.vital(this::announce));
             UnixSocket.ofServiceManager().map(ServiceManager::new).ifPresent(this::report);
             vertx.setTimer(StartMemory.DELAY_MILLIS, done -> releaseMemory());
             Quarkus.waitForExit();
@@ -117,14 +118,14 @@ public final class NodeApplication implements QuarkusApplication {
                                 manager.withoutLeader();
                             }
                         });
-        node.ready().thenRunAsync(manager::serving).thenRun(() -> vertx.cancelTimer(timer));
+        node.ready().thenRunAsync(Background.vital(manager::serving)).thenRun(() -> vertx.cancelTimer(timer));
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // it does not fail
     private void releaseMemory() {
         var heap = ManagementFactory.getMemoryMXBean();
         var memory = new StartMemory(() -> heap.getHeapMemoryUsage().getUsed(), System::gc);
-        vertx.executeBlocking(Executors.callable(memory::release), false);
+        vertx.executeBlocking(Executors.callable(Background.logged(memory::release)), false);
     }
 
     private void stop() {

@@ -1,5 +1,6 @@
 package io.metastore.app;
 
+import io.metastore.jdk.Background;
 import io.metastore.address.PeerAddress;
 import io.metastore.app.config.CurrentConfig;
 import io.metastore.app.config.NodeConfig;
@@ -80,7 +81,7 @@ final class NodeProducer {
                                 settings.values().count("max-waiting-searches"),
                                 meters,
                                 new LoggedEvents(config, auditLog, level)));
-        node.ready().thenRunAsync(forcedNewCluster(config)::done);
+        node.ready().thenRunAsync(Background.vital(forcedNewCluster(config)::done));
         meters.counter(
                 "metastore_audit_lines_dropped_total",
                 "Number of lines missing in the audit log because the disk was too slow or failed.",

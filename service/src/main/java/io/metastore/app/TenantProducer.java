@@ -1,5 +1,6 @@
 package io.metastore.app;
 
+import io.metastore.jdk.Background;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.tenants.TenantEdge;
 import io.metastore.app.tenants.TenantRouter;
@@ -28,7 +29,7 @@ final class TenantProducer {
         var trust = new TenantTrust(node, certificates.clients(), certificates.peers(), allowed);
         certificates.clients().ifPresent(own -> own.admit(trust::clients));
         Runnable warnAll = () -> trust.chains().forEach(warning -> warn(node, warning));
-        node.ready().thenRunAsync(warnAll, node.parts().environment().executors().workers());
+        node.ready().thenRunAsync(Background.logged(warnAll), node.parts().environment().executors().workers());
         new TenantExpiries(trust, node.parts().environment()).start();
         return trust;
     }

@@ -1,5 +1,6 @@
 package io.metastore.connection;
 
+import io.metastore.jdk.Background;
 import io.metastore.message.VertxInternals;
 import io.metastore.node.kv.MessageMemory;
 import io.netty.channel.Channel;
@@ -301,7 +302,7 @@ public final class ClientPipeline extends ChannelInboundHandlerAdapter {
         config.setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT), PROBES);
         account.open();
         long millis = clients.limits().startMillisMax();
-        deadline = context.executor().schedule(this::expire, millis, TimeUnit.MILLISECONDS);
+        deadline = context.executor().schedule(Background.logged(this::expire), millis, TimeUnit.MILLISECONDS);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.metastore.connection;
 
+import io.metastore.jdk.Background;
 import io.metastore.connection.ReadGate.Reason;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -172,7 +173,7 @@ final class Http2Guard extends ChannelDuplexHandler {
     }
 
     private static Future<?> after(ChannelHandlerContext context, long millis, Runnable step) {
-        return context.executor().schedule(step, millis, TimeUnit.MILLISECONDS);
+        return context.executor().schedule(Background.logged(step), millis, TimeUnit.MILLISECONDS);
     }
 
     /** Tells the client why, as etcd does when a client pings too often. */

@@ -1,5 +1,6 @@
 package io.metastore.connection;
 
+import io.metastore.jdk.Background;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -34,7 +35,7 @@ final class LateWindowProbe extends ChannelOutboundHandlerAdapter {
             if (missingBytes == 0 && !holds && ByteBufUtil.equals(bytes, ANSWER)) {
                 holds = true;
                 Runnable late = () -> answer(context, bytes, promise);
-                context.executor().schedule(late, DELAY_MILLIS, TimeUnit.MILLISECONDS);
+                context.executor().schedule(Background.logged(late), DELAY_MILLIS, TimeUnit.MILLISECONDS);
                 return;
             }
             if (missingBytes == 0) {

@@ -1,5 +1,7 @@
 package io.metastore.connection;
 
+import io.metastore.jdk.Background;
+import io.metastore.jdk.Background;
 import io.metastore.node.kv.MessageMemory;
 import io.metastore.turns.Budget;
 import io.netty.buffer.Unpooled;
@@ -160,7 +162,7 @@ public final class TenantConnections {
             goAway(context, http2, Integer.MAX_VALUE);
             Runnable second =
                     () -> goAway(context, http2, http2.connection().remote().lastStreamCreated());
-            var unused = channel.eventLoop().schedule(second, NOTICE_MILLIS, TimeUnit.MILLISECONDS);
+            var unused = channel.eventLoop().schedule(Background.logged(second), NOTICE_MILLIS, TimeUnit.MILLISECONDS);
         }
         dropAfter(channel, FINISHING_MILLIS);
     }
@@ -188,6 +190,6 @@ public final class TenantConnections {
 
     private static void dropAfter(Channel channel, long millis) {
         Runnable drop = () -> ClientPipeline.drop(channel);
-        var unused = channel.eventLoop().schedule(drop, millis, TimeUnit.MILLISECONDS);
+        var unused = channel.eventLoop().schedule(Background.logged(drop), millis, TimeUnit.MILLISECONDS);
     }
 }

@@ -1,5 +1,6 @@
 package io.metastore.node;
 
+import io.metastore.jdk.Background;
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.AlarmType;
@@ -162,7 +163,7 @@ public final class Node implements AutoCloseable {
                         .published()
                         .thenCompose(
                                 done -> services.upgrades().raiseNewCluster(environment.timer()))
-                        .thenRun(tenant.maintenance().revisionTimes()::sample);
+                        .thenRun(tenant.maintenance().revisionTimes()::sample).whenComplete(Background::reportError);
     }
 
     private void measure(Meters meters) {

@@ -1,5 +1,6 @@
 package io.metastore.node;
 
+import io.metastore.jdk.Background;
 import io.metastore.api.tenant.TenantLimits;
 import io.metastore.api.tenant.TenantPlace;
 import io.metastore.apply.Applier;
@@ -197,7 +198,7 @@ public final class Tenants {
                             .setExpectedGeneration(tenant.getGeneration());
             node.proposals()
                     .submitOwn(Command.newBuilder().setTenantChange(change), Runnable::run)
-                    .thenAccept(outcome -> discarded(tenant, (TenantOutcome) outcome));
+                    .thenAccept(outcome -> discarded(tenant, (TenantOutcome) outcome)).whenComplete(Background::reportError);
         }
     }
 

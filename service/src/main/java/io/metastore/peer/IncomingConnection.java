@@ -1,5 +1,6 @@
 package io.metastore.peer;
 
+import io.metastore.jdk.Background;
 import com.google.protobuf.Empty;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
@@ -50,11 +51,11 @@ final class IncomingConnection extends ChannelInboundHandlerAdapter {
         Future<?> watch =
                 channel.eventLoop()
                         .scheduleWithFixedDelay(
-                                () -> {
+                                Background.logged(() -> {
                                     if (silence.nanos(System.nanoTime()) >= nanosMax) {
                                         channel.close();
                                     }
-                                },
+                                }),
                                 millis,
                                 millis / SILENCES_MAX,
                                 TimeUnit.MILLISECONDS);

@@ -1,5 +1,6 @@
 package io.metastore.peer;
 
+import io.metastore.jdk.Background;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Struct;
 import com.google.rpc.Status;
@@ -53,11 +54,11 @@ final class IncomingHandshake extends ChannelInboundHandlerAdapter {
     public void handlerAdded(ChannelHandlerContext context) {
         context.executor()
                 .schedule(
-                        () -> {
+                        Background.logged(() -> {
                             if (!context.isRemoved()) {
                                 context.close();
                             }
-                        },
+                        }),
                         MILLIS_MAX,
                         TimeUnit.MILLISECONDS);
     }

@@ -1,5 +1,6 @@
 package io.metastore.peer;
 
+import io.metastore.jdk.Background;
 import io.netty.channel.EventLoop;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,7 +74,7 @@ final class PeerLink {
             startTicking();
             long delay = nextAttemptNanos - System.nanoTime();
             if (delay > 0) {
-                thread.schedule(this::dial, delay, TimeUnit.NANOSECONDS);
+                thread.schedule(Background.vital(this::dial), delay, TimeUnit.NANOSECONDS);
             } else {
                 dial();
             }
@@ -109,7 +110,7 @@ final class PeerLink {
     private void startTicking() {
         if (!ticking) {
             ticking = true;
-            thread.schedule(this::tick, TICK_MILLIS, TimeUnit.MILLISECONDS);
+            thread.schedule(Background.logged(this::tick), TICK_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 

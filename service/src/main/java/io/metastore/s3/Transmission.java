@@ -1,5 +1,6 @@
 package io.metastore.s3;
 
+import io.metastore.jdk.Background;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -72,7 +73,7 @@ final class Transmission implements ExecutableHttpRequest {
         sending = prepared;
         long period = stallMax.toNanos() / CHECKS_PER_LIMIT;
         Future<?> watch =
-                timer.scheduleWithFixedDelay(this::check, period, period, TimeUnit.NANOSECONDS);
+                timer.scheduleWithFixedDelay(Background.vital(this::check), period, period, TimeUnit.NANOSECONDS);
         try {
             return prepared.call();
         } catch (IOException | RuntimeException e) {

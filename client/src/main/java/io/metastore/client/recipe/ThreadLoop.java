@@ -32,7 +32,7 @@ public final class ThreadLoop implements Loop, AutoCloseable {
     private static void run(Runnable task) {
         try {
             task.run();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             System.getLogger("io.metastore.client")
                     .log(Level.ERROR, "a task of the client has failed", e);
         }

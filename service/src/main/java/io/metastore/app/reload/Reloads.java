@@ -1,5 +1,6 @@
 package io.metastore.app.reload;
 
+import io.metastore.jdk.Background;
 import io.metastore.api.admin.ChangedSetting;
 import io.metastore.api.admin.LogLevelRequest;
 import io.metastore.api.admin.LogLevelResponse;
@@ -86,7 +87,7 @@ public final class Reloads implements RunningSettings, AutoCloseable {
         if (file != null) {
             var watch = new FileWatch(file, () -> reloadOrLog(true));
             thread.scheduleWithFixedDelay(
-                    watch::tick, 0, FileWatch.TICK_MILLIS, TimeUnit.MILLISECONDS);
+                    Background.vital(watch::tick), 0, FileWatch.TICK_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -116,7 +117,7 @@ public final class Reloads implements RunningSettings, AutoCloseable {
     /** For a signal, whose sender finds the result in the log. */
     public void reloadUnasked() {
         if (!thread.isShutdown()) {
-            thread.execute(() -> reloadOrLog(false));
+            thread.execute(Background.vital(() -> reloadOrLog(false)));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.metastore.engine.rocksdb;
 
+import io.metastore.jdk.Background;
 import io.metastore.disk.DirectoryTree;
 import io.metastore.engine.CorruptSnapshotException;
 import io.metastore.engine.RowMetadata;
@@ -34,7 +35,7 @@ final class Databases {
                         FamilyOptions.smallBufferBytes(budget),
                         System::nanoTime,
                         CompletableFuture.delayedExecutor(
-                                WritePace.MERGE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run));
+                                WritePace.MERGE_MILLIS, TimeUnit.MILLISECONDS, task -> Background.vital(task).run()));
         this.metadata = metadata;
         this.generations = new Generations(directory);
     }

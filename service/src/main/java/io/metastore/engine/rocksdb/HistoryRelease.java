@@ -1,5 +1,6 @@
 package io.metastore.engine.rocksdb;
 
+import io.metastore.jdk.Background;
 import io.metastore.engine.EngineException;
 import io.metastore.jdk.Threads;
 import java.util.List;
@@ -29,7 +30,7 @@ final class HistoryRelease {
     synchronized void request(Database database) {
         if (!waiting && !stopped) {
             waiting = true;
-            last = last.thenRunAsync(() -> run(database), HistoryRelease::startThread);
+            last = last.thenRunAsync(Background.vital(() -> run(database)), HistoryRelease::startThread);
         }
     }
 

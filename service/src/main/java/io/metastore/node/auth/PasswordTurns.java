@@ -1,5 +1,6 @@
 package io.metastore.node.auth;
 
+import io.metastore.jdk.Background;
 import io.metastore.api.EtcdError;
 import io.metastore.log.LimitWarning;
 import io.metastore.turns.Turns;
@@ -99,7 +100,7 @@ final class PasswordTurns {
 
     private void start() {
         try {
-            thread.execute(this::next);
+            thread.execute(Background.vital(this::next));
         } catch (RejectedExecutionException e) {
             throw EtcdError.STOPPED.exception();
         }
@@ -133,7 +134,7 @@ final class PasswordTurns {
                 pauses.put(client, new Pause(nanoTime.getAsLong(), millis));
             }
         }
-        thread.execute(this::next);
+        thread.execute(Background.vital(this::next));
     }
 
     private long pauseNanos(String client, long now) {
@@ -158,7 +159,7 @@ final class PasswordTurns {
         resumption =
                 pauseNanos == Long.MAX_VALUE
                         ? null
-                        : thread.schedule(this::resume, pauseNanos, TimeUnit.NANOSECONDS);
+                        : thread.schedule(Background.vital(this::resume), pauseNanos, TimeUnit.NANOSECONDS);
     }
 
     private void resume() {

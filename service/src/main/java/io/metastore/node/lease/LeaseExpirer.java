@@ -1,5 +1,6 @@
 package io.metastore.node.lease;
 
+import io.metastore.jdk.Background;
 import io.metastore.command.Command;
 import io.metastore.command.LeaseClockTick;
 import io.metastore.command.LeaseExpiry;
@@ -100,6 +101,6 @@ public final class LeaseExpirer {
         inFlight.incrementAndGet();
         proposals
                 .submitOwn(command, timer)
-                .whenComplete((done, failure) -> inFlight.decrementAndGet());
+                .whenComplete((done, failure) -> inFlight.decrementAndGet()).whenComplete(Background::reportError);
     }
 }

@@ -1,5 +1,6 @@
 package io.metastore.node.maintenance;
 
+import io.metastore.jdk.Background;
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.CompactionRequest;
 import io.metastore.command.Command;
@@ -81,7 +82,7 @@ final class AutoCompaction {
         CompactionRequest request = CompactionRequest.newBuilder().setRevision(target).build();
         proposals
                 .submitOwn(Command.newBuilder().setCompaction(request), timer)
-                .whenComplete((done, failure) -> ended(target, failure));
+                .whenComplete((done, failure) -> ended(target, failure)).whenComplete(Background::reportError);
     }
 
     private void ended(long target, @Nullable Throwable failure) {

@@ -1,5 +1,6 @@
 package io.metastore.node.maintenance;
 
+import io.metastore.jdk.Background;
 import io.metastore.api.etcdserverpb.DefragmentRequest;
 import io.metastore.api.etcdserverpb.DefragmentResponse;
 import io.metastore.mvcc.MvccStore;
@@ -97,7 +98,7 @@ public final class Defragmentation {
             tookNanos.accept(nanoTime.getAsLong() - startNanos);
             ended();
             answer.complete(null);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {Background.reportError(e);
             ended();
             answer.completeExceptionally(e);
         }

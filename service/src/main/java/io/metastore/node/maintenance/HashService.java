@@ -1,5 +1,6 @@
 package io.metastore.node.maintenance;
 
+import io.metastore.jdk.Background;
 import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdException;
 import io.metastore.api.etcdserverpb.HashKVRequest;
@@ -152,6 +153,6 @@ public final class HashService {
                             return answer;
                         },
                         environment.executors().hashes())
-                .whenComplete((answer, failure) -> room.release());
+                .whenComplete((answer, failure) -> room.release()).whenComplete(Background::reportError);
     }
 }

@@ -1,5 +1,6 @@
 package io.metastore.node.maintenance;
 
+import io.metastore.jdk.Background;
 import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.log.LogLine;
 import io.metastore.node.admission.Alarms;
@@ -121,7 +122,7 @@ public final class Verification {
         return all;
     }
 
-    private static @Nullable Void unlessWrong(Throwable failure) {
+    private static @Nullable Void unlessWrong(Throwable failure) {Background.reportError(failure);
         if (Failures.cause(failure) instanceof InconsistentDataException wrong) {
             throw wrong;
         }
@@ -169,7 +170,7 @@ public final class Verification {
 
     private void run(Supplier<CompletionStage<Void>> check) {
         if (leadership.isSelf() && running.compareAndSet(false, true)) {
-            check.get().whenComplete((done, failure) -> running.set(false));
+            check.get().whenComplete((done, failure) -> running.set(false)).whenComplete(Background::reportError);
         }
     }
 }

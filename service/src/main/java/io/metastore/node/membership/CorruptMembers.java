@@ -1,5 +1,6 @@
 package io.metastore.node.membership;
 
+import io.metastore.jdk.Background;
 import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.node.replication.Leadership;
 import java.util.concurrent.CompletionStage;
@@ -56,6 +57,6 @@ final class CorruptMembers {
     /** If the step fails, a later tick repeats it. */
     private void await(CompletionStage<?> step) {
         busy.set(true);
-        step.whenComplete((done, failure) -> busy.set(false));
+        step.whenComplete((done, failure) -> busy.set(false)).whenComplete(Background::reportError);
     }
 }

@@ -1,5 +1,6 @@
 package io.metastore.node.membership;
 
+import io.metastore.jdk.Background;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.node.membership.ReconfigurationPlan.Step;
 import io.metastore.node.replication.Leadership;
@@ -65,7 +66,7 @@ public final class Reconfiguration {
         consensus
                 .configuration()
                 .thenCompose(configuration -> proceed(now, configuration))
-                .whenComplete((agree, failure) -> timer.execute(() -> ended(now, agree)));
+                .whenComplete((agree, failure) -> timer.execute(() -> ended(now, agree))).whenComplete(Background::reportError);
     }
 
     private void ended(Settled compared, @Nullable Boolean agree) {

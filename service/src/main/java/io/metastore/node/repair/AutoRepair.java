@@ -1,5 +1,6 @@
 package io.metastore.node.repair;
 
+import io.metastore.jdk.Background;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.command.Command;
 import io.metastore.command.LastReplacement;
@@ -144,7 +145,7 @@ public final class AutoRepair {
         return consensus
                 .readBarrier()
                 .thenComposeAsync(index -> decide(request), timer)
-                .whenComplete((response, failure) -> busy.set(false));
+                .whenComplete((response, failure) -> busy.set(false)).whenComplete(Background::reportError);
     }
 
     private CompletionStage<RepairResponse> decide(RepairRequest request) {

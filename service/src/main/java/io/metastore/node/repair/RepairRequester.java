@@ -1,5 +1,6 @@
 package io.metastore.node.repair;
 
+import io.metastore.jdk.Background;
 import io.metastore.node.membership.ClusterView;
 import io.metastore.node.membership.PeerRequestSender;
 import io.metastore.node.replication.Leadership;
@@ -47,6 +48,6 @@ final class RepairRequester {
                             if (failure == null && response.getVerdict() == Verdict.REFUSED) {
                                 refusals.refused(cluster.self(), response.getObstacle());
                             }
-                        });
+                        }).whenComplete(Background::reportError);
     }
 }

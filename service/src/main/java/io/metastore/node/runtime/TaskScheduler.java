@@ -2,6 +2,10 @@ package io.metastore.node.runtime;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jboss.logging.Logger;
+import io.metastore.api.EtcdException;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -13,13 +17,15 @@ import java.util.function.LongSupplier;
  * not begun are dropped when the node closes. Any thread.
  */
 public final class TaskScheduler implements Executor {
-    private final ScheduledExecutorService thread;
+    private static final Logger LOG = Logger.getLogger(TaskScheduler.class);
+
+private final ScheduledExecutorService thread;
     private final LongSupplier nanoTime;
     private final Consumer<Throwable> failed;
 
     /**
      * @param nanoTime the clock that delays are measured by
-     * @param failed called when a periodic task throws; the member should stop then
+     * @param failed called when a task throws; the member should stop then
      */
     TaskScheduler(
             ScheduledExecutorService thread, LongSupplier nanoTime, Consumer<Throwable> failed) {
@@ -30,12 +36,12 @@ public final class TaskScheduler implements Executor {
 
     @Override
     public void execute(Runnable task) {
-        thread.execute(task);
+        thread.execute(() -> runOnce(task));
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // nobody cancels it
     public void after(long millis, Runnable task) {
-        thread.schedule(task, millis, TimeUnit.MILLISECONDS);
+        thread.schedule(() -> runOnce(task), millis, TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -46,10 +52,17 @@ public final class TaskScheduler implements Executor {
         thread.scheduleWithFixedDelay(() -> runOrFail(task), millis, millis, TimeUnit.MILLISECONDS);
     }
 
-    private void runOrFail(Runnable task) {
+    private void runOnce(Runnable task) {
+try {task.run();} catch (RejectedExecutionException | CancellationException | EtcdException gone) {
+// The node is closing, or the client or the tenant for which the task was meant is gone.
+LOG.debug("a task was refused", gone);
+} catch (RuntimeException | Error e) {failed.accept(e);}
+}
+
+private void runOrFail(Runnable task) {
         try {
             task.run();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             failed.accept(e);
             throw e;
         }

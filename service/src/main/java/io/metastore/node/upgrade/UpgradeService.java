@@ -1,5 +1,6 @@
 package io.metastore.node.upgrade;
 
+import io.metastore.jdk.Background;
 import com.google.protobuf.Message;
 import io.metastore.api.EtcdVersion;
 import io.metastore.api.admin.FinishUpgradeRequest;
@@ -194,7 +195,7 @@ public final class UpgradeService {
                                         : CompletableFuture.completedFuture(null))
                 .exceptionally(
                         failure -> {
-                            timer.after(RETRY_MILLIS, () -> raiseNewCluster(timer));
+                            Background.reportError(failure);timer.after(RETRY_MILLIS, () -> raiseNewCluster(timer));
                             return null;
                         });
     }

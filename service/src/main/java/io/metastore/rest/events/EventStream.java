@@ -1,5 +1,6 @@
 package io.metastore.rest.events;
 
+import io.metastore.jdk.Background;
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.message.Drain;
@@ -70,7 +71,7 @@ final class EventStream implements WatchSink {
             timer =
                     exchange.eventLoop()
                             .scheduleAtFixedRate(
-                                    () -> tick(limits.quietPerProgress()),
+                                    Background.logged(() -> tick(limits.quietPerProgress())),
                                     limits.keepAliveMillis(),
                                     limits.keepAliveMillis(),
                                     TimeUnit.MILLISECONDS);

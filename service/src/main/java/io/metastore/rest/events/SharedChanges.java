@@ -1,5 +1,6 @@
 package io.metastore.rest.events;
 
+import io.metastore.jdk.Background;
 import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.api.mvccpb.Event;
 import io.metastore.rest.json.EntryJson;
@@ -89,7 +90,7 @@ final class SharedChanges {
 
     @SuppressWarnings("FutureReturnValueIgnored") // it cannot fail
     private void clearLater() {
-        eventLoop.schedule(this::clear, KEPT_MILLIS, TimeUnit.MILLISECONDS);
+        eventLoop.schedule(Background.logged(this::clear), KEPT_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void clear() {

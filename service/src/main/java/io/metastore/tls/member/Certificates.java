@@ -1,5 +1,6 @@
 package io.metastore.tls.member;
 
+import io.metastore.jdk.Background;
 import io.metastore.api.DatedTrust;
 import io.metastore.jdk.Threads;
 import io.metastore.log.LogLine;
@@ -74,10 +75,9 @@ public final class Certificates implements AutoCloseable {
      */
     public static Certificates open(String use, TlsSettings settings) {
         var certificates = new Certificates(use, settings, Clock.systemUTC());
-        // Never fails: refresh reports what it cannot use.
         var unused =
                 certificates.reader.scheduleWithFixedDelay(
-                        certificates::refresh, READ_SECONDS, READ_SECONDS, TimeUnit.SECONDS);
+                        Background.vital(certificates::refresh), READ_SECONDS, READ_SECONDS, TimeUnit.SECONDS);
         return certificates;
     }
 

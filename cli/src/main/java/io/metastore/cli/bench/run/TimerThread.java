@@ -1,5 +1,6 @@
 package io.metastore.cli.bench.run;
 
+import io.metastore.jdk.Background;
 import io.metastore.jdk.Threads;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -19,7 +20,7 @@ public final class TimerThread implements Timer, AutoCloseable {
     @Override
     public void at(long nanos, Runnable task) {
         try {
-            var unused = thread.schedule(task, nanos - nanoTime.getAsLong(), TimeUnit.NANOSECONDS);
+            var unused = thread.schedule(Background.vital(task), nanos - nanoTime.getAsLong(), TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException closed) {
             // The run is over, so the task is no longer needed.
             return;
