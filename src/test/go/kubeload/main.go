@@ -47,7 +47,7 @@ var (
 	lag        = flag.Bool("lag", false, "only watch the objects that another kubeload writes; latency is the age of each event")
 	repeat     = flag.String("repeat", "", "only send the same `put or range` again and again, as cheaply as possible")
 	versions   = flag.Int("versions", 0, "only write -objects, and then this many small versions of other keys")
-	resume     = flag.String("resume", "", "after -versions, only let -watchers clients resume on the `same, own or large` folder")
+	resume     = flag.String("resume", "", "after -versions, only let -watchers clients resume in this way: `same, own, large, ranges or connect`")
 
 	turns        = flag.Bool("turns", false, "write at -rate for -duration after each line of input, and print every latency")
 	apiServerURL = flag.String("apiserver", "", "take the turns at this `URL` of a real API server, with admin.crt in -certs")

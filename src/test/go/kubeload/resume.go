@@ -29,8 +29,9 @@ func writeVersions(ctx context.Context, c *clientv3.Client) {
 	writers.Wait()
 }
 
-// resumeWatchers does what the clients of a lost member do: each connects to another, and watches from the last
+// resumeWatchers does what the clients of a lost member do: each watches at another, from the last
 // revision that it has seen. Then their folders change. Latency is the time from the start until a client has that change.
+// A client of etcd is connected to all its endpoints, so that comes before the start, except with "connect". A line marks the start.
 func resumeWatchers(ctx context.Context, addresses []string) {
 	ctx, cancel := context.WithTimeout(ctx, *duration)
 	defer cancel()
@@ -43,14 +44,29 @@ func resumeWatchers(ctx context.Context, addresses []string) {
 	var all, prompt samples
 	var created, served sync.WaitGroup
 	var folders []string
+	clients := make([]func() *clientv3.Client, *watchers)
+	for number := range clients {
+		clients[number] = sync.OnceValue(func() *clientv3.Client { return connect([]string{addresses[number%len(addresses)]})[0] })
+		if *resume != "connect" {
+			must(clients[number]().Get(ctx, quietSince, clientv3.WithSerializable()))
+		}
+	}
+	time.Sleep(time.Second)
+	show(summary{}, "the watchers resume")
+	// Whoever reads that line takes the members' CPU time.
+	time.Sleep(100 * time.Millisecond)
 	begin := time.Now()
 	for number := range *watchers {
 		folder, from := resumePoint(number, oldest, newest)
 		folders = append(folders, folder)
 		created.Add(1)
 		served.Go(func() {
-			c := connect([]string{addresses[number%len(addresses)]})[0]
-			events := c.Watch(ctx, folder, clientv3.WithPrefix(), clientv3.WithRev(from))
+			first := folder
+			if *resume == "ranges" {
+				// No two are the same, and each begins before all objects.
+				first += fmt.Sprintf("!%d", number)
+			}
+			events := clients[number]().Watch(ctx, first, clientv3.WithRange(clientv3.GetPrefixRangeEnd(folder)), clientv3.WithRev(from))
 			created.Done()
 			awaitChangeAfter(events, newest)
 			all.add(time.Since(begin))
@@ -77,11 +93,11 @@ func resumeWatchers(ctx context.Context, addresses []string) {
 func resumePoint(number int, oldest, newest int64) (folder string, from int64) {
 	spread := oldest + (newest-oldest)/2*int64(number)/int64(*watchers)
 	switch *resume {
-	case "same":
+	case "same", "connect":
 		return "/quiet/all/", oldest
 	case "own":
 		return fmt.Sprintf("/quiet/%d/", number), spread
-	case "large":
+	case "large", "ranges":
 		return pods, spread
 	}
 	fatal(fmt.Errorf("-resume does not know %q", *resume))

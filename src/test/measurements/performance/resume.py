@@ -9,12 +9,14 @@ from report import Report, Row
 
 PARTS = {"same": "all watch one folder from one revision",
          "own": "each watches its own folder from its own revision",
-         "large": "all watch a folder of 20,000 keys, each from its own revision"}
+         "large": "all watch a folder of 20,000 keys, each from its own revision",
+         "ranges": "each watches another range with these 20,000 keys, from its own revision",
+         "connect": "like the first, but each client must connect first, as behind a balancer"}
 MORE: dict[str, str] = {}
 ROWS = [row for part in PARTS for row in [
-    Row(f"resume-{part}", f"Watchers resume, {part} folder: until the last has the next change, s", "≤ 1 ×", "≤ 1 ×"),
-    Row(f"resume-{part}-cpu", f"Watchers resume, {part} folder: CPU time of all members, s", "≤ 1 ×", "≤ 1 ×"),
-    Row(f"resume-{part}-prompt", f"Watchers resume, {part} folder: one beside them that has missed little, ms")]]
+    Row(f"resume-{part}", f"Watchers resume ({part}): until the last has the next change, s", "≤ 1 ×", "≤ 1 ×"),
+    Row(f"resume-{part}-cpu", f"Watchers resume ({part}): CPU time of all members, s", "≤ 1 ×", "≤ 1 ×"),
+    Row(f"resume-{part}-prompt", f"Watchers resume ({part}): one beside them that has missed little, ms")]]
 SECONDS_MAX = 300
 
 
@@ -37,8 +39,9 @@ def measure(setup: Setup, report: Report, products: Sequence[str], parts: set[st
 
 def resume(cluster: Cluster, part: str, scale: Scale) -> None:
     cluster.settle()
-    before = cluster.cpu_seconds()
     with kubeload(cluster, ["-resume", part, "-watchers", scale.watchers], SECONDS_MAX, cluster.endpoints()[:2]) as (line, _):
+        line()
+        before = cluster.cpu_seconds()
         result = line()
         used = cluster.cpu_seconds() - before
     cluster.add(f"resume-{part}", result["maxMillis"] / 1000)

@@ -1,9 +1,12 @@
 package io.metastore.watch;
 
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
 import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdException;
 import io.metastore.mvcc.HistoryFinder;
 import io.metastore.mvcc.HistorySpans;
+import io.metastore.mvcc.row.KeyRange;
 import io.metastore.watch.PageReads.Held;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>A range with few keys is looked up in the index of versions, whatever the length of the
- *       history.
+ *       history. Watchers of the same range share the lookup.
  *   <li>All other watchers take part in one {@link SharedScan}.
  * </ol>
  *
@@ -49,10 +52,17 @@ final class HistorySearch {
     /** Further watchers wait until there is room, because each takes memory in the scan. */
     private static final int OPEN_MAX = 16_384;
 
+    /** The rows of the largest lookup, in pages. Other reads wait for it. */
+    private static final int LOOKUP_PAGES_MAX = 32;
+
     private static final int LOOKUP_ROWS_MIN = 128;
     private static final Logger LOG = Logger.getLogger(HistorySearch.class);
 
     private record Request(Watcher watcher, long fromRevision, long toRevision, long number) {
+        KeyRange range() {
+            return watcher.spec().range();
+        }
+
         long lagRevisions() {
             return toRevision - fromRevision + 1;
         }
@@ -82,6 +92,7 @@ final class HistorySearch {
             new TreeSet<>(
                     Comparator.comparingLong(Request::lagRevisions)
                             .thenComparingLong(Request::number));
+    private final SetMultimap<KeyRange, Request> lookupsByRange = LinkedHashMultimap.create();
     private final SharedScan scan;
 
     /**
@@ -147,28 +158,13 @@ final class HistorySearch {
         long affordable = environment.memory().freeBytes() / 4 / HistorySpans.SPAN_BYTES / watchers;
         int spansMax = (int) Math.min(pageRevisions, Math.max(SPANS_MIN, affordable));
         for (int rows = 0; rows < stepRows && !lookups.isEmpty(); ) {
-            Request request = lookups.first();
-            lookups.remove(request);
-            int range = request.watcher().spec().range().hashCode();
-            if (largeRanges.contains(range)) {
-                scanFor(request);
-                rows++;
-                continue;
-            }
-            // Even if all lookups are in vain, they cost about as much as one scan.
-            int rowsMax =
-                    (int)
-                            Math.min(
-                                    stepRows,
-                                    Math.max(LOOKUP_ROWS_MIN, request.lagRevisions() / watchers));
-            Optional<HistorySpans> spans = lookUp(request, rowsMax, spansMax);
-            if (spans.isPresent()) {
-                found.put(request.watcher(), spans.get());
-            } else {
-                largeRanges.add(range);
-                scanFor(request);
-            }
-            rows += rowsMax;
+            Request first = lookups.first();
+            rows +=
+                    lookUp(
+                            first.range().isSingle()
+                                    ? List.of(first)
+                                    : List.copyOf(lookupsByRange.get(first.range())),
+                            spansMax);
         }
         scan.step(stepRows, spansMax);
         return found;
@@ -186,29 +182,61 @@ final class HistorySearch {
         removed.forEach(this::forget);
         for (Request request : added) {
             open.put(request.watcher(), request);
-            if (request.lagRevisions() > pageRevisions) {
+            if (request.lagRevisions() > pageRevisions
+                    && !request.watcher().needsScan()
+                    && !largeRanges.contains(request.range().hashCode())) {
                 lookups.add(request);
+                lookupsByRange.put(request.range(), request);
             } else {
                 scanFor(request);
             }
         }
     }
 
-    private Optional<HistorySpans> lookUp(Request request, int rowsMax, int spansMax) {
-        var lookup =
-                new HistoryFinder.Lookup(
-                        request.watcher().spec().range(),
-                        request.fromRevision(),
-                        request.toRevision(),
-                        rowsMax,
-                        spansMax);
+    /**
+     * Serves requests with the same range, or passes them to the scan. Returns the rows that it
+     * could read.
+     */
+    private int lookUp(List<Request> same, int spansMax) {
+        KeyRange range = same.get(0).range();
+        long from = same.stream().mapToLong(Request::fromRevision).min().orElseThrow();
+        long to = same.stream().mapToLong(Request::toRevision).max().orElseThrow();
+        // Even if all lookups are in vain, they cost less than the scan that they share.
+        long share = (to - from) / 4 * same.size() / open.size();
+        int rowsMax =
+                (int)
+                        Math.min(
+                                (long) LOOKUP_PAGES_MAX * pageRevisions,
+                                Math.max(LOOKUP_ROWS_MIN, share));
+        HistorySpans spans =
+                find(new HistoryFinder.Lookup(range, from, to, rowsMax, spansMax)).orElse(null);
+        for (Request request : same) {
+            endLookup(request);
+            if (spans != null && (range.isSingle() || spans.through() == to)) {
+                found.put(request.watcher(), spans);
+            } else {
+                largeRanges.add(range.hashCode());
+                request.watcher().markNeedsScan();
+                scanFor(request);
+            }
+        }
+        return rowsMax;
+    }
+
+    private void endLookup(Request request) {
+        lookups.remove(request);
+        lookupsByRange.remove(request.range(), request);
+    }
+
+    private Optional<HistorySpans> find(HistoryFinder.Lookup lookup) {
         try {
             return environment.history().lookUp(lookup);
         } catch (EtcdException e) {
             if (e.error() != EtcdError.COMPACTED) {
                 throw e;
             }
-            return Optional.of(request.everything());
+            // The scan tells apart those who have lost their history.
+            return Optional.empty();
         }
     }
 
@@ -251,7 +279,7 @@ final class HistorySearch {
     private void forget(Watcher watcher) {
         Request request = open.remove(watcher);
         if (request != null) {
-            lookups.remove(request);
+            endLookup(request);
             scan.remove(watcher);
         }
     }

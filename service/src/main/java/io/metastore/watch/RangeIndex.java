@@ -47,7 +47,7 @@ final class RangeIndex<T> {
      * index.
      */
     void forEachMatch(ByteString key, Consumer<? super T> consumer) {
-        Set<T> exact = singleKeys.get(key);
+        Set<T> exact = singleKeys.isEmpty() ? null : singleKeys.get(key);
         if (exact != null) {
             visits += exact.size();
             exact.forEach(consumer);

@@ -26,6 +26,11 @@ final class Watcher {
     /** Where its next events are in the history, if that is known. Guarded by the hub's lock. */
     private @Nullable HistorySpans spans;
 
+    /**
+     * Whether its range has proved too large for a lookup. Belongs to the {@link HistorySearch}.
+     */
+    private boolean needsScan;
+
     /** The delivery in the inbox that may still grow. Guarded by the hub's lock. */
     private @Nullable Delivery openDelivery;
 
@@ -77,6 +82,14 @@ final class Watcher {
 
     void setSpans(@Nullable HistorySpans spans) {
         this.spans = spans;
+    }
+
+    boolean needsScan() {
+        return needsScan;
+    }
+
+    void markNeedsScan() {
+        needsScan = true;
     }
 
     boolean synced() {

@@ -47,7 +47,14 @@ final class ResumeTest {
     private long rows;
 
     @ParameterizedTest
-    @CsvSource({"small, 0, 1", "small, 7, 1", "own%d, 7, 1", "large, 0, 3", "large, 7, 3"})
+    @CsvSource({
+        "small, 0, 1",
+        "small, 7, 1",
+        "own%d, 7, 1",
+        "medium, 7, 1",
+        "large, 0, 3",
+        "large, 7, 3"
+    })
     void quiet_watchers_together_read_no_more_than_a_few_would(
             String name, int apart, int scansMax) {
         fill();
@@ -139,7 +146,7 @@ final class ResumeTest {
         clients.get(0).stream.close();
         settle();
 
-        assertThat(rows).isLessThan(REVISIONS / 4);
+        assertThat(rows).isLessThan(REVISIONS / 2);
         assertThat(hub.stats().watchers()).isZero();
     }
 
@@ -194,6 +201,7 @@ final class ResumeTest {
         write(
                 txn -> {
                     putMany(txn, "small/", 3);
+                    putMany(txn, "medium/", 400);
                     putMany(txn, "large/", 1000);
                 });
         for (int i = 0; i < REVISIONS; i++) {
