@@ -85,7 +85,7 @@ final class Authorities {
             CertPathBuilder.getInstance("PKIX").build(search(chain, issuers, now));
         } catch (CertPathBuilderException noPath) {
             DatedTrust.blameDates(chain, trusted, now);
-// The search does not say that it has left out an expired certificate.
+            // The search does not say that it has left out an expired certificate.
             for (X509Certificate certificate : chain) {
                 certificate.checkValidity(Date.from(now));
             }

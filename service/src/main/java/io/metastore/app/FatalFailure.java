@@ -43,15 +43,18 @@ final class FatalFailure {
     }
 
     /**
- * After an Error, nobody knows which work has stopped for good. A stack overflow is the exception:
- * the input of one client may cause it, and must not stop one member after the other.
- */
-static void uncaught(Thread thread, Throwable failure) {
-LOG.error("unexpected failure in the thread " + thread.getName(), failure);
-if (failure instanceof Error && !(failure instanceof StackOverflowError)) {stop(failure, false);}
-}
+     * After an Error, nobody knows which work has stopped for good. A stack overflow is the
+     * exception: the input of one client may cause it, and must not stop one member after the
+     * other.
+     */
+    static void uncaught(Thread thread, Throwable failure) {
+        LOG.error("unexpected failure in the thread " + thread.getName(), failure);
+        if (failure instanceof Error && !(failure instanceof StackOverflowError)) {
+            stop(failure, false);
+        }
+    }
 
-/** Why the member has had to stop; null if it has not. */
+    /** Why the member has had to stop; null if it has not. */
     static @Nullable Throwable cause() {
         return CAUSE.get();
     }

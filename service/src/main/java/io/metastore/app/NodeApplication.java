@@ -1,6 +1,5 @@
 package io.metastore.app;
 
-import io.metastore.jdk.Background;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.config.UnixSocket;
 import io.metastore.app.reload.ReloadSignal;
@@ -12,6 +11,7 @@ import io.metastore.app.stop.StopDeadline;
 import io.metastore.app.stop.StopSignals;
 import io.metastore.connection.ConnectionExtension;
 import io.metastore.grpc.interceptor.CallRules;
+import io.metastore.jdk.Background;
 import io.metastore.log.LogLine;
 import io.metastore.log.LogOutputs;
 import io.metastore.node.Node;
@@ -118,7 +118,9 @@ public final class NodeApplication implements QuarkusApplication {
                                 manager.withoutLeader();
                             }
                         });
-        node.ready().thenRunAsync(Background.vital(manager::serving)).thenRun(() -> vertx.cancelTimer(timer));
+        node.ready()
+                .thenRunAsync(Background.vital(manager::serving))
+                .thenRun(() -> vertx.cancelTimer(timer));
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // it does not fail

@@ -1,6 +1,5 @@
 package io.metastore.app;
 
-import io.metastore.jdk.Background;
 import io.metastore.address.PeerAddress;
 import io.metastore.app.config.CurrentConfig;
 import io.metastore.app.config.NodeConfig;
@@ -17,6 +16,7 @@ import io.metastore.engine.StateStorage;
 import io.metastore.engine.memory.MemoryEngine;
 import io.metastore.engine.rocksdb.RocksDbEngine;
 import io.metastore.grpc.interceptor.CallRules;
+import io.metastore.jdk.Background;
 import io.metastore.level.Level;
 import io.metastore.log.AuditLog;
 import io.metastore.metrics.Meters;

@@ -47,7 +47,8 @@ public final class QuarkusNode {
         if (!signals && settings.files().configFile() != null && !ReloadSignal.reclaim()) {
             LOG.info("this process does not receive SIGHUP; use metastore settings reload");
         }
-        Thread.setDefaultUncaughtExceptionHandler(FatalFailure::uncaught);var exitCode = new AtomicInteger();
+        Thread.setDefaultUncaughtExceptionHandler(FatalFailure::uncaught);
+        var exitCode = new AtomicInteger();
         var startFailure = new AtomicReference<Throwable>();
         NodeApplication.run(
                 settings.node(),

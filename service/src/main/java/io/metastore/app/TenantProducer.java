@@ -1,6 +1,5 @@
 package io.metastore.app;
 
-import io.metastore.jdk.Background;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.tenants.TenantEdge;
 import io.metastore.app.tenants.TenantRouter;
@@ -9,6 +8,7 @@ import io.metastore.grpc.GrpcMethods;
 import io.metastore.grpc.interceptor.CallRules;
 import io.metastore.grpc.interceptor.CertificateUsers;
 import io.metastore.http.gateway.GatewayHandler;
+import io.metastore.jdk.Background;
 import io.metastore.log.LogLine;
 import io.metastore.node.Node;
 import io.metastore.node.tenancy.TenantExpiries;
@@ -29,7 +29,10 @@ final class TenantProducer {
         var trust = new TenantTrust(node, certificates.clients(), certificates.peers(), allowed);
         certificates.clients().ifPresent(own -> own.admit(trust::clients));
         Runnable warnAll = () -> trust.chains().forEach(warning -> warn(node, warning));
-        node.ready().thenRunAsync(Background.logged(warnAll), node.parts().environment().executors().workers());
+        node.ready()
+                .thenRunAsync(
+                        Background.logged(warnAll),
+                        node.parts().environment().executors().workers());
         new TenantExpiries(trust, node.parts().environment()).start();
         return trust;
     }

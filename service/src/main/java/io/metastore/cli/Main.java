@@ -28,7 +28,8 @@ public final class Main {
     /** Runs one command and ends the process with its exit code. */
     public static void main(String... arguments) {
         // A server that listens on Unix sockets reverts this.
-        System.setProperty("io.netty.transport.noNative", "true");Thread.setDefaultUncaughtExceptionHandler(new ExitOnError());
+        System.setProperty("io.netty.transport.noNative", "true");
+        Thread.setDefaultUncaughtExceptionHandler(new ExitOnError());
         try {
             System.exit(run(new ArrayList<>(List.of(arguments))));
         } catch (CommandFailure e) {

@@ -302,7 +302,9 @@ public final class ClientPipeline extends ChannelInboundHandlerAdapter {
         config.setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT), PROBES);
         account.open();
         long millis = clients.limits().startMillisMax();
-        deadline = context.executor().schedule(Background.logged(this::expire), millis, TimeUnit.MILLISECONDS);
+        deadline =
+                context.executor()
+                        .schedule(Background.logged(this::expire), millis, TimeUnit.MILLISECONDS);
     }
 
     @Override

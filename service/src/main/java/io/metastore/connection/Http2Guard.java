@@ -1,7 +1,7 @@
 package io.metastore.connection;
 
-import io.metastore.jdk.Background;
 import io.metastore.connection.ReadGate.Reason;
+import io.metastore.jdk.Background;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelDuplexHandler;

@@ -35,7 +35,8 @@ final class LateWindowProbe extends ChannelOutboundHandlerAdapter {
             if (missingBytes == 0 && !holds && ByteBufUtil.equals(bytes, ANSWER)) {
                 holds = true;
                 Runnable late = () -> answer(context, bytes, promise);
-                context.executor().schedule(Background.logged(late), DELAY_MILLIS, TimeUnit.MILLISECONDS);
+                context.executor()
+                        .schedule(Background.logged(late), DELAY_MILLIS, TimeUnit.MILLISECONDS);
                 return;
             }
             if (missingBytes == 0) {

@@ -1,7 +1,6 @@
 package io.metastore.connection;
 
 import io.metastore.jdk.Background;
-import io.metastore.jdk.Background;
 import io.metastore.node.kv.MessageMemory;
 import io.metastore.turns.Budget;
 import io.netty.buffer.Unpooled;
@@ -162,7 +161,12 @@ public final class TenantConnections {
             goAway(context, http2, Integer.MAX_VALUE);
             Runnable second =
                     () -> goAway(context, http2, http2.connection().remote().lastStreamCreated());
-            var unused = channel.eventLoop().schedule(Background.logged(second), NOTICE_MILLIS, TimeUnit.MILLISECONDS);
+            var unused =
+                    channel.eventLoop()
+                            .schedule(
+                                    Background.logged(second),
+                                    NOTICE_MILLIS,
+                                    TimeUnit.MILLISECONDS);
         }
         dropAfter(channel, FINISHING_MILLIS);
     }
@@ -190,6 +194,8 @@ public final class TenantConnections {
 
     private static void dropAfter(Channel channel, long millis) {
         Runnable drop = () -> ClientPipeline.drop(channel);
-        var unused = channel.eventLoop().schedule(Background.logged(drop), millis, TimeUnit.MILLISECONDS);
+        var unused =
+                channel.eventLoop()
+                        .schedule(Background.logged(drop), millis, TimeUnit.MILLISECONDS);
     }
 }

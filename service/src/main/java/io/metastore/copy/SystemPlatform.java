@@ -1,8 +1,8 @@
 package io.metastore.copy;
 
-import io.metastore.jdk.Background;
 import io.metastore.disk.PrivateFiles;
 import io.metastore.disk.SteadyOutput;
+import io.metastore.jdk.Background;
 import io.metastore.jdk.Threads;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -37,8 +37,10 @@ public final class SystemPlatform implements Platform {
                             try {
                                 result.complete(work.call());
                             } catch (Exception | Error e) {
-                                // Nobody reads the results of some threads, and others would only try again.
-Background.reportError(e);result.completeExceptionally(e);
+                                // Nobody reads the results of some threads, and others would only
+                                // try again.
+                                Background.reportError(e);
+                                result.completeExceptionally(e);
                             }
                         });
         var unused =

@@ -1,11 +1,11 @@
 package io.metastore.node;
 
-import io.metastore.jdk.Background;
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.engine.StateStorage;
+import io.metastore.jdk.Background;
 import io.metastore.level.Level;
 import io.metastore.member.Identity;
 import io.metastore.metrics.Meters;
@@ -163,7 +163,8 @@ public final class Node implements AutoCloseable {
                         .published()
                         .thenCompose(
                                 done -> services.upgrades().raiseNewCluster(environment.timer()))
-                        .thenRun(tenant.maintenance().revisionTimes()::sample).whenComplete(Background::reportError);
+                        .thenRun(tenant.maintenance().revisionTimes()::sample)
+                        .whenComplete(Background::reportError);
     }
 
     private void measure(Meters meters) {

@@ -1,6 +1,5 @@
 package io.metastore.node;
 
-import io.metastore.jdk.Background;
 import io.metastore.api.tenant.TenantLimits;
 import io.metastore.api.tenant.TenantPlace;
 import io.metastore.apply.Applier;
@@ -10,6 +9,7 @@ import io.metastore.command.TenantChange;
 import io.metastore.command.TenantOutcome;
 import io.metastore.command.TenantRecord;
 import io.metastore.engine.TenantUsage;
+import io.metastore.jdk.Background;
 import io.metastore.log.LogLine;
 import io.metastore.metrics.Meters;
 import io.metastore.node.maintenance.BackupService;
@@ -198,7 +198,8 @@ public final class Tenants {
                             .setExpectedGeneration(tenant.getGeneration());
             node.proposals()
                     .submitOwn(Command.newBuilder().setTenantChange(change), Runnable::run)
-                    .thenAccept(outcome -> discarded(tenant, (TenantOutcome) outcome)).whenComplete(Background::reportError);
+                    .thenAccept(outcome -> discarded(tenant, (TenantOutcome) outcome))
+                    .whenComplete(Background::reportError);
         }
     }
 

@@ -1,10 +1,10 @@
 package io.metastore.peer;
 
-import io.metastore.jdk.Background;
 import com.google.protobuf.Empty;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.rpc.Status;
+import io.metastore.jdk.Background;
 import io.metastore.log.Redaction;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -51,11 +51,12 @@ final class IncomingConnection extends ChannelInboundHandlerAdapter {
         Future<?> watch =
                 channel.eventLoop()
                         .scheduleWithFixedDelay(
-                                Background.logged(() -> {
-                                    if (silence.nanos(System.nanoTime()) >= nanosMax) {
-                                        channel.close();
-                                    }
-                                }),
+                                Background.logged(
+                                        () -> {
+                                            if (silence.nanos(System.nanoTime()) >= nanosMax) {
+                                                channel.close();
+                                            }
+                                        }),
                                 millis,
                                 millis / SILENCES_MAX,
                                 TimeUnit.MILLISECONDS);

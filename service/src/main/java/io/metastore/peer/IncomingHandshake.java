@@ -1,9 +1,9 @@
 package io.metastore.peer;
 
-import io.metastore.jdk.Background;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Struct;
 import com.google.rpc.Status;
+import io.metastore.jdk.Background;
 import io.metastore.log.Redaction;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -54,11 +54,12 @@ final class IncomingHandshake extends ChannelInboundHandlerAdapter {
     public void handlerAdded(ChannelHandlerContext context) {
         context.executor()
                 .schedule(
-                        Background.logged(() -> {
-                            if (!context.isRemoved()) {
-                                context.close();
-                            }
-                        }),
+                        Background.logged(
+                                () -> {
+                                    if (!context.isRemoved()) {
+                                        context.close();
+                                    }
+                                }),
                         MILLIS_MAX,
                         TimeUnit.MILLISECONDS);
     }

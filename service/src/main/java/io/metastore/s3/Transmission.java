@@ -73,7 +73,8 @@ final class Transmission implements ExecutableHttpRequest {
         sending = prepared;
         long period = stallMax.toNanos() / CHECKS_PER_LIMIT;
         Future<?> watch =
-                timer.scheduleWithFixedDelay(Background.vital(this::check), period, period, TimeUnit.NANOSECONDS);
+                timer.scheduleWithFixedDelay(
+                        Background.vital(this::check), period, period, TimeUnit.NANOSECONDS);
         try {
             return prepared.call();
         } catch (IOException | RuntimeException e) {

@@ -1,7 +1,5 @@
 package io.metastore.tests.tenant;
 
-import java.time.Instant;
-import java.util.Date;
 import io.metastore.tests.client.Tenants;
 import io.metastore.tls.Identity;
 import io.metastore.tls.KeyFiles;
@@ -17,6 +15,8 @@ import java.security.KeyPairGenerator;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Date;
 import java.util.List;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.x509.BasicConstraints;
@@ -66,15 +66,23 @@ final class Authority {
     }
 
     /** Its certificate in PEM format, signed again so that it ends this long from now. */
-String textEndingIn(Duration left) throws Exception {
-X509Certificate own = certificate();
-Instant end = Instant.now().plus(left);
-var draft = new JcaX509v3CertificateBuilder(own, BigInteger.TWO, Date.from(end.minus(VALIDITY)), Date.from(end), own.getSubjectX500Principal(), own.getPublicKey()).addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
-var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(issuer.identity().key());
-return PemFile.text(new JcaX509CertificateConverter().getCertificate(draft.build(signer)));
-}
+    String textEndingIn(Duration left) throws Exception {
+        X509Certificate own = certificate();
+        Instant end = Instant.now().plus(left);
+        var draft =
+                new JcaX509v3CertificateBuilder(
+                                own,
+                                BigInteger.TWO,
+                                Date.from(end.minus(VALIDITY)),
+                                Date.from(end),
+                                own.getSubjectX500Principal(),
+                                own.getPublicKey())
+                        .addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
+        var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(issuer.identity().key());
+        return PemFile.text(new JcaX509CertificateConverter().getCertificate(draft.build(signer)));
+    }
 
-X509Certificate certificate() {
+    X509Certificate certificate() {
         return issuer.identity().certificate();
     }
 

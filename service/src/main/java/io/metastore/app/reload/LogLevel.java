@@ -1,7 +1,7 @@
 package io.metastore.app.reload;
 
-import io.metastore.jdk.Background;
 import io.metastore.api.admin.LogLevelResponse;
+import io.metastore.jdk.Background;
 import io.metastore.log.LogLine;
 import io.metastore.node.runtime.RejectedException;
 import io.metastore.settings.SettingsTable;
@@ -77,7 +77,11 @@ public final class LogLevel {
         String text = "the log level is %s for %s".formatted(wanted, GoDuration.text(duration));
         use(wanted, LogLine.info(text).event("log-level"));
         long change = changes;
-        end = timer.schedule(Background.vital(() -> restore(change)), duration.toMillis(), TimeUnit.MILLISECONDS);
+        end =
+                timer.schedule(
+                        Background.vital(() -> restore(change)),
+                        duration.toMillis(),
+                        TimeUnit.MILLISECONDS);
     }
 
     private static void check(String wanted, Duration duration) {

@@ -1,6 +1,5 @@
 package io.metastore.app.reload;
 
-import io.metastore.jdk.Background;
 import io.metastore.api.admin.ChangedSetting;
 import io.metastore.api.admin.LogLevelRequest;
 import io.metastore.api.admin.LogLevelResponse;
@@ -8,6 +7,7 @@ import io.metastore.api.admin.ReloadSettingsResponse;
 import io.metastore.app.config.CurrentConfig;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.config.NodeConfigMapping;
+import io.metastore.jdk.Background;
 import io.metastore.log.LogLine;
 import io.metastore.metrics.Meters;
 import io.metastore.node.runtime.RejectedException;

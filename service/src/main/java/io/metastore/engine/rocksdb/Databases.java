@@ -1,10 +1,10 @@
 package io.metastore.engine.rocksdb;
 
-import io.metastore.jdk.Background;
 import io.metastore.disk.DirectoryTree;
 import io.metastore.engine.CorruptSnapshotException;
 import io.metastore.engine.RowMetadata;
 import io.metastore.engine.SnapshotSource;
+import io.metastore.jdk.Background;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +35,9 @@ final class Databases {
                         FamilyOptions.smallBufferBytes(budget),
                         System::nanoTime,
                         CompletableFuture.delayedExecutor(
-                                WritePace.MERGE_MILLIS, TimeUnit.MILLISECONDS, task -> Background.vital(task).run()));
+                                WritePace.MERGE_MILLIS,
+                                TimeUnit.MILLISECONDS,
+                                task -> Background.vital(task).run()));
         this.metadata = metadata;
         this.generations = new Generations(directory);
     }

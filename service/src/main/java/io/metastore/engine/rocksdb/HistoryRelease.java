@@ -1,7 +1,7 @@
 package io.metastore.engine.rocksdb;
 
-import io.metastore.jdk.Background;
 import io.metastore.engine.EngineException;
+import io.metastore.jdk.Background;
 import io.metastore.jdk.Threads;
 import java.util.List;
 import java.util.Set;
@@ -30,7 +30,9 @@ final class HistoryRelease {
     synchronized void request(Database database) {
         if (!waiting && !stopped) {
             waiting = true;
-            last = last.thenRunAsync(Background.vital(() -> run(database)), HistoryRelease::startThread);
+            last =
+                    last.thenRunAsync(
+                            Background.vital(() -> run(database)), HistoryRelease::startThread);
         }
     }
 

@@ -1,8 +1,8 @@
 package io.metastore.node.auth;
 
-import io.metastore.jdk.Background;
 import io.metastore.api.EtcdError;
 import io.metastore.log.LimitWarning;
+import io.metastore.jdk.Background;
 import io.metastore.turns.Turns;
 import java.util.HashMap;
 import java.util.Map;
@@ -159,7 +159,8 @@ final class PasswordTurns {
         resumption =
                 pauseNanos == Long.MAX_VALUE
                         ? null
-                        : thread.schedule(Background.vital(this::resume), pauseNanos, TimeUnit.NANOSECONDS);
+                        : thread.schedule(
+                                Background.vital(this::resume), pauseNanos, TimeUnit.NANOSECONDS);
     }
 
     private void resume() {

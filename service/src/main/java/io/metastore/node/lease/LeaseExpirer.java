@@ -1,9 +1,9 @@
 package io.metastore.node.lease;
 
-import io.metastore.jdk.Background;
 import io.metastore.command.Command;
 import io.metastore.command.LeaseClockTick;
 import io.metastore.command.LeaseExpiry;
+import io.metastore.jdk.Background;
 import io.metastore.lease.LeaseStore;
 import io.metastore.node.replication.LeaseClock;
 import io.metastore.node.replication.Proposer;
@@ -101,6 +101,7 @@ public final class LeaseExpirer {
         inFlight.incrementAndGet();
         proposals
                 .submitOwn(command, timer)
-                .whenComplete((done, failure) -> inFlight.decrementAndGet()).whenComplete(Background::reportError);
+                .whenComplete((done, failure) -> inFlight.decrementAndGet())
+                .whenComplete(Background::reportError);
     }
 }

@@ -1,9 +1,9 @@
 package io.metastore.node.maintenance;
 
-import io.metastore.jdk.Background;
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.CompactionRequest;
 import io.metastore.command.Command;
+import io.metastore.jdk.Background;
 import io.metastore.node.replication.Proposer;
 import io.metastore.node.runtime.Failures;
 import io.metastore.node.runtime.TaskScheduler;
@@ -82,7 +82,8 @@ final class AutoCompaction {
         CompactionRequest request = CompactionRequest.newBuilder().setRevision(target).build();
         proposals
                 .submitOwn(Command.newBuilder().setCompaction(request), timer)
-                .whenComplete((done, failure) -> ended(target, failure)).whenComplete(Background::reportError);
+                .whenComplete((done, failure) -> ended(target, failure))
+                .whenComplete(Background::reportError);
     }
 
     private void ended(long target, @Nullable Throwable failure) {

@@ -1,6 +1,5 @@
 package io.metastore.node.maintenance;
 
-import io.metastore.jdk.Background;
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.SnapshotRequest;
 import io.metastore.api.etcdserverpb.SnapshotResponse;
@@ -94,7 +93,9 @@ public final class BackupStream implements AutoCloseable {
             failure = new UncheckedIOException("backup failed", e);
         } catch (RuntimeException e) {
             failure = e;
-        } catch (Error e) {failure = new IllegalStateException("backup failed", e);}
+        } catch (Error e) {
+            failure = new IllegalStateException("backup failed", e);
+        }
         tell();
         return written;
     }

@@ -1,8 +1,8 @@
 package io.metastore.node.maintenance;
 
-import io.metastore.jdk.Background;
 import io.metastore.api.etcdserverpb.DefragmentRequest;
 import io.metastore.api.etcdserverpb.DefragmentResponse;
+import io.metastore.jdk.Background;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.node.access.Caller;
 import java.util.concurrent.CompletableFuture;
@@ -98,7 +98,8 @@ public final class Defragmentation {
             tookNanos.accept(nanoTime.getAsLong() - startNanos);
             ended();
             answer.complete(null);
-        } catch (RuntimeException | Error e) {Background.reportError(e);
+        } catch (RuntimeException | Error e) {
+            Background.reportError(e);
             ended();
             answer.completeExceptionally(e);
         }

@@ -1,12 +1,12 @@
 package io.metastore.node.maintenance;
 
-import io.metastore.jdk.Background;
 import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdException;
 import io.metastore.api.etcdserverpb.HashKVRequest;
 import io.metastore.api.etcdserverpb.HashKVResponse;
 import io.metastore.api.etcdserverpb.HashRequest;
 import io.metastore.api.etcdserverpb.HashResponse;
+import io.metastore.jdk.Background;
 import io.metastore.metrics.Buckets;
 import io.metastore.mvcc.hash.HashAnswer;
 import io.metastore.mvcc.hash.StoreHash;
@@ -153,6 +153,7 @@ public final class HashService {
                             return answer;
                         },
                         environment.executors().hashes())
-                .whenComplete((answer, failure) -> room.release()).whenComplete(Background::reportError);
+                .whenComplete((answer, failure) -> room.release())
+                .whenComplete(Background::reportError);
     }
 }

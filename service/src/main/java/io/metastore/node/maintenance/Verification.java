@@ -1,7 +1,7 @@
 package io.metastore.node.maintenance;
 
-import io.metastore.jdk.Background;
 import io.metastore.api.etcdserverpb.AlarmType;
+import io.metastore.jdk.Background;
 import io.metastore.log.LogLine;
 import io.metastore.node.admission.Alarms;
 import io.metastore.node.replication.Leadership;
@@ -122,7 +122,8 @@ public final class Verification {
         return all;
     }
 
-    private static @Nullable Void unlessWrong(Throwable failure) {Background.reportError(failure);
+    private static @Nullable Void unlessWrong(Throwable failure) {
+        Background.reportError(failure);
         if (Failures.cause(failure) instanceof InconsistentDataException wrong) {
             throw wrong;
         }
@@ -170,7 +171,9 @@ public final class Verification {
 
     private void run(Supplier<CompletionStage<Void>> check) {
         if (leadership.isSelf() && running.compareAndSet(false, true)) {
-            check.get().whenComplete((done, failure) -> running.set(false)).whenComplete(Background::reportError);
+            check.get()
+                    .whenComplete((done, failure) -> running.set(false))
+                    .whenComplete(Background::reportError);
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.metastore.node.membership;
 
-import io.metastore.jdk.Background;
 import io.metastore.api.etcdserverpb.AlarmType;
+import io.metastore.jdk.Background;
 import io.metastore.node.replication.Leadership;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;

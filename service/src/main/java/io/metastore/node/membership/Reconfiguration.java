@@ -1,7 +1,7 @@
 package io.metastore.node.membership;
 
-import io.metastore.jdk.Background;
 import io.metastore.api.etcdserverpb.Member;
+import io.metastore.jdk.Background;
 import io.metastore.node.membership.ReconfigurationPlan.Step;
 import io.metastore.node.replication.Leadership;
 import io.metastore.node.runtime.TaskScheduler;
@@ -66,7 +66,8 @@ public final class Reconfiguration {
         consensus
                 .configuration()
                 .thenCompose(configuration -> proceed(now, configuration))
-                .whenComplete((agree, failure) -> timer.execute(() -> ended(now, agree))).whenComplete(Background::reportError);
+                .whenComplete((agree, failure) -> timer.execute(() -> ended(now, agree)))
+                .whenComplete(Background::reportError);
     }
 
     private void ended(Settled compared, @Nullable Boolean agree) {

@@ -1,10 +1,10 @@
 package io.metastore.node.repair;
 
-import io.metastore.jdk.Background;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.command.Command;
 import io.metastore.command.LastReplacement;
 import io.metastore.command.MemberReplacement;
+import io.metastore.jdk.Background;
 import io.metastore.log.LogLine;
 import io.metastore.metrics.Meters;
 import io.metastore.node.membership.ClusterView;
@@ -145,7 +145,8 @@ public final class AutoRepair {
         return consensus
                 .readBarrier()
                 .thenComposeAsync(index -> decide(request), timer)
-                .whenComplete((response, failure) -> busy.set(false)).whenComplete(Background::reportError);
+                .whenComplete((response, failure) -> busy.set(false))
+                .whenComplete(Background::reportError);
     }
 
     private CompletionStage<RepairResponse> decide(RepairRequest request) {

@@ -48,6 +48,7 @@ final class RepairRequester {
                             if (failure == null && response.getVerdict() == Verdict.REFUSED) {
                                 refusals.refused(cluster.self(), response.getObstacle());
                             }
-                        }).whenComplete(Background::reportError);
+                        })
+                .whenComplete(Background::reportError);
     }
 }

@@ -4,13 +4,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jboss.logging.Logger;
 import io.metastore.api.EtcdException;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jboss.logging.Logger;
 
 /**
  * Runs tasks on one of the node's threads: at once, after a delay or periodically. Tasks that have
@@ -19,7 +20,7 @@ import java.util.function.LongSupplier;
 public final class TaskScheduler implements Executor {
     private static final Logger LOG = Logger.getLogger(TaskScheduler.class);
 
-private final ScheduledExecutorService thread;
+    private final ScheduledExecutorService thread;
     private final LongSupplier nanoTime;
     private final Consumer<Throwable> failed;
 
@@ -53,13 +54,18 @@ private final ScheduledExecutorService thread;
     }
 
     private void runOnce(Runnable task) {
-try {task.run();} catch (RejectedExecutionException | CancellationException | EtcdException gone) {
-// The node is closing, or the client or the tenant for which the task was meant is gone.
-LOG.debug("a task was refused", gone);
-} catch (RuntimeException | Error e) {failed.accept(e);}
-}
+        try {
+            task.run();
+        } catch (RejectedExecutionException | CancellationException | EtcdException gone) {
+            // The node is closing, or the client or the tenant for which the task was meant is
+            // gone.
+            LOG.debug("a task was refused", gone);
+        } catch (RuntimeException | Error e) {
+            failed.accept(e);
+        }
+    }
 
-private void runOrFail(Runnable task) {
+    private void runOrFail(Runnable task) {
         try {
             task.run();
         } catch (RuntimeException | Error e) {

@@ -1,6 +1,5 @@
 package io.metastore.node.upgrade;
 
-import io.metastore.jdk.Background;
 import com.google.protobuf.Message;
 import io.metastore.api.EtcdVersion;
 import io.metastore.api.admin.FinishUpgradeRequest;
@@ -13,6 +12,7 @@ import io.metastore.api.admin.VersionResponse;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.command.Command;
 import io.metastore.command.LevelRaise;
+import io.metastore.jdk.Background;
 import io.metastore.level.Level;
 import io.metastore.level.LevelStore;
 import io.metastore.level.ThisProgram;
@@ -195,7 +195,8 @@ public final class UpgradeService {
                                         : CompletableFuture.completedFuture(null))
                 .exceptionally(
                         failure -> {
-                            Background.reportError(failure);timer.after(RETRY_MILLIS, () -> raiseNewCluster(timer));
+                            Background.reportError(failure);
+                            timer.after(RETRY_MILLIS, () -> raiseNewCluster(timer));
                             return null;
                         });
     }

@@ -1,8 +1,8 @@
 package io.metastore.rest.events;
 
-import io.metastore.jdk.Background;
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.WatchResponse;
+import io.metastore.jdk.Background;
 import io.metastore.message.Drain;
 import io.metastore.node.access.WatchAccess;
 import io.metastore.rest.exchange.EventSourceRetry;

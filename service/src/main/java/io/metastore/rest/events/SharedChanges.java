@@ -1,8 +1,8 @@
 package io.metastore.rest.events;
 
-import io.metastore.jdk.Background;
 import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.api.mvccpb.Event;
+import io.metastore.jdk.Background;
 import io.metastore.rest.json.EntryJson;
 import java.util.ArrayList;
 import java.util.Iterator;

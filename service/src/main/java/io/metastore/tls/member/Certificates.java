@@ -1,7 +1,7 @@
 package io.metastore.tls.member;
 
-import io.metastore.jdk.Background;
 import io.metastore.api.DatedTrust;
+import io.metastore.jdk.Background;
 import io.metastore.jdk.Threads;
 import io.metastore.log.LogLine;
 import io.metastore.tls.AuthorityIndex;
@@ -77,7 +77,10 @@ public final class Certificates implements AutoCloseable {
         var certificates = new Certificates(use, settings, Clock.systemUTC());
         var unused =
                 certificates.reader.scheduleWithFixedDelay(
-                        Background.vital(certificates::refresh), READ_SECONDS, READ_SECONDS, TimeUnit.SECONDS);
+                        Background.vital(certificates::refresh),
+                        READ_SECONDS,
+                        READ_SECONDS,
+                        TimeUnit.SECONDS);
         return certificates;
     }
 

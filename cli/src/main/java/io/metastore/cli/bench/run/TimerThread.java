@@ -20,7 +20,11 @@ public final class TimerThread implements Timer, AutoCloseable {
     @Override
     public void at(long nanos, Runnable task) {
         try {
-            var unused = thread.schedule(Background.vital(task), nanos - nanoTime.getAsLong(), TimeUnit.NANOSECONDS);
+            var unused =
+                    thread.schedule(
+                            Background.vital(task),
+                            nanos - nanoTime.getAsLong(),
+                            TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException closed) {
             // The run is over, so the task is no longer needed.
             return;
