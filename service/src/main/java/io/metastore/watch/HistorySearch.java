@@ -4,6 +4,7 @@ import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdException;
+import io.metastore.jdk.Background;
 import io.metastore.mvcc.HistoryFinder;
 import io.metastore.mvcc.HistorySpans;
 import io.metastore.mvcc.row.KeyRange;
@@ -147,7 +148,9 @@ final class HistorySearch {
             }
             running = true;
         }
-        reads.run(ReadQueue.SEARCH_LANE, room -> step()).whenComplete(this::afterStep);
+        reads.run(ReadQueue.SEARCH_LANE, room -> step())
+                .whenComplete(
+                        (step, failure) -> Background.vital(() -> afterStep(step, failure)).run());
     }
 
     private Map<Watcher, HistorySpans> step() {

@@ -9,7 +9,6 @@ import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -112,8 +111,8 @@ final class ReadQueue {
         void begin(Function<Function<AnswerRoom, T>, CompletionStage<Held<T>>> runner) {
             try {
                 runner.apply(this::attempt).whenComplete(this::complete);
-            } catch (RejectedExecutionException stopping) {
-                complete(null, stopping);
+            } catch (RuntimeException rejected) {
+                complete(null, rejected);
             }
         }
 
