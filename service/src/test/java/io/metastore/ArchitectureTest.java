@@ -351,6 +351,7 @@ final class ArchitectureTest {
                                                     "io.metastore.address..",
                                                     "io.metastore.tls..",
                                                     "io.metastore.log..",
+                                                    "io.metastore.jdk..",
                                                     "io.metastore.api..")));
 
     @ArchTest
@@ -376,6 +377,7 @@ final class ArchitectureTest {
                                                     "io.metastore.s3..",
                                                     "io.metastore.disk..",
                                                     "io.metastore.jdk..",
+                                                    "io.metastore.api.tls..",
                                                     "io.metastore.text..",
                                                     "io.metastore.tls..")));
 
@@ -429,6 +431,7 @@ final class ArchitectureTest {
                                                     "io.metastore.turns..",
                                                     "io.metastore.log..",
                                                     "io.metastore.jdk..",
+                                                    "io.metastore.api.tls..",
                                                     "io.metastore.disk..")));
 
     @ArchTest

@@ -1,6 +1,6 @@
 package io.metastore.tls;
 
-import io.metastore.api.DatedTrust;
+import io.metastore.api.tls.DatedTrust;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathBuilder;
 import java.security.cert.CertPathBuilderException;

@@ -1,7 +1,7 @@
 package io.metastore.client.grpc;
 
-import io.metastore.api.DatedTrust;
-import io.metastore.api.ResumedSessionCheck;
+import io.metastore.api.tls.DatedTrust;
+import io.metastore.api.tls.ResumedSessionCheck;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.metastore.operator.member;
 
 import io.grpc.netty.GrpcSslContexts;
-import io.metastore.api.DatedTrust;
-import io.metastore.api.ResumedSessionCheck;
+import io.metastore.api.tls.DatedTrust;
+import io.metastore.api.tls.ResumedSessionCheck;
 import io.netty.handler.ssl.SslContext;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;

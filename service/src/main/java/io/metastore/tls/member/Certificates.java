@@ -1,6 +1,6 @@
 package io.metastore.tls.member;
 
-import io.metastore.api.DatedTrust;
+import io.metastore.api.tls.DatedTrust;
 import io.metastore.jdk.Background;
 import io.metastore.jdk.Threads;
 import io.metastore.log.LogLine;

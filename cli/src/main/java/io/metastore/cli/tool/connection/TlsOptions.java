@@ -2,7 +2,7 @@ package io.metastore.cli.tool.connection;
 
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
-import io.metastore.api.ResumedSessionCheck;
+import io.metastore.api.tls.ResumedSessionCheck;
 import io.metastore.cli.flags.GoBoolean;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;

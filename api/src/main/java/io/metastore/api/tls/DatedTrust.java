@@ -1,4 +1,4 @@
-package io.metastore.api;
+package io.metastore.api.tls;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,4 +1,4 @@
-package io.metastore.api;
+package io.metastore.api.tls;
 
 import io.grpc.Attributes;
 import io.grpc.ClientTransportFilter;
