@@ -1,8 +1,8 @@
 package io.metastore.connection;
 
 import io.metastore.api.EtcdError;
-import io.metastore.message.UnfinishedMessage;
 import io.metastore.message.RequestedAddress;
+import io.metastore.message.UnfinishedMessage;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;

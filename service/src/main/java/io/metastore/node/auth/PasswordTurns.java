@@ -1,8 +1,8 @@
 package io.metastore.node.auth;
 
 import io.metastore.api.EtcdError;
-import io.metastore.log.LimitWarning;
 import io.metastore.jdk.Background;
+import io.metastore.log.LimitWarning;
 import io.metastore.turns.Turns;
 import java.util.HashMap;
 import java.util.Map;
