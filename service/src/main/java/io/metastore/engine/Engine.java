@@ -77,6 +77,24 @@ public interface Engine extends View, AutoCloseable {
     /** Memory that the engine uses outside of the heap, in bytes. */
     long nativeMemoryBytes();
 
+    /** What the engine has to write for a Raft snapshot that begins now. May be an estimate. */
+    default long snapshotBytes() {
+        return sizeBytes();
+    }
+
+    /** Whether the engine is rewriting its files, so that it takes more of the disk for a while. */
+    default boolean isMerging() {
+        return false;
+    }
+
+    /** Holds back the merges for which the disk has no room now, and resumes the others. */
+    default void fitMergesToDisk() {}
+
+    /** How the engine has made commits wait. */
+    default WriteStalls writeStalls() {
+        return WriteStalls.NONE;
+    }
+
     /**
      * Releases unused space. Blocks until this is done, but does not block reads and writes. Any
      * thread.

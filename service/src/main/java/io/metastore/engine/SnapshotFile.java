@@ -36,7 +36,8 @@ public final class SnapshotFile implements SnapshotSource {
     /** The size of the end without the block length of 0. */
     static final int END_BYTES = 16;
 
-    private static final int ROW_HEADER_BYTES = 9;
+    /** What a row takes besides its key and value. */
+    public static final int ROW_HEADER_BYTES = 9;
 
     private final Path file;
     private final Header header;

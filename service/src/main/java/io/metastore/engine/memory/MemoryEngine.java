@@ -150,6 +150,11 @@ public final class MemoryEngine implements Engine {
     }
 
     @Override
+    public long snapshotBytes() {
+        return state().fileBytes();
+    }
+
+    @Override
     public long nativeMemoryBytes() {
         State current = state;
         return current == null ? 0 : current.slabs().bytes();

@@ -10,6 +10,7 @@ import java.util.List;
  * @param roots the tree of each keyspace, at its {@link Keyspace#id}
  * @param twinBytes the part of the size that belongs to tenants besides "default"
  * @param removedBytes what all rows that were ever removed or replaced have taken outside of slabs
+ * @param fileBytes what the rows take in a snapshot file
  * @param slabs shared with the states before and after it, for the writer
  */
 record State(
@@ -19,6 +20,7 @@ record State(
         long sizeBytes,
         long twinBytes,
         long removedBytes,
+        long fileBytes,
         Slabs slabs) {
     State {
         roots = List.copyOf(roots);
@@ -28,6 +30,7 @@ record State(
         TreeNode root = new Leaf(0, nodeEntriesMax);
         return new State(
                 Collections.nCopies(Keyspace.values().length, root),
+                0,
                 0,
                 0,
                 0,

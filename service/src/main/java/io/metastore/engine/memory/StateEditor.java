@@ -1,6 +1,7 @@
 package io.metastore.engine.memory;
 
 import io.metastore.engine.Keyspace;
+import io.metastore.engine.SnapshotFile;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -28,6 +29,7 @@ final class StateEditor {
     private long sizeBytes;
     private long twinBytes;
     private long removedBytes;
+    private long fileBytes;
 
     StateEditor(State base, long epoch) {
         this.trees = new TreeEditor[base.roots().size()];
@@ -38,6 +40,7 @@ final class StateEditor {
         this.sizeBytes = base.sizeBytes();
         this.twinBytes = base.twinBytes();
         this.removedBytes = base.removedBytes();
+        this.fileBytes = base.fileBytes();
     }
 
     TreeNode root(Keyspace keyspace) {
@@ -63,6 +66,7 @@ final class StateEditor {
     void putStored(Keyspace keyspace, byte[] key, Object stored) {
         forget(keyspace, key, trees[keyspace.id()].put(key, stored));
         count(keyspace, rowBytes(keyspace, key, stored));
+        fileBytes += bytesInFile(key, stored);
         if (stored instanceof SlabValue value) {
             added.add(value);
         }
@@ -81,6 +85,7 @@ final class StateEditor {
         if (stored != null) {
             long bytes = rowBytes(keyspace, key, stored);
             count(keyspace, -bytes);
+            fileBytes -= bytesInFile(key, stored);
             removedBytes += stored instanceof SlabValue ? key.length + ROW_OVERHEAD_BYTES : bytes;
         }
         if (stored instanceof SlabValue value) {
@@ -112,6 +117,7 @@ final class StateEditor {
                 sizeBytes,
                 twinBytes,
                 removedBytes,
+                fileBytes,
                 slabs);
     }
 
@@ -119,5 +125,10 @@ final class StateEditor {
     static long rowBytes(Keyspace keyspace, byte[] key, Object stored) {
         int valueBytes = keyspace.role() == Keyspace.LATEST ? 0 : SlabValue.length(stored);
         return (long) key.length + valueBytes + ROW_OVERHEAD_BYTES;
+    }
+
+    /** A snapshot file has the values of LATEST a second time. */
+    private static long bytesInFile(byte[] key, Object stored) {
+        return (long) key.length + SlabValue.length(stored) + SnapshotFile.ROW_HEADER_BYTES;
     }
 }

@@ -68,6 +68,10 @@ final class Database {
     private final LeaseCache leases = new LeaseCache();
     private final HistoryRelease historyRelease = new HistoryRelease();
     final DiskWaits diskWaits = new DiskWaits();
+
+    /** Null if the database is only read. */
+    private @Nullable MergeRoom mergeRoom;
+
     private volatile Published published;
 
     /** As last calculated, by any thread. */
@@ -116,8 +120,11 @@ final class Database {
             if (!create && !twinsAmong(names(directory), options).isEmpty()) {
                 families.addAll(twins(options));
             }
+            var mergeRoom = new MergeRoom(directory, families);
             RocksDB rocks = RocksDB.open(database, directory.toString(), families, handles);
-            return opened(new Database(directory, rocks, options, handles, closed));
+            var writable = new Database(directory, rocks, options, handles, closed);
+            writable.mergeRoom = mergeRoom;
+            return opened(writable);
         } catch (RocksDBException e) {
             closed.run();
             throw cannotOpen(directory, e);
@@ -140,6 +147,7 @@ final class Database {
     private static Database opened(Database database) {
         try {
             database.load();
+            database.fitMergesToDisk();
             return database;
         } catch (RuntimeException e) {
             database.close();
@@ -228,6 +236,12 @@ final class Database {
     /** Publishes the mirror of META and the number of rows together with the newest commit. */
     void publish(long latestRows) {
         published = new Published(rocks.getLatestSequenceNumber(), meta.snapshot(), latestRows);
+    }
+
+    void fitMergesToDisk() {
+        if (mergeRoom != null) {
+            mergeRoom.adjust(this);
+        }
     }
 
     Published published() {

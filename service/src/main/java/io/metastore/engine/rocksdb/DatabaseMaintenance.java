@@ -2,6 +2,7 @@ package io.metastore.engine.rocksdb;
 
 import com.google.common.primitives.Ints;
 import io.metastore.engine.Keyspace;
+import io.metastore.engine.WriteStalls;
 import java.util.List;
 import java.util.stream.Stream;
 import org.rocksdb.ColumnFamilyHandle;
@@ -102,7 +103,9 @@ final class DatabaseMaintenance {
                         .setBottommostLevelCompaction(last)
                         .setExclusiveManualCompaction(false)) {
             for (ColumnFamilyHandle family : families) {
-                database.rocks().compactRange(family, from, to, options);
+                if (tenant != 0 || MergeRoom.allows(database, family)) {
+                    database.rocks().compactRange(family, from, to, options);
+                }
             }
         } catch (RocksDBException e) {
             if (e.getStatus() != null
@@ -133,6 +136,19 @@ final class DatabaseMaintenance {
     static boolean isMerging(Database database) {
         try {
             return database.rocks().getLongProperty("rocksdb.num-running-compactions") > 0;
+        } catch (RocksDBException e) {
+            throw database.failed("read", e);
+        }
+    }
+
+    static WriteStalls writeStalls(Database database) {
+        RocksDB rocks = database.rocks();
+        try {
+            boolean stopped = rocks.getLongProperty("rocksdb.is-write-stopped") > 0;
+            boolean delayed = rocks.getLongProperty("rocksdb.actual-delayed-write-rate") > 0;
+            String micros =
+                    rocks.getMapProperty("rocksdb.dbstats").get("db.user_write_stall_micros");
+            return new WriteStalls(stopped || delayed, Long.parseLong(micros));
         } catch (RocksDBException e) {
             throw database.failed("read", e);
         }
@@ -196,7 +212,7 @@ final class DatabaseMaintenance {
     }
 
     /** A deletion is an entry itself, takes next to no space, and removes another one. */
-    private static long liveBytes(ColumnFamilyMetaData family) {
+    static long liveBytes(ColumnFamilyMetaData family) {
         long entries = 0;
         long deletions = 0;
         for (LevelMetaData level : family.levels()) {

@@ -82,6 +82,8 @@ final class Databases {
     }
 
     private void paced(Database database, long millisMax, Runnable flush) {
+        // A flush may set off merges.
+        database.fitMergesToDisk();
         pace.run(
                 DatabaseMaintenance.bufferedBytes(database),
                 DatabaseMaintenance.isMerging(database),

@@ -10,8 +10,10 @@ import io.metastore.engine.Snapshot;
 import io.metastore.engine.SnapshotSource;
 import io.metastore.engine.SnapshotWriter;
 import io.metastore.engine.WriteBatch;
+import io.metastore.engine.WriteStalls;
 import java.nio.file.Path;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.WriteOptions;
 
@@ -252,29 +254,49 @@ public final class RocksDbEngine implements Engine {
 
     @Override
     public long sizeBytes() {
-        Database database = enter();
-        try {
-            return DatabaseMaintenance.sizeBytes(database);
-        } finally {
-            database.leave();
-        }
+        return ask(DatabaseMaintenance::sizeBytes);
     }
 
     @Override
     public long sizeInUseBytes() {
+        return ask(DatabaseMaintenance::sizeInUseBytes);
+    }
+
+    @Override
+    public long defaultBytes() {
+        return ask(DatabaseMaintenance::defaultBytes);
+    }
+
+    /** A checkpoint links to the files that exist, so only the write buffers are written. */
+    @Override
+    public long snapshotBytes() {
+        return ask(DatabaseMaintenance::bufferedBytes);
+    }
+
+    @Override
+    public boolean isMerging() {
+        return ask(DatabaseMaintenance::isMerging);
+    }
+
+    @Override
+    public void fitMergesToDisk() {
         Database database = enter();
         try {
-            return DatabaseMaintenance.sizeInUseBytes(database);
+            database.fitMergesToDisk();
         } finally {
             database.leave();
         }
     }
 
     @Override
-    public long defaultBytes() {
+    public WriteStalls writeStalls() {
+        return ask(DatabaseMaintenance::writeStalls);
+    }
+
+    private <T> T ask(Function<Database, T> question) {
         Database database = enter();
         try {
-            return DatabaseMaintenance.defaultBytes(database);
+            return question.apply(database);
         } finally {
             database.leave();
         }

@@ -104,6 +104,14 @@ public record Stores(StateStorage storage, Engine engine, StateStores state) {
                 "metastore_old_states_memory_bytes",
                 "Memory that earlier states may hold because snapshots of them are being sent.",
                 engine()::oldStatesBytes);
+        meters.flag(
+                "metastore_rocksdb_write_stalled",
+                "Whether RocksDB delays or stops writes, because its flushes or merges are behind.",
+                () -> engine().writeStalls().stalled());
+        meters.counter(
+                "metastore_rocksdb_write_stall_seconds_total",
+                "Time that writes have waited for the flushes and merges of RocksDB.",
+                () -> engine().writeStalls().waitedMicros() / 1e6);
         meters.gauge(
                 "etcd_debugging_auth_revision",
                 "The revision of users and roles.",
