@@ -2,6 +2,8 @@ package io.metastore.raft;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -79,6 +81,19 @@ public interface Consensus extends AutoCloseable {
      * delayed while another member catches up from the last one.
      */
     void snapshot();
+
+    /**
+     * Discards all entries that the newest snapshot contains, and gives their space back to the
+     * disk. Needs no leader. Completes when that is done, or has turned out to be impossible.
+     */
+    default CompletionStage<Void> dropLog(LogDrop how) {
+        return CompletableFuture.completedStage(null);
+    }
+
+    /** The address that was last set for a member, also before a restart. */
+    default Optional<Peer> addressOf(long memberId) {
+        return Optional.empty();
+    }
 
     /** The snapshots that this member is sending or receiving. */
     default List<SnapshotTransfer> transfers() {

@@ -6,6 +6,7 @@ import io.metastore.raft.Consensus;
 import io.metastore.raft.ConsensusStatus;
 import io.metastore.raft.GroupChange;
 import io.metastore.raft.GroupConfiguration;
+import io.metastore.raft.LogDrop;
 import io.metastore.raft.NotLeaderException;
 import io.metastore.raft.Peer;
 import io.metastore.raft.PeerHandler;
@@ -64,6 +65,7 @@ record CheckedConsensus(Consensus real, long self, Promises promises) implements
 
     @Override
     public CompletionStage<Void> change(GroupChange change) {
+        promises.changing(self, change);
         CompletionStage<Void> changed = real.change(change);
         changed.thenRun(() -> promises.count(change.kind().name()));
         return changed;
@@ -104,6 +106,11 @@ record CheckedConsensus(Consensus real, long self, Promises promises) implements
     @Override
     public void snapshot() {
         real.snapshot();
+    }
+
+    @Override
+    public CompletionStage<Void> dropLog(LogDrop how) {
+        return real.dropLog(how).thenRun(() -> promises.count("logs dropped"));
     }
 
     @Override

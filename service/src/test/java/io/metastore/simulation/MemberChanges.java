@@ -34,7 +34,8 @@ final class MemberChanges implements Script {
     private static final long REMOVAL_NANOS = 13_000_000_000L;
 
     private final Cluster cluster;
-    private final Faults faults;
+    private final Script faults;
+    private final boolean oneOrTwo;
     private final Lane lane;
     private final SplittableRandom random;
     private final Set<Long> known;
@@ -43,8 +44,18 @@ final class MemberChanges implements Script {
     private CompletableFuture<GroupConfiguration> group = new CompletableFuture<>();
 
     MemberChanges(Cluster cluster) {
+        this(cluster, new Faults(cluster), false);
+    }
+
+    /** Two voters become one again and again, and their leader is lost meanwhile. */
+    static Script ofTwoVoters(Cluster cluster) {
+        return new MemberChanges(cluster, new InterruptedRemovals(cluster), true);
+    }
+
+    private MemberChanges(Cluster cluster, Script faults, boolean oneOrTwo) {
+        this.oneOrTwo = oneOrTwo;
         this.cluster = cluster;
-        this.faults = new Faults(cluster);
+        this.faults = faults;
         this.lane = cluster.scheduler().lane(cluster.world(), "administrator");
         this.random = lane.random();
         this.known = new HashSet<>(cluster.initialMembers());
@@ -126,11 +137,13 @@ final class MemberChanges implements Script {
             send(
                     "promotes m" + chosen.getID(),
                     (members, caller) -> members.memberPromote(request, caller));
-        } else if (listed.size() + random.nextInt(3) < MEMBERS_MAX) {
+        } else if (oneOrTwo
+                ? listed.size() == 1
+                : listed.size() + random.nextInt(3) < MEMBERS_MAX) {
             var request =
                     MemberAddRequest.newBuilder()
                             .addPeerURLs("http://127.0.0.1:" + ++port)
-                            .setIsLearner(random.nextBoolean())
+                            .setIsLearner(!oneOrTwo && random.nextBoolean())
                             .build();
             send("adds a member", (members, caller) -> members.memberAdd(request, caller));
         } else {

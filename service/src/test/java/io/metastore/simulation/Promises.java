@@ -1,10 +1,12 @@
 package io.metastore.simulation;
 
 import com.google.protobuf.ByteString;
+import io.metastore.raft.GroupChange;
 import io.metastore.simulation.process.Scheduler;
 import io.metastore.simulation.raft.CommitOrder;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BiConsumer;
 
 /**
  * Holds the real {@link io.metastore.raft.Consensus} of all members of a cluster to its contract. A
@@ -20,9 +22,20 @@ final class Promises {
     /** How much more often an entry was proposed than it was refused or committed. */
     private final Map<ByteString, Integer> undecided = new HashMap<>();
 
+    private BiConsumer<Long, GroupChange> changes = (leader, change) -> {};
+
     Promises(Scheduler scheduler, CommitOrder order) {
         this.scheduler = scheduler;
         this.order = order;
+    }
+
+    /** The listener learns of each change of the group just before its leader begins it. */
+    void onChange(BiConsumer<Long, GroupChange> listener) {
+        changes = listener;
+    }
+
+    void changing(long leader, GroupChange change) {
+        changes.accept(leader, change);
     }
 
     void proposed(ByteString entry) {

@@ -49,6 +49,10 @@ final class RealHost implements Host {
         return machine.files();
     }
 
+    Promises promises() {
+        return promises;
+    }
+
     Jvm jvm() {
         return jvm;
     }

@@ -42,6 +42,14 @@ public final class RealLives {
     /** Seeds below 1,000 choose among the first plans, so that the kept ones keep their lives. */
     private static final int FIRST_PLANS = 8;
 
+    /** From 1,000 on, the next to last digit chooses these. It is one that no kept seed had. */
+    private static final Map<Long, Plan> PLANS_BY_TENS =
+            Map.of(
+                    4L,
+                    new Plan(2, 8, 40, 12_000, MemberChanges::ofTwoVoters),
+                    5L,
+                    plan(0, 5, 150, LogDrops::new, 0));
+
     /** The seeds of the gate. Those with a comment have found a fault. */
     private static final long[] FIXED = {
         3, 1, 6, 10, 17, 1008, 1029, // With a lease, the last one has a stale read.
@@ -51,6 +59,8 @@ public final class RealLives {
         590966031, // A new leader sends entries that a snapshot has just replaced.
         645135485, // A leader reads an entry that it has just discarded.
         518127891, // Only the voter that is being removed has its removal in the log.
+        1045, // A new leader confirms a read while two voters become one.
+        1054,
     };
 
     /** What the fixed seeds, or many others, must have gone through together. */
@@ -64,7 +74,9 @@ public final class RealLives {
                     "forced clusters",
                     "hand-overs",
                     "locks",
+                    "logs dropped",
                     "names lost",
+                    "removals interrupted",
                     "searches with an index",
                     "snapshots installed",
                     "writes of a user",
@@ -147,11 +159,17 @@ public final class RealLives {
         }
     }
 
+    private static Plan planOf(long seed) {
+        return seed < 1000
+                ? PLANS.get((int) (seed % FIRST_PLANS))
+                : PLANS_BY_TENS.getOrDefault(
+                        seed / 10 % 10, PLANS.get((int) (seed % PLANS.size())));
+    }
+
     private Result live(long seed) throws IOException {
         TimerTask limit = limit(seed);
         try (var hosts = new RealHosts(directory)) {
-            int plans = seed < 1000 ? FIRST_PLANS : PLANS.size();
-            return Simulation.run(seed, PLANS.get((int) (seed % plans)), hosts, trace);
+            return Simulation.run(seed, planOf(seed), hosts, trace);
         } finally {
             limit.cancel();
         }

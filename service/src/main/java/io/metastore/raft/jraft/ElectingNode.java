@@ -1,24 +1,18 @@
 package io.metastore.raft.jraft;
 
 import com.alipay.sofa.jraft.conf.Configuration;
-import com.alipay.sofa.jraft.conf.ConfigurationEntry;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import com.alipay.sofa.jraft.storage.LogManager;
-import com.alipay.sofa.jraft.util.RepeatedTimer;
 import com.alipay.sofa.jraft.util.Utils;
 import com.google.protobuf.Message;
-import java.lang.reflect.Field;
 
 /** The library's node, mended where it would not notice or replace a lost leader. Any thread. */
 class ElectingNode extends NodeImpl {
-    private static final Field ELECTION_TIMER = field("electionTimer");
-    private static final Field CONFIGURATION = field("conf");
-    private static final Field LOG_MANAGER = field("logManager");
-    private static final Field LEASE_START = field("lastLeaderTimestamp");
+    final NodeFields fields = new NodeFields(this);
 
     ElectingNode(String group, PeerId self) {
         super(group, self);
@@ -33,7 +27,7 @@ class ElectingNode extends NodeImpl {
     void startTimerOfLearner() {
         Configuration group = getCurrentConf();
         if (group != null && group.getLearners().contains(getServerId())) {
-            ((RepeatedTimer) read(ELECTION_TIMER)).start();
+            fields.electionTimer().start();
         }
     }
 
@@ -49,7 +43,7 @@ class ElectingNode extends NodeImpl {
                 && !vote.hasErrorResponse()
                 && request.getTerm() >= vote.getTerm()
                 && getLeaderId() == null
-                && candidate.compareTo(((LogManager) read(LOG_MANAGER)).getLastLogId(false)) > 0) {
+                && candidate.compareTo(fields.log().getLastLogId(false)) > 0) {
             return vote.toBuilder().setGranted(true).build();
         }
         return answer;
@@ -63,21 +57,32 @@ class ElectingNode extends NodeImpl {
     /**
      * A voter that has logged its removal calls no election, so its longer log must not block one.
      * A candidate in the joint configuration also needs the new voters, which have all that was
-     * committed since.
+     * committed since. ADR 0080 has the argument.
      */
     private RequestVoteRequest forLeavingVoter(RequestVoteRequest request) {
-        var log = (LogManager) read(LOG_MANAGER);
+        // Under the lock, no leader replaces entries between the looks at the log.
+        readLock.lock();
+        try {
+            return leavesInConfigurationOf(request)
+                    ? request.toBuilder().setLastLogIndex(Long.MAX_VALUE).build()
+                    : request;
+        } finally {
+            readLock.unlock();
+        }
+    }
+
+    private boolean leavesInConfigurationOf(RequestVoteRequest request) {
+        LogManager log = fields.log();
         long last = request.getLastLogIndex();
-        if (((ConfigurationEntry) read(CONFIGURATION)).contains(getServerId())
+        if (fields.configuration().contains(getServerId())
                 || !getNodeState().isActive()
                 || last < getLastAppliedLogIndex()
                 || log.getTerm(last) != request.getLastLogTerm()) {
-            return request;
+            return false;
         }
         var group = log.getConfiguration(last);
         boolean joint = !group.isStable() && group.getId().getIndex() <= last;
-        boolean leaves = joint && !group.getConf().contains(getServerId());
-        return leaves ? request.toBuilder().setLastLogIndex(Long.MAX_VALUE).build() : request;
+        return joint && !group.getConf().contains(getServerId());
     }
 
     /**
@@ -87,31 +92,11 @@ class ElectingNode extends NodeImpl {
     void limitLease() {
         writeLock.lock();
         try {
-            if (LEASE_START.getLong(this) == Long.MAX_VALUE) {
-                LEASE_START.setLong(this, Utils.monotonicMs());
+            if (fields.leaseStartMillis() == Long.MAX_VALUE) {
+                fields.setLeaseStartMillis(Utils.monotonicMs());
             }
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException(e);
         } finally {
             writeLock.unlock();
-        }
-    }
-
-    private Object read(Field field) {
-        try {
-            return field.get(this);
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    private static Field field(String name) {
-        try {
-            Field field = NodeImpl.class.getDeclaredField(name);
-            field.setAccessible(true);
-            return field;
-        } catch (NoSuchFieldException e) {
-            throw new IllegalStateException("the node of the Raft library has no " + name, e);
         }
     }
 }

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
  * holds while it writes its vote, and while it waits for room in a queue. If the disk or the apply
  * thread hangs, they would take the event loops and the timer with them. Any thread.
  */
-final class GuardedNode extends ElectingNode {
+final class GuardedNode extends ReadingNode {
     private static final long PATIENCE_MILLIS = 100;
 
     /** Whether the last attempt to get the lock has failed. The next one does not wait then. */
@@ -32,6 +32,16 @@ final class GuardedNode extends ElectingNode {
             return getters.get();
         } finally {
             readLock.unlock();
+        }
+    }
+
+    /** Runs an action while the node takes no entries. Waits for the lock. */
+    void exclusively(Runnable action) {
+        writeLock.lock();
+        try {
+            action.run();
+        } finally {
+            writeLock.unlock();
         }
     }
 

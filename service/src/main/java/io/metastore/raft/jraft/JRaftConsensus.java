@@ -9,6 +9,7 @@ import io.metastore.raft.ConsensusObserver;
 import io.metastore.raft.ConsensusStatus;
 import io.metastore.raft.GroupChange;
 import io.metastore.raft.GroupConfiguration;
+import io.metastore.raft.LogDrop;
 import io.metastore.raft.NotLeaderException;
 import io.metastore.raft.Peer;
 import io.metastore.raft.PeerHandler;
@@ -26,6 +27,7 @@ import io.metastore.raft.jraft.storage.LibrarySettings;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -263,8 +265,20 @@ public final class JRaftConsensus implements Consensus {
     public void snapshot() {
         RunningNode node = running;
         if (node != null) {
-            node.snapshot();
+            node.truncation().snapshot();
         }
+    }
+
+    @Override
+    public CompletionStage<Void> dropLog(LogDrop how) {
+        RunningNode node = running;
+        return node == null ? refused("not started") : node.truncation().drop(how);
+    }
+
+    @Override
+    public Optional<Peer> addressOf(long memberId) {
+        RunningNode node = running;
+        return node == null ? Optional.empty() : node.addressOf(memberId);
     }
 
     @Override

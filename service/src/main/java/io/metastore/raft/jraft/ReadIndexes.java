@@ -3,7 +3,6 @@ package io.metastore.raft.jraft;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import io.metastore.raft.Consensus;
 import io.metastore.raft.ConsensusConfig;
-import io.metastore.raft.NotLeaderException;
 import io.metastore.raft.jraft.network.PeerCalls;
 import io.metastore.raft.jraft.network.PeerIds;
 import io.metastore.raft.jraft.network.PeerRequests;
@@ -25,7 +24,6 @@ final class ReadIndexes {
 
     private final ConsensusConfig config;
     private final NodeImpl node;
-    private final StateMachineDriver driver;
     private final LongSupplier leaderId;
     private final AppliedIndex applied;
     private final PeerCalls peerCalls;
@@ -40,7 +38,6 @@ final class ReadIndexes {
         this.leaderId = leaderId;
         this.config = config;
         this.node = node;
-        this.driver = driver;
         this.applied = driver.appliedIndex();
         this.peerCalls = peerCalls;
         this.batcher =
@@ -70,12 +67,7 @@ final class ReadIndexes {
     }
 
     private CompletionStage<Long> request() {
-        if (config.forceNewCluster() && !driver.hasLed()) {
-            // The library gives an only voter its commit index unchecked. For one that started with
-            // others, that is the index of its last snapshot until it commits an entry.
-            return CompletableFuture.failedStage(
-                    new NotLeaderException("no read index: the new cluster has committed nothing"));
-        }
+
         long leader = leaderId.getAsLong();
         if (leader == PeerIds.NONE || node.isLeader(false)) {
             return requestFromLibrary();

@@ -38,11 +38,8 @@ import io.metastore.raft.jraft.storage.StorageFactory;
 import io.metastore.raft.jraft.storage.VoteFile;
 import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -54,8 +51,6 @@ import org.jspecify.annotations.Nullable;
 final class RunningNode implements AutoCloseable {
     private static final long STOP_AFTER_FAILED_START_MILLIS_MAX = 3000;
     private static final Logger LOG = Logger.getLogger(RunningNode.class);
-    private static final Executor A_SECOND_LATER =
-            CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
 
     private final PeerId self;
     private final PeerHandler handler;
@@ -72,7 +67,7 @@ final class RunningNode implements AutoCloseable {
     private final Transfers transfers;
     private final CommitIndexNotifier commitNotifier;
     private final SnapshotDelay snapshotDelay;
-    private final AtomicBoolean snapshotDue = new AtomicBoolean();
+    private final LogTruncation truncation;
     private final boolean forceNewCluster;
     private final Runnable firstElection;
     private volatile boolean opened;
@@ -122,6 +117,9 @@ final class RunningNode implements AutoCloseable {
                         log::writtenBytes,
                         () -> directory.log().toFile().getUsableSpace() - machine.reserveBytes(),
                         observer);
+        this.truncation =
+                new LogTruncation(
+                        node, driver, log, snapshotDelay, this::followers, network.slowThreads());
         options.replicators().onProgress(snapshotDelay::matched);
         this.commitNotifier = new CommitIndexNotifier(options.replicators()::sendHeartbeat);
         options.replicators().onMatch(commitNotifier::matched);
@@ -136,7 +134,7 @@ final class RunningNode implements AutoCloseable {
         new RaftHandlers(
                         node,
                         driver.appliedIndex()::await,
-                        driver::loaded,
+                        truncation::snapshotAfter,
                         voteFile::getTerm,
                         this::refusal,
                         network.threads(),
@@ -215,31 +213,17 @@ final class RunningNode implements AutoCloseable {
         return soleVoter.answersAlone();
     }
 
-    /**
-     * Takes a snapshot and truncates the log up to the previous one, as soon as no member needs
-     * that part of the log.
-     */
-    void snapshot() {
-        if (snapshotDue.compareAndSet(false, true)) {
-            snapshotUnlessDelayed();
-        }
+    LogTruncation truncation() {
+        return truncation;
     }
 
-    private void snapshotUnlessDelayed() {
-        boolean leads = driver.leads() && node.isLeader(false);
-        if (snapshotDelay.isDelayed(leads ? others : List.of(), driver.appliedIndex().get())) {
-            A_SECOND_LATER.execute(this::snapshotUnlessDelayed);
-        } else {
-            snapshotDue.set(false);
-            node.snapshot(this::snapshotEnded);
-        }
+    /** The other members; none unless this one leads. */
+    private List<Long> followers() {
+        return driver.leads() && node.isLeader(false) ? others : List.of();
     }
 
-    /** The library refuses a snapshot while the one before is being written. */
-    private void snapshotEnded(Status status) {
-        if (status.getRaftError() == RaftError.EBUSY) {
-            A_SECOND_LATER.execute(this::snapshot);
-        }
+    Optional<Peer> addressOf(long memberId) {
+        return network.addressOf(memberId);
     }
 
     /**

@@ -60,6 +60,7 @@ final class SnapshotDelay implements SnapshotFileService.Listener {
     private long snapshotIndex;
 
     private boolean delaying;
+    private boolean outOfRoom;
     private long sinceBytes;
 
     /**
@@ -133,6 +134,7 @@ final class SnapshotDelay implements SnapshotFileService.Listener {
         long keptBytes = writtenBytes.getAsLong() - sinceBytes;
         members.keySet().retainAll(followers);
         delaying = false;
+        outOfRoom = false;
         for (long id : followers) {
             Member member = member(id);
             boolean behind = absenceBytesMax > 0 && member.matchIndex < snapshotIndex;
@@ -144,6 +146,27 @@ final class SnapshotDelay implements SnapshotFileService.Listener {
         snapshotIndex = delaying ? snapshotIndex : appliedIndex;
         observer.logKept(delaying ? keptBytes : 0);
         return delaying;
+    }
+
+    /** Whether the last call of {@link #isDelayed} has given up a member because of the disk. */
+    synchronized boolean hasRunOutOfRoom() {
+        return outOfRoom;
+    }
+
+    /** Whether a follower that has not been given up lacks entries up to an index. */
+    synchronized boolean isAwaited(List<Long> followers, long index) {
+        return followers.stream()
+                .map(this::member)
+                .anyMatch(member -> !member.givenUp && member.matchIndex < index);
+    }
+
+    /** The log is gone up to an index, so keeping the rest helps nobody who lacks that entry. */
+    synchronized void dropped(List<Long> followers, long index) {
+        snapshotIndex = Math.max(snapshotIndex, index);
+        followers.stream()
+                .map(this::member)
+                .filter(member -> member.matchIndex < index)
+                .forEach(member -> member.givenUp = true);
     }
 
     private boolean givesUp(long memberId, Member member, long keptBytes) {
@@ -158,6 +181,7 @@ final class SnapshotDelay implements SnapshotFileService.Listener {
             reason = "clients write faster than it receives";
         } else if (keptBytes > freeBytes.getAsLong() / FREE_FRACTION) {
             reason = "the disk has too little room";
+            outOfRoom = true;
         } else {
             return false;
         }

@@ -20,9 +20,10 @@ final class SoleVoter {
      * The moment when this member was first seen to be the only member of its group.
      *
      * @param changesStarted configuration changes started before that moment
+     * @param configurationIndex the last configuration in the log; each term begins with one
      * @param lastLogIndex the last entry that a former member can have acknowledged
      */
-    private record SoleMember(int changesStarted, long lastLogIndex) {}
+    private record SoleMember(int changesStarted, long configurationIndex, long lastLogIndex) {}
 
     SoleVoter(PeerId self, GuardedNode node, StateMachineDriver driver) {
         this.self = self;
@@ -52,12 +53,16 @@ final class SoleVoter {
 
     private boolean hasAppliedAlone() {
         int changes = changesStarted.get();
-        if (!leads(false)) {
+        // A voter that comes or goes gets entries, although the list does not have it.
+        if (!leads(false) || node.fields.isChangingConfiguration()) {
             return false;
         }
+        long configurationIndex = node.fields.configuration().getId().getIndex();
         SoleMember since = soleMember;
-        if (since == null || since.changesStarted() != changes) {
-            since = new SoleMember(changes, node.getLastLogIndex());
+        if (since == null
+                || since.changesStarted() != changes
+                || since.configurationIndex() != configurationIndex) {
+            since = new SoleMember(changes, configurationIndex, node.getLastLogIndex());
             soleMember = since;
         }
         return driver.appliedIndex().get() >= since.lastLogIndex();

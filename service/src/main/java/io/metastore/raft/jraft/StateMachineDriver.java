@@ -7,6 +7,7 @@ import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.StateMachineAdapter;
 import com.alipay.sofa.jraft.entity.LeaderChangeContext;
 import com.alipay.sofa.jraft.entity.LogEntry;
+import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.error.RaftError;
@@ -42,9 +43,8 @@ final class StateMachineDriver extends StateMachineAdapter {
     private final AppliedIndex appliedIndex = new AppliedIndex();
     private final Operations operations = new Operations();
     private volatile long leadingTerm;
-    private volatile boolean hasLed;
     private volatile boolean opened;
-    private volatile SnapshotMeta loaded = SnapshotMeta.getDefaultInstance();
+    private volatile LogId received = new LogId();
 
     /**
      * @param halt stops the library after a failure of our state machine
@@ -76,8 +76,9 @@ final class StateMachineDriver extends StateMachineAdapter {
         return appliedIndex;
     }
 
-    SnapshotMeta loaded() {
-        return loaded;
+    /** The last entry of the newest snapshot from another member, from the start of its loading. */
+    LogId received() {
+        return received;
     }
 
     Operations operations() {
@@ -87,11 +88,6 @@ final class StateMachineDriver extends StateMachineAdapter {
     /** Whether this member leads and has applied an entry of its own term. */
     boolean leads() {
         return leadingTerm != 0;
-    }
-
-    /** Whether this member has applied an entry of its own term at any time since the start. */
-    boolean hasLed() {
-        return hasLed;
     }
 
     @Nullable Throwable failure() {
@@ -194,7 +190,10 @@ final class StateMachineDriver extends StateMachineAdapter {
     @Override
     public boolean onSnapshotLoad(SnapshotReader reader) {
         try {
-            loaded = SnapshotFiles.open(reader);
+            SnapshotMeta loaded = SnapshotFiles.open(reader);
+            if (opened) {
+                received = new LogId(loaded.getLastIncludedIndex(), loaded.getLastIncludedTerm());
+            }
             machine.loadSnapshot(SnapshotFiles.state(reader));
             appliedIndex.snapshotLoaded(loaded.getLastIncludedIndex());
             if (opened) {
@@ -213,7 +212,6 @@ final class StateMachineDriver extends StateMachineAdapter {
     public void onLeaderStart(long term) {
         guarded(
                 () -> {
-                    hasLed = true;
                     machine.leaderChanged(PeerIds.idOf(self), term);
                     machine.leadershipStarted(term);
                     leadingTerm = term;

@@ -99,8 +99,10 @@ class SnapshotDelayTest implements ConsensusObserver {
         writtenBytes += 1000;
         freeBytes = 4000;
         assertThat(isDelayed(true)).isTrue();
+        assertThat(delay.hasRunOutOfRoom()).isFalse();
         freeBytes--;
         assertThat(isDelayed(true)).isFalse();
+        assertThat(delay.hasRunOutOfRoom()).isTrue();
     }
 
     /** Member 2 is away, and the next snapshot would truncate what it needs. */

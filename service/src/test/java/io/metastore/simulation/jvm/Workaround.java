@@ -15,7 +15,8 @@ import org.objectweb.asm.tree.MethodNode;
 public enum Workaround {
     VOTE_CHECKSUM("storage/Vote", "checksum"),
     POSITION_CHECKSUM("storage/SnapshotFiles", "equals"),
-    NO_READS_AFTER_RESET("ReadIndexes", "hasLed"),
+    NO_READS_AFTER_RESET("ReadingNode", "hasCommittedInItsTerm"),
+    NO_READS_WHILE_SHRINKING("ReadingNode", "mayConfirmReads"),
     TEXT_OF_REFUSAL("Proposal", "equals"),
 
     /** This one is a setting. */

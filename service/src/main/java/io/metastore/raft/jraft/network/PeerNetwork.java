@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -214,5 +215,10 @@ public final class PeerNetwork implements AutoCloseable {
         threads.close();
         slowThreads.close();
         fileThreads.close();
+    }
+
+    /** Where a member is reached. */
+    public Optional<Peer> addressOf(long memberId) {
+        return addresses.all().stream().filter(peer -> peer.id() == memberId).findFirst();
     }
 }

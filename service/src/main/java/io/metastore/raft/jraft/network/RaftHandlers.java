@@ -5,8 +5,8 @@ import static io.metastore.peer.RequestFailure.NOT_HANDLED;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
+import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.RaftOutter.EntryMeta;
-import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
@@ -39,7 +39,7 @@ public final class RaftHandlers {
 
     private final NodeImpl node;
     private final LongFunction<CompletionStage<?>> applied;
-    private final Supplier<SnapshotMeta> loaded;
+    private final LongFunction<@Nullable LogId> snapshotAfter;
     private final LongSupplier term;
     private final Supplier<@Nullable String> obstacle;
     private final Executor threads;
@@ -47,7 +47,8 @@ public final class RaftHandlers {
 
     /**
      * @param applied completes when the entry with an index has been applied
-     * @param loaded the position of the snapshot that was loaded last
+     * @param snapshotAfter the last entry of the snapshot that has replaced the entry with an
+     *     index; null if the log still knows that entry
      * @param term the present term
      * @param obstacle why the node can take no request now; null if it can
      * @param threads run what may block for a moment
@@ -56,12 +57,12 @@ public final class RaftHandlers {
     public RaftHandlers(
             NodeImpl node,
             LongFunction<CompletionStage<?>> applied,
-            Supplier<SnapshotMeta> loaded,
+            LongFunction<@Nullable LogId> snapshotAfter,
             LongSupplier term,
             Supplier<@Nullable String> obstacle,
             Executor threads,
             Executor slowThreads) {
-        this.loaded = loaded;
+        this.snapshotAfter = snapshotAfter;
         this.node = node;
         this.applied = applied;
         this.term = term;
@@ -115,18 +116,23 @@ public final class RaftHandlers {
         }
     }
 
-    /** The library would take entries that a snapshot has replaced for a conflict, and stop. */
+    /**
+     * Skips what a snapshot has replaced here. That is committed, so the leader has the same. The
+     * library would take such entries for a conflict, and stop. It would also refuse each probe
+     * among them, so that a leader which has missed some confirmations never finds where to go on.
+     */
     private AppendEntriesRequest afterSnapshot(AppendEntriesRequest request) {
-        SnapshotMeta snapshot = loaded.get();
+        LogId snapshot = snapshotAfter.apply(request.getPrevLogIndex());
         List<EntryMeta> entries = request.getEntriesList();
-        long before = snapshot.getLastIncludedIndex() - request.getPrevLogIndex();
-        if (before <= 0 || entries.isEmpty()) {
+        if (snapshot == null
+                || (entries.isEmpty() && request.getCommittedIndex() < snapshot.getIndex())) {
             return request;
         }
+        long before = snapshot.getIndex() - request.getPrevLogIndex();
         long bytes = entries.stream().limit(before).mapToLong(EntryMeta::getDataLen).sum();
         return request.toBuilder()
-                .setPrevLogIndex(snapshot.getLastIncludedIndex())
-                .setPrevLogTerm(snapshot.getLastIncludedTerm())
+                .setPrevLogIndex(snapshot.getIndex())
+                .setPrevLogTerm(snapshot.getTerm())
                 .clearEntries()
                 .addAllEntries(entries.stream().skip(before).toList())
                 .setData(request.getData().substring((int) bytes))

@@ -15,6 +15,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -40,6 +44,7 @@ public final class RaftLog implements LogStorage {
     private final RecentEntries recent = new RecentEntries();
     private final Operations operations = new Operations();
     private final LongAdder writtenBytes = new LongAdder();
+    private final Queue<CompletableFuture<Void>> shrinkRequests = new ConcurrentLinkedQueue<>();
     private final LogInspection.@Nullable Segments scanned;
 
     /** Not used once there are segments. Readers hold the lock of this, so that it stays open. */
@@ -208,12 +213,28 @@ public final class RaftLog implements LogStorage {
         }
     }
 
+    /**
+     * Lets the next {@link #truncatePrefix} give all space back that it can. Completes after it.
+     */
+    public CompletionStage<Void> shrinkAtNextTruncation() {
+        var shrunk = new CompletableFuture<Void>();
+        shrinkRequests.add(shrunk);
+        return shrunk;
+    }
+
     @Override
     public boolean truncatePrefix(long firstIndexKept) {
         recent.keep(firstIndexKept, Long.MAX_VALUE);
-        return change(
-                log -> log.discardBefore(firstIndexKept),
-                () -> database().truncatePrefix(firstIndexKept));
+        CompletableFuture<Void> shrunk = shrinkRequests.poll();
+        Change ofSegments =
+                shrunk == null
+                        ? log -> log.discardBefore(firstIndexKept)
+                        : log -> log.shrinkTo(firstIndexKept);
+        boolean truncated = change(ofSegments, () -> database().truncatePrefix(firstIndexKept));
+        if (shrunk != null) {
+            shrunk.complete(null);
+        }
+        return truncated;
     }
 
     @Override

@@ -69,7 +69,16 @@ final class SegmentFiles implements AutoCloseable {
     /** Takes back a file that the durable list does not name. */
     void release(long number) {
         spares.add(number);
-        int kept = directory.toFile().getUsableSpace() < roomBytesMin ? 0 : SPARES_MAX;
+        keepSpares(directory.toFile().getUsableSpace() < roomBytesMin ? 0 : SPARES_MAX);
+    }
+
+    /** Returns when the disk has their space back. */
+    void deleteSpares() {
+        keepSpares(0);
+        deleting.join();
+    }
+
+    private void keepSpares(int kept) {
         while (spares.size() > kept) {
             // Deleting takes long enough to delay writes. The number is not used again meanwhile.
             Path file = Segment.file(directory, spares.remove());

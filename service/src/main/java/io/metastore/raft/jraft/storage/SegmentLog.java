@@ -219,6 +219,19 @@ final class SegmentLog implements Closeable {
         }
     }
 
+    /**
+     * Discards the entries before an index, and keeps no file for later. The log continues in a new
+     * segment, because only whole segments can be deleted: the present one goes now if nothing is
+     * left of it, or else the next time.
+     */
+    void shrinkTo(long index) throws IOException {
+        files.deleteSpares();
+        discardBefore(index);
+        files.deleteSpares();
+        continueAt(firstIndex(), endIndex());
+        files.deleteSpares();
+    }
+
     /** Discards the entries from an index on. */
     void discardFrom(long index) throws IOException {
         if (index < endIndex()) {

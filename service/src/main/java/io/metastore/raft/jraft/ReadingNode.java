@@ -1,0 +1,48 @@
+package io.metastore.raft.jraft;
+
+import com.alipay.sofa.jraft.Status;
+import com.alipay.sofa.jraft.conf.Configuration;
+import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.error.RaftError;
+import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
+import com.alipay.sofa.jraft.rpc.RpcResponseClosure;
+
+/**
+ * The library's node, mended where a leader would give out a stale read index (ADR 0080). The
+ * library looks only at the new voters of a change, and always counts the leader among them. If
+ * there is just one, it answers with its commit index at once. But a new leader may not know yet
+ * what its predecessor has committed, and one that is being removed may have a successor already.
+ * Any thread.
+ */
+class ReadingNode extends ElectingNode {
+    ReadingNode(String group, PeerId self) {
+        super(group, self);
+    }
+
+    /** The reads of this member and of all others come here. A refused one is tried again. */
+    @Override
+    public void handleReadIndexRequest(
+            ReadIndexRequest request, RpcResponseClosure<ReadIndexResponse> done) {
+        readLock.lock();
+        try {
+            if (isLeader(false) && !mayConfirmReads()) {
+                done.run(new Status(RaftError.EAGAIN, "the leader is new, or is being removed"));
+            } else {
+                super.handleReadIndexRequest(request, done);
+            }
+        } finally {
+            readLock.unlock();
+        }
+    }
+
+    private boolean mayConfirmReads() {
+        Configuration voters = fields.configuration().getConf();
+        // With several voters, the library checks the term itself.
+        return voters.contains(getServerId()) && (voters.size() > 1 || hasCommittedInItsTerm());
+    }
+
+    private boolean hasCommittedInItsTerm() {
+        return fields.log().getTerm(fields.committedIndex()) == fields.term();
+    }
+}

@@ -1,0 +1,110 @@
+package io.metastore.raft.jraft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.metastore.Eventually;
+import io.metastore.node.disk.DirectoryFigures;
+import io.metastore.raft.LogDrop;
+import io.metastore.raft.Peer;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Dropping the log, with real files. */
+@Tag("slow")
+final class LogTruncationTest {
+    private static final String LARGE = "x".repeat(1 << 20);
+
+    @TempDir Path directory;
+
+    private static long logBytes(TestMember member) {
+        var files = new DirectoryFigures(member.config().directory(), Path.of("no state"), () -> 0);
+        files.refresh();
+        return files.log().bytes();
+    }
+
+    private static void drop(TestMember member, LogDrop how) {
+        Eventually.get(member.consensus().dropLog(how));
+    }
+
+    private static void commitLarge(TestMember leader) {
+        leader.commit(LARGE);
+        Eventually.get(leader.consensus().readBarrier());
+    }
+
+    @ParameterizedTest
+    @EnumSource(LogDrop.class)
+    void the_disk_gets_the_log_back_without_another_entry(LogDrop how) {
+        try (var group = new TestGroup(directory, 1).start()) {
+            TestMember member = group.leader();
+            member.commit(LARGE);
+            if (how == LogDrop.UP_TO_LAST_SNAPSHOT) {
+                member.takeSnapshot();
+            }
+
+            drop(member, how);
+
+            assertThat(logBytes(member)).isLessThan(1000);
+            member.close();
+            member.restart();
+            group.commit("after");
+            assertThat(member.machine().entries()).containsExactly(LARGE, "after");
+        }
+    }
+
+    @Test
+    void the_log_of_an_unfinished_upgrade_is_dropped_too() {
+        Peer self = TestGroup.peers(1).get(0);
+        try (var member =
+                new TestMember(TestMember.config(self, List.of(self), directory))
+                        .withLogInDatabase()
+                        .start()) {
+            Eventually.until("leader", member::leads);
+            member.commit("before");
+
+            drop(member, LogDrop.ALL);
+
+            member.consensus().close();
+            Eventually.until("leader", member.restart()::leads);
+            member.commit("after");
+            assertThat(member.machine().entries()).containsExactly("before", "after");
+        }
+    }
+
+    @Test
+    void the_log_stays_for_an_absent_member_unless_the_disk_needs_the_space() {
+        try (var group = new TestGroup(directory, 3).start()) {
+            TestMember leader = group.leader();
+            TestMember absent = group.others(leader).get(0);
+            absent.close();
+            commitLarge(leader);
+
+            drop(leader, LogDrop.UNLESS_NEEDED);
+            assertThat(logBytes(leader)).isGreaterThan(LARGE.length());
+            drop(leader, LogDrop.ALL);
+            assertThat(logBytes(leader)).isLessThan(1000);
+
+            absent.restart();
+            Eventually.until("it catches up", () -> absent.machine().entries().contains(LARGE));
+        }
+    }
+
+    @Test
+    void a_leader_that_has_missed_confirmations_finds_its_place_in_a_dropped_log() {
+        try (var peers = new ScriptedPeers(directory, 3)) {
+            long confirmed = peers.write(1);
+            long last = peers.write(1);
+            peers.confirms(last);
+            Eventually.until(
+                    "all is applied", () -> peers.member().machine().entries().size() == 2);
+            drop(peers.member(), LogDrop.ALL);
+
+            assertThat(peers.confirms(confirmed)).isTrue();
+            assertThat(peers.confirms(last + 1)).isFalse();
+        }
+    }
+}
