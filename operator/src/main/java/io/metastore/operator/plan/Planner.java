@@ -49,10 +49,22 @@ public final class Planner {
         return RULES.stream()
                 .flatMap(rule -> rule.apply(state).stream())
                 .findFirst()
+                .map(
+                        decision ->
+                                waitsForMember(decision)
+                                        ? Grow.volumeSize(state).orElse(decision)
+                                        : decision)
                 .orElseGet(
                         () ->
                                 new Settled(
                                         "all %d members are healthy"
                                                 .formatted(state.voters().size())));
+    }
+
+    /** A member whose disk is full may come back only with a larger volume. */
+    private static boolean waitsForMember(Decision decision) {
+        return decision instanceof Decision.Wait wait
+                && (wait.reason() == Decision.Reason.MemberDown
+                        || wait.reason() == Decision.Reason.QuorumLost);
     }
 }

@@ -47,6 +47,12 @@ final class PlannerTest {
     }
 
     @Test
+    void a_volume_is_expanded_while_its_member_is_down() {
+        step(Scene.settled(3).down(1).smallVolumeOf(1), Step.GrowVolume.class);
+        step(Scene.settled(3).withoutQuorum().smallVolumeOf(1), Step.GrowVolume.class);
+    }
+
+    @Test
     void a_new_cluster_begins_with_one_member() {
         Scene scene = Scene.settled(3).withoutFleet().withoutVolumes().withoutJoinList();
 

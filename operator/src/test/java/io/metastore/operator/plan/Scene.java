@@ -221,6 +221,12 @@ final class Scene {
         return replace(new Volume(ordinal, "new", OptionalLong.empty(), false, false, true));
     }
 
+    Scene smallVolumeOf(int ordinal) {
+        return replace(
+                new Volume(
+                        ordinal, "v" + ordinal, OptionalLong.of(id(ordinal)), false, true, false));
+    }
+
     private Scene replace(Volume volume) {
         volumes = volumes.stream().map(v -> v.ordinal() == volume.ordinal() ? volume : v).toList();
         return this;
