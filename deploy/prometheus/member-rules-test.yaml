@@ -129,7 +129,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: prod, instance: m1, cause: disk, severity: critical}
             exp_annotations:
-              summary: This member is stuck, or much slower than the others. Its /readyz says why.
+              summary: This member is stuck, short of space, or much slower than the others. Its /readyz says why.
               runbook_url: running/members.md#a-member-that-half-works
   - interval: 1m
     input_series:

@@ -30,7 +30,7 @@ groups:
           summary: The alarm NOSPACE blocks all writes.
           runbook_url: "{{ $externalLabels.metastore_docs }}running/production.md#recover-from-nospace"
       - alert: MetaStoreDiskAlmostFull
-        expr: metastore_disk_free_bytes < 4 * metastore_disk_reserve_bytes
+        expr: metastore_disk_free_bytes < 4 * metastore_disk_reserve_bytes or metastore_disk_free_bytes < 1.5 * metastore_disk_needed_bytes
         for: 10m
         labels:
           severity: warning
@@ -86,7 +86,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: This member is stuck, or much slower than the others. Its /readyz says why.
+          summary: This member is stuck, short of space, or much slower than the others. Its /readyz says why.
           runbook_url: "{{ $externalLabels.metastore_docs }}running/members.md#a-member-that-half-works"
       - alert: MetaStoreRepairRefused
         expr: max by (namespace, job) (metastore_repair_refused) == 1

@@ -124,3 +124,13 @@ test('a cluster with a sick member is not called healthy, and the overview leads
   await page.locator('.condition').getByRole('link', {name: 'Load'}).click();
   await page.getByRole('table', {name: 'Members'}).getByRole('row', {name: /m1.*Leader.*\d%.*MiB of/}).waitFor();
 });
+
+test('a cluster whose members are ready but short of space is not called healthy', async t => {
+  const {page, store, open} = await openConsole(t);
+  const status = await store.status();
+  status.cluster.members[0].state.shortOfSpace = true;
+  await answer(page, /\/api\/v1\/status/, 200, envelope(status));
+  await open('overview');
+  await page.getByRole('heading', {name: 'm1 is short of disk space'}).waitFor();
+  await page.getByRole('row', {name: /m1.*Disk almost full/}).waitFor();
+});

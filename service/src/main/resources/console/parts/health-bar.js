@@ -5,6 +5,7 @@ import {useStore} from '../api/store.js';
 import {t} from '../i18n/text.js';
 import {link} from '../routes.js';
 import {Notice, Time} from './controls.js';
+import {recoveryAdvice} from './problem-notice.js';
 import {Icon} from './icons.js';
 import {Name} from './key-name.js';
 import {rich} from './rich-text.js';
@@ -24,7 +25,7 @@ export function HealthBar() {
   }
   if (problem?.code === 'RECOVERING') {
     return html`<div class="unreachable"><${Notice} tone="bad" title=${t('problem.RECOVERING')}>
-      ${' '}${t('problem.RECOVERING.advice')}
+      ${' '}${recoveryAdvice(problem)}
       <${OtherMembers} status=${status} />
     <//></div>`;
   }

@@ -34,7 +34,7 @@ export function ProblemNotice({problem, retry, check, revisionLink}) {
     || (KNOWN.includes(code) && problem.detail.startsWith('etcdserver: '));
   return html`<${Notice} tone=${TONES[code] ?? 'bad'} title=${title}>
     ${!said && html`<p>${escaped(problem.detail)}</p>`}
-    ${code === 'RECOVERING' && html`<p>${t('problem.RECOVERING.advice')}</p>`}
+    ${code === 'RECOVERING' && html`<p>${recoveryAdvice(problem)}</p>`}
     ${code === 'PERMISSION_DENIED' && html`<${Allowed} />`}
     ${code === 'COMPACTED' && html`<${Oldest} problem=${problem} link=${revisionLink} />`}
     ${check && outcome === 'unknown' && html`<${Button} onClick=${check}>${t('parts.check')}<//>`}
@@ -67,3 +67,7 @@ function Oldest({problem, link: to}) {
   return html`<p>${t('parts.oldestRevision')} ${to
     ? html`<a href=${to(oldest)}>${number(oldest)}</a>` : number(oldest)}</p>`;
 }
+
+/** Waiting does not help a member that has a new address. It names the command that does. */
+export const recoveryAdvice = ({detail}) =>
+  (detail?.includes('member update') ? escaped(detail) : t('problem.RECOVERING.advice'));

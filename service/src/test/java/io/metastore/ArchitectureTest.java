@@ -576,7 +576,12 @@ final class ArchitectureTest {
                             "state")
                     .whereLayer("disk")
                     .mayOnlyBeAccessedByLayers(
-                            "node", "admission", "maintenance", "repair", "replication");
+                            "node",
+                            "admission",
+                            "maintenance",
+                            "membership",
+                            "repair",
+                            "replication");
 
     /** Whole folders, such as {@code node} with all its packages. */
     @ArchTest

@@ -9,6 +9,7 @@ import io.metastore.jdk.Threads;
 import io.metastore.log.LogOutputs;
 import io.metastore.log.LogSettings;
 import io.metastore.log.Occasional;
+import io.metastore.node.disk.Ballast;
 import io.metastore.settings.SettingException;
 import io.quarkus.runtime.LaunchMode;
 import java.io.IOException;
@@ -36,6 +37,7 @@ public final class QuarkusNode {
         }
         try {
             new StartChecks(settings.origins()).run(settings.node());
+            new Ballast(settings.node().member().walDirectory()).releaseIfDiskIsFull();
             DirectoryGuard.prepare(settings.node());
             NodeConfig.Member member = settings.node().member();
             UnpackedLibrary.loadForMember(

@@ -13,12 +13,15 @@ import io.metastore.node.access.UnavailableException;
 import io.metastore.node.admission.Alarms;
 import io.metastore.node.admission.Allowances;
 import io.metastore.node.admission.HeapShares;
+import io.metastore.node.disk.Ballast;
 import io.metastore.node.disk.DirectoryFigures;
+import io.metastore.node.disk.SpaceRecovery;
 import io.metastore.node.health.MemberHealth;
 import io.metastore.node.kv.MessageMemory;
 import io.metastore.node.membership.ClusterView;
 import io.metastore.node.membership.MemberPublisher;
 import io.metastore.node.membership.MembershipController;
+import io.metastore.node.membership.OwnAddress;
 import io.metastore.node.membership.PeerRequestSender;
 import io.metastore.node.remote.RemoteRequests;
 import io.metastore.node.repair.AutoRepair;
@@ -64,6 +67,8 @@ public final class Node implements AutoCloseable {
     final Replication replication;
 
     final ApplyMeter meter;
+    final SpaceRecovery spaceRecovery;
+    final StateSnapshots snapshots;
     final Traffic traffic = new Traffic();
     final Budget indexMemory;
     final Budget watchMemory =
@@ -138,6 +143,17 @@ public final class Node implements AutoCloseable {
                         settings.consensus().directory(),
                         settings.stateDirectory(),
                         environment.wallMillis());
+        var ballast = new Ballast(settings.consensus().directory());
+        spaceRecovery =
+                new SpaceRecovery(replication.disk(), new MemberFiles(this), ballast, environment);
+        snapshots =
+                new StateSnapshots(
+                        stores,
+                        settings.values().whole("snapshot-count"),
+                        spaceRecovery::hasRoomForSnapshot,
+                        consensus,
+                        stats,
+                        environment);
         indexMemory =
                 new Budget(
                         () ->
@@ -204,6 +220,7 @@ public final class Node implements AutoCloseable {
                 "The limit of that memory.",
                 watchMemory::limitBytes);
         directories.measure(meters);
+        spaceRecovery.measure(meters);
         replication.disk().measure(meters);
         leadership().measure(meters);
         proposals().measure(meters);
@@ -268,6 +285,14 @@ public final class Node implements AutoCloseable {
         membership.start(
                 publisher.published(), alarms::raised, id -> alarms.clear(id, AlarmType.CORRUPT));
         environment.background().every(DIRECTORY_TICK_MILLIS, directories::refresh);
+        spaceRecovery.start();
+        membership.watchDisks(replication.disk());
+        membership.watchAddress(
+                new OwnAddress(
+                        settings.values().list("initial-advertise-peer-urls"),
+                        settings.consensus().listenHost(),
+                        settings.consensus().listenPort()),
+                tenant.gate::explainRecovery);
         checks.start();
         publisher.publish();
     }
@@ -283,12 +308,7 @@ public final class Node implements AutoCloseable {
                                 tenant.watches(),
                                 meter)
                         .includingTenants(tenants::applied),
-                new StateSnapshots(
-                        stores,
-                        settings.values().whole("snapshot-count"),
-                        consensus,
-                        stats,
-                        environment),
+                snapshots,
                 new RoleTracker(
                         replication.leadership(), replication.leaseClock(), stores::clockMillis),
                 new StateReactions(
@@ -317,7 +337,7 @@ public final class Node implements AutoCloseable {
         StatusResponse status = services.maintenance().status();
         return services.upgrades()
                 .report()
-                .mergeFrom(membership.candidacy(replication.disk().hasRoom()))
+                .mergeFrom(membership.candidacy(replication.disk().room()))
                 .setCommittedIndex(status.getRaftIndex())
                 .setAppliedIndex(status.getRaftAppliedIndex())
                 .setVersion(status.getVersion())

@@ -71,8 +71,11 @@ import io.metastore.watch.WatchEnvironment;
 import io.metastore.watch.WatchHub;
 import io.metastore.watch.WatchQuota;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /**
  * One tenant: its keys, leases, watchers, users and quota, and the services over them. All that
@@ -251,11 +254,17 @@ public final class Tenant {
                                 Buckets.TENTHS_OF_SECONDS);
         // A client that has its response may rely on the space that there is now.
         LongConsumer ended = durations.andThen(nanos -> guards.refreshStateSize());
+        // The log belongs to all tenants.
+        Supplier<CompletionStage<Void>> recoverSpace =
+                isDefault()
+                        ? node.spaceRecovery::recoverNow
+                        : () -> CompletableFuture.completedStage(null);
         var thread = environment.executors().defragmentation();
         var clock = environment.nanoTime();
         return new Maintenance(
                 compaction,
-                new Defragmentation(stores.keys(), compaction::finished, thread, clock, ended),
+                new Defragmentation(
+                        stores.keys(), compaction::finished, recoverSpace, thread, clock, ended),
                 new HashService(stores.keys().hasher(), headers, node.guard, environment),
                 scope.backups,
                 new RevisionTimes(stores.keys()::revision, clock),

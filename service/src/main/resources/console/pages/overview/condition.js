@@ -33,6 +33,11 @@ export function conditionOf(status) {
   if (!leader) {
     return {tone: 'bad', title: t('overview.noLeader'), text: sentences(troubles, t('overview.noLeader.advice', {quorum}))};
   }
+  const short = members.filter(member => member.state?.shortOfSpace);
+  const shortage = short.length > 0 && t('overview.diskFull', {names: namesOf(short), count: short.length});
+  if (shortage && voters.filter(member => member.state && !short.includes(member)).length < quorum) {
+    return {tone: 'bad', title: shortage, text: t('overview.diskFull.advice'), page: 'maintenance'};
+  }
   const blocked = blockedTenants(status);
   if (blocked?.tone === 'bad') return blocked;
   if (silent.length > 0) {
@@ -40,6 +45,9 @@ export function conditionOf(status) {
       tone: 'warn', title: t('overview.silent', {names: namesOf(silent), count: silent.length}),
       text: sentences(troubles, spareText(spare)), page: 'members',
     };
+  }
+  if (shortage && sick.every(member => short.includes(member))) {
+    return {tone: 'warn', title: shortage, text: sentences(troubles, t('overview.diskFull.others')), page: 'members'};
   }
   if (sick.length > 0) {
     return {

@@ -23,6 +23,9 @@ function Role({member, events}) {
 /** Marks a member that cannot do its work, with the reasons. */
 export function Troubles({member}) {
   const troubles = troublesOf(member);
+  if (troubles.length === 0 && member.state?.shortOfSpace) {
+    return html`<div class="troubles"><${Badge} tone="bad">${t('overview.diskFullBadge')}<//></div>`;
+  }
   return troubles.length > 0 && html`<div class="troubles"><${Badge} tone="bad">${t('overview.sickBadge')}<//>
     ${' '}${escaped(troubles.join('; '))}</div>`;
 }

@@ -109,7 +109,7 @@ final class LimitsPage {
             Indexes of one tenant|max-indexes|metastore_indexes|`index add` is rejected.
             Memory for all indexes|index-memory-bytes|metastore_index_memory_bytes|Searches [read all keys](../using/queries.md#when-a-search-reads-all-keys) instead of using the index that does not fit.
             Log that a leader with RocksDB keeps for a member that is away|catch-up-log-bytes|metastore_snapshot_kept_log_bytes|The member [gets a copy of the data](members.md#a-member-that-is-far-behind) when it is back.
-            Free space on the disk|disk-reserve-bytes|metastore_disk_level|`etcdserver: mvcc: database space exceeded` for writes that add data
+            Free space on the disk|disk-reserve-bytes|metastore_disk_cluster_level|`etcdserver: mvcc: database space exceeded` for writes that add data, if [too few members have room](disk.md)
             """;
 
     private static final String TAIL =

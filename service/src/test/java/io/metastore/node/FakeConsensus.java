@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -57,6 +58,8 @@ public final class FakeConsensus implements Consensus {
     public final List<Long> successors = new ArrayList<>();
 
     public boolean aside;
+
+    private List<Peer> addresses = List.of();
 
     @Override
     public Activity activity() {
@@ -110,7 +113,14 @@ public final class FakeConsensus implements Consensus {
     }
 
     @Override
-    public void reachAt(Collection<Peer> members) {}
+    public void reachAt(Collection<Peer> members) {
+        addresses = List.copyOf(members);
+    }
+
+    @Override
+    public Optional<Peer> addressOf(long memberId) {
+        return addresses.stream().filter(peer -> peer.id() == memberId).findFirst();
+    }
 
     @Override
     public CompletionStage<GroupConfiguration> configuration() {

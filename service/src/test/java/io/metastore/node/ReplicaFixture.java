@@ -122,6 +122,7 @@ public final class ReplicaFixture {
                         new StateSnapshots(
                                 stores,
                                 SNAPSHOT_ENTRIES,
+                                () -> true,
                                 consensus,
                                 stats,
                                 environment.environment()),

@@ -98,7 +98,7 @@ public final class Launcher implements AutoCloseable {
     /** The same, but the first member stores all its data on the given disk. */
     public Cluster prepareInNetwork(SmallDisk disk, String... moreFlags) {
         Place place = Place.anywhere(newDirectory()).withNetwork(newNetwork());
-        return prepare(place.withFirstOn(disk), moreFlags);
+        return prepare(place.withFirstOn(List.of(disk)), moreFlags);
     }
 
     private Network newNetwork() {
@@ -111,7 +111,12 @@ public final class Launcher implements AutoCloseable {
      * Creates a cluster without starting it. Its members store all their data on the given disk.
      */
     public Cluster prepareOn(SmallDisk disk, String... moreFlags) {
-        return prepare(new Place(disk.mountPoint(), disk.enter(), null, null), moreFlags);
+        return prepare(Place.on(disk), moreFlags);
+    }
+
+    /** The same with a disk for each member. */
+    public Cluster prepareOn(List<SmallDisk> ownDisks, String... moreFlags) {
+        return prepare(Place.anywhere(newDirectory()).withFirstOn(ownDisks), moreFlags);
     }
 
     /** An empty disk, removed at the end. Needs root. */
@@ -160,18 +165,21 @@ public final class Launcher implements AutoCloseable {
      *
      * @param root the directory for their data
      * @param enter the command prefix that makes the directory visible
-     * @param first the environment of the first member, or null if it is the same
+     * @param first the environments of the first members, if they have their own
      * @param network the network between them, or null for direct connections
      */
     private record Place(
-            Path root, List<String> enter, @Nullable Place first, @Nullable Network network) {
+            Path root, List<String> enter, List<Place> first, @Nullable Network network) {
         static Place anywhere(Path root) {
-            return new Place(root, List.of(), null, null);
+            return new Place(root, List.of(), List.of(), null);
         }
 
-        Place withFirstOn(SmallDisk disk) {
-            return new Place(
-                    root, enter, new Place(disk.mountPoint(), disk.enter(), null, null), network);
+        static Place on(SmallDisk disk) {
+            return new Place(disk.mountPoint(), disk.enter(), List.of(), null);
+        }
+
+        Place withFirstOn(List<SmallDisk> disks) {
+            return new Place(root, enter, disks.stream().map(Place::on).toList(), network);
         }
 
         Place withNetwork(Network other) {
@@ -179,7 +187,7 @@ public final class Launcher implements AutoCloseable {
         }
 
         Place of(int number) {
-            return first != null && number == 0 ? first : this;
+            return number < first.size() ? first.get(number) : this;
         }
     }
 

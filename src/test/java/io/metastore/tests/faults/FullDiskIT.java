@@ -4,11 +4,14 @@ import static io.metastore.tests.client.Requests.get;
 import static io.metastore.tests.client.Requests.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
+import io.metastore.api.etcdserverpb.DefragmentRequest;
 import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.tests.client.Await;
 import io.metastore.tests.client.Client;
+import io.metastore.tests.client.Requests;
 import io.metastore.tests.cluster.Cluster;
 import io.metastore.tests.cluster.Launcher;
 import io.metastore.tests.cluster.Member;
@@ -17,6 +20,7 @@ import io.metastore.tests.cluster.SmallDisk;
 import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.junit.OnCluster;
 import java.time.Duration;
+import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -120,6 +124,45 @@ final class FullDiskIT {
             check.verify(observer);
         }
         cluster.close();
+    }
+
+    @Test
+    void the_remedy_works_on_a_full_disk_that_has_no_room_for_a_copy_of_the_data() {
+        Cluster cluster = start();
+        Client client = cluster.client();
+        var random = new Random(1);
+        byte[] value = new byte[500_000];
+        for (int put = 0; put < 80; put++) {
+            random.nextBytes(value);
+            client.kv()
+                    .put(
+                            put("large/" + put % 50, "").toBuilder()
+                                    .setValue(ByteString.copyFrom(value))
+                                    .build());
+        }
+        // A merge that is running when the space goes would end the member.
+        client.maintenance().defragment(DefragmentRequest.getDefaultInstance());
+        disk.fillUpTo(2 << 20);
+        Await.until("it has deleted its ballast", REFUSED_MAX, () -> disk.free() > 4 << 20);
+
+        // Each ends with a flush, so that RocksDB wants to merge.
+        for (int key = 40; key < 46; key++) {
+            client.kv().deleteRange(Requests.delete("large/" + key));
+            compactAndDefragment(client);
+        }
+        cluster.member(0).kill();
+        cluster.start();
+        assertThat(client.kv().range(get("large/0")).getCount()).isOne();
+        client.kv().deleteRange(Requests.deletePrefix("large/"));
+        compactAndDefragment(client);
+
+        Await.until("writes go on", RECOVERED_MAX, () -> isWritten(client));
+        cluster.close();
+    }
+
+    private static void compactAndDefragment(Client client) {
+        client.kv().compact(Requests.compact(client.revision()));
+        client.maintenance().defragment(DefragmentRequest.getDefaultInstance());
     }
 
     /** Each value is unique, so that the history check can distinguish them. */

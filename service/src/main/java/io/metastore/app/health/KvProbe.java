@@ -13,8 +13,6 @@ import io.metastore.node.Tenant;
 import io.metastore.node.TenantState;
 import io.metastore.node.access.Caller;
 import io.metastore.node.access.MemberGate;
-import io.metastore.node.access.UnavailableException;
-import io.metastore.node.access.UnavailableException.Reason;
 import io.metastore.node.health.MemberHealth;
 import io.metastore.node.runtime.StandbyException;
 import java.util.List;
@@ -86,7 +84,7 @@ public final class KvProbe implements NodeProbe {
     public CompletionStage<Void> serving() {
         // The alarm CORRUPT and learners have checks of their own, which a client can exclude.
         return gate.isRecovering()
-                ? CompletableFuture.failedStage(new UnavailableException(Reason.RECOVERING))
+                ? CompletableFuture.failedStage(gate.recoveryRefusal())
                 : CompletableFuture.completedStage(null);
     }
 

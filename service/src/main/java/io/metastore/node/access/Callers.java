@@ -1,6 +1,5 @@
 package io.metastore.node.access;
 
-import io.metastore.node.access.UnavailableException.Reason;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -84,7 +83,7 @@ public final class Callers {
                     .thenApply(root -> new Caller(root, rules, trail));
         }
         if (gate().isRecovering()) {
-            return CompletableFuture.failedFuture(new UnavailableException(Reason.RECOVERING));
+            return CompletableFuture.failedFuture(gate().recoveryRefusal());
         }
         return authenticator
                 .authenticate(credentials, origin, executor)

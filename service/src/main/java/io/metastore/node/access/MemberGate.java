@@ -36,6 +36,9 @@ public final class MemberGate {
     /** The same for all tenants. */
     private AtomicReference<@Nullable UnavailableException> stuck = new AtomicReference<>();
 
+    /** Stays empty in other tenants, whose clients cannot change the members. */
+    private volatile String recoveryObstacle = "";
+
     public MemberGate(
             BooleanSupplier recovering,
             BooleanSupplier learner,
@@ -68,6 +71,19 @@ public final class MemberGate {
     /** Whether the state may be older than it was before the start of this member. */
     public boolean isRecovering() {
         return recovering.getAsBoolean();
+    }
+
+    /** Sets why waiting will not end the recovery; empty if no such reason is known. */
+    public void explainRecovery(String obstacle) {
+        recoveryObstacle = obstacle;
+    }
+
+    /** The response to all requests while this member is recovering. */
+    public UnavailableException recoveryRefusal() {
+        String obstacle = recoveryObstacle;
+        return obstacle.isEmpty()
+                ? new UnavailableException(Reason.RECOVERING)
+                : UnavailableException.recovering(obstacle);
     }
 
     /** Whether this member must not serve its data, because it differs from that of the others. */
@@ -111,7 +127,7 @@ public final class MemberGate {
      */
     public void admit(RequestKind kind) {
         if (isRecovering()) {
-            throw new UnavailableException(Reason.RECOVERING);
+            throw recoveryRefusal();
         }
         if (kind == RequestKind.STATUS) {
             return;

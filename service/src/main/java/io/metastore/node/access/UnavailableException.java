@@ -35,6 +35,13 @@ public final class UnavailableException extends RuntimeException {
         this.reason = reason;
     }
 
+    /** The operator knows a recovering member by the words "waits for a majority". */
+    static UnavailableException recovering(String obstacle) {
+        return new UnavailableException(
+                Reason.RECOVERING,
+                "this member has started and waits for a majority of the cluster, but " + obstacle);
+    }
+
     public static UnavailableException stuck(String why) {
         return new UnavailableException(Reason.STUCK, Reason.STUCK.text + " (" + why + ")");
     }

@@ -9,8 +9,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /**
- * Rejects writes for which there is no space: on this member's disk, on the leader's disk or in the
- * quota of the state. Any thread.
+ * Rejects writes for which there is no space: on the disks of the voters or in the quota of the
+ * state. Any thread.
  */
 public final class Admission {
     private final Quota quota;
@@ -45,7 +45,7 @@ public final class Admission {
      * @return is complete on return if the write may continue; fails with NO_SPACE otherwise
      */
     public CompletionStage<Void> admit(long costBytes, Executor executor) {
-        if (isTooFull(disk.level(), costBytes) || isTooFull(leaderDisk.level(), costBytes)) {
+        if (isTooFull(disk.clusterLevel(), costBytes) || isTooFull(leaderDisk.level(), costBytes)) {
             return CompletableFuture.failedFuture(EtcdError.NO_SPACE.exception());
         }
         if (!quota.fits(costBytes)) {

@@ -53,6 +53,14 @@ public final class Alarms {
                 .thenApply(AlarmResponse.class::cast);
     }
 
+    /**
+     * Lists the alarms with an entry of the log, which changes nothing. Completes on any thread.
+     */
+    public CompletionStage<?> listThroughLog() {
+        var request = AlarmRequest.newBuilder().setAction(AlarmAction.GET);
+        return proposals.submitOwn(Command.newBuilder().setAlarm(request), timer);
+    }
+
     /** Clears an alarm. Completes on any thread. */
     public CompletionStage<AlarmResponse> clear(long memberId, AlarmType kind) {
         var request =

@@ -14,15 +14,12 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Protects the member from running out of space: keeps an eye on the size of its state and on its
- * disk, and rejects writes that do not fit. Any thread.
+ * Protects the member from running out of space: keeps an eye on the size of its state, and rejects
+ * writes that do not fit. Any thread.
  */
 public final class SpaceGuards {
     /** How often the size of the state is refreshed while little is applied. */
     static final long SIZE_TICK_MILLIS = 100;
-
-    /** How often the free disk space is refreshed. */
-    static final long DISK_TICK_MILLIS = 1000;
 
     private final Stores stores;
     private final Alarms alarms;
@@ -123,7 +120,6 @@ public final class SpaceGuards {
             // the writes.
             background.every(SIZE_TICK_MILLIS, quota::check);
         }
-        background.every(DISK_TICK_MILLIS, disk::refresh);
     }
 
     /** Counts an applied entry. Apply thread. */

@@ -23,6 +23,11 @@ public final class DataDisks {
         return fullest(directories.stream().map(DataDisks::disk).distinct().toList(), reserveBytes);
     }
 
+    /** Whether two directories are on the same disk, so that links between them are possible. */
+    public static boolean areTogether(Path one, Path other) {
+        return disk(one).equals(disk(other));
+    }
+
     static DiskSpace fullest(List<FileStore> disks, OptionalLong reserveBytes) {
         long smallestBytes = disks.stream().mapToLong(DataDisks::totalBytes).min().orElseThrow();
         return new DiskSpace(

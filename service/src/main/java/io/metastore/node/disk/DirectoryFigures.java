@@ -9,6 +9,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +36,7 @@ public final class DirectoryFigures {
     private volatile Figures log = Figures.NOTHING;
     private volatile Figures snapshots = Figures.NOTHING;
     private volatile Figures state = Figures.NOTHING;
+    private volatile long unsharedSnapshotBytes;
 
     /**
      * @param logDirectory contains the log and the snapshots
@@ -78,31 +82,49 @@ public final class DirectoryFigures {
         return newest == 0 ? -1 : Math.max(0, wallMillis.getAsLong() - newest) / 1000;
     }
 
-    /** Counts the files. May wait for the disk. */
-    public void refresh() {
-        log = figures(logDirectory.resolve("log"));
-        snapshots = figures(logDirectory.resolve("snapshot"));
-        state = figures(stateDirectory);
+    /** The size of the snapshots without the files that are links to those of the state. */
+    long unsharedSnapshotBytes() {
+        return unsharedSnapshotBytes;
     }
 
-    private Figures figures(Path directory) {
+    /** Counts the files. May wait for the disk. */
+    public void refresh() {
+        Sum ofSnapshots = sum(logDirectory.resolve("snapshot"));
+        Sum ofState = sum(stateDirectory);
+        log = sum(logDirectory.resolve("log")).figures();
+        snapshots = ofSnapshots.figures();
+        state = ofState.figures();
+        ofSnapshots.sizes.keySet().removeAll(ofState.sizes.keySet());
+        unsharedSnapshotBytes =
+                ofSnapshots.sizes.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    private static Sum sum(Path directory) {
         Sum sum = new Sum();
         try {
             Files.walkFileTree(directory, sum);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return new Figures(sum.files, sum.bytes, sum.newestMillis);
+        return sum;
     }
 
     private static final class Sum extends SimpleFileVisitor<Path> {
+        /** By the identity of a file, which its links share. */
+        private final Map<Object, Long> sizes = new HashMap<>();
+
         private long files;
         private long bytes;
         private long newestMillis;
 
+        Figures figures() {
+            return new Figures(files, bytes, newestMillis);
+        }
+
         @Override
         public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
             files++;
+            sizes.put(Objects.requireNonNullElse(attributes.fileKey(), file), attributes.size());
             bytes += attributes.size();
             newestMillis = Math.max(newestMillis, attributes.lastModifiedTime().toMillis());
             return FileVisitResult.CONTINUE;

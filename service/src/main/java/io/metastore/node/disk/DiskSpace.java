@@ -2,6 +2,7 @@ package io.metastore.node.disk;
 
 import io.metastore.log.LogLine;
 import io.metastore.metrics.Meters;
+import io.metastore.peer.DiskRoom;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import org.jboss.logging.Logger;
@@ -11,8 +12,8 @@ import org.jboss.logging.Logger;
  * has been accepted already: flushes of the log, snapshots in progress and the engine's own
  * rewriting.
  *
- * <p>The free space is read once a second. In between, written bytes are subtracted by estimate, so
- * that a burst cannot use up the reserve unnoticed. Any thread.
+ * <p>The free space is read ten times a second. In between, written bytes are subtracted by
+ * estimate, so that a burst cannot use up the reserve unnoticed. Any thread.
  */
 public final class DiskSpace {
     /** Which requests the free space allows. */
@@ -47,9 +48,16 @@ public final class DiskSpace {
     private final LongSupplier usableBytes;
     private final long reserveBytes;
 
+    private final boolean defaultReserve;
+
     private long lastUsableBytes;
     private long estimatedBytes;
+    private long rewriteBytes;
+    private boolean tooSmallForRewrite;
+    private volatile DiskRoom room = DiskRoom.SUFFICIENT;
+    private volatile OtherDisks others = OtherDisks.NONE;
     private volatile Level level = Level.ENOUGH;
+    private volatile Level clusterLevel = Level.ENOUGH;
 
     /**
      * @param usableBytes asks the disk for its free space
@@ -58,6 +66,7 @@ public final class DiskSpace {
      */
     public DiskSpace(LongSupplier usableBytes, long totalBytes, OptionalLong reserveBytes) {
         this.usableBytes = usableBytes;
+        this.defaultReserve = reserveBytes.isEmpty();
         this.reserveBytes =
                 reserveBytes.orElse(Math.min(RESERVE_BYTES_MAX, totalBytes / RESERVE_FRACTION));
         refresh();
@@ -67,16 +76,78 @@ public final class DiskSpace {
         meters.gauge("metastore_disk_free_bytes", "Free space on the data disk.", this::freeBytes);
         meters.gauge(
                 "metastore_disk_reserve_bytes",
-                "Free space below which writes are rejected.",
+                "Free space that this member keeps in reserve.",
                 this::reserveBytes);
         meters.gauge(
+                "metastore_disk_needed_bytes",
+                "Free space below which this member is short of space: the reserve, and room to rewrite its data.",
+                this::neededBytes);
+        meters.gauge(
                 "metastore_disk_level",
-                "0: enough space, 1: writes are rejected, 2: only reads and keepalives are accepted.",
+                "The disk of this member. 0: enough space, 1: short of space, 2: below a quarter of the reserve.",
                 () -> level().ordinal());
+        meters.gauge(
+                "metastore_disk_cluster_level",
+                "The disks of all voters. 0: writes are accepted, 1: only those that add no data, 2: only reads and keepalives.",
+                () -> clusterLevel().ordinal());
     }
 
+    /** What this disk would allow by itself. */
     public Level level() {
         return level;
+    }
+
+    /** What the disks of all voters allow, as far as this member knows them. */
+    public Level clusterLevel() {
+        return clusterLevel;
+    }
+
+    public DiskRoom room() {
+        return room;
+    }
+
+    /** Whether this member leads without room, and writes should wait for one that has it. */
+    public boolean awaitsSuccessor() {
+        return !hasRoom() && others.part() == OtherDisks.Part.REPLACEABLE_LEADER;
+    }
+
+    /** Notes what the other members have reported. */
+    public void setOthers(OtherDisks reported) {
+        if (!reported.equals(others)) {
+            synchronized (this) {
+                others = reported;
+                judgeCluster();
+            }
+        }
+    }
+
+    /** What this member lacks, in words; empty if it has room. */
+    public synchronized String shortage() {
+        return hasRoom()
+                ? ""
+                : "its disk is almost full: %d MiB are free, and it needs %d MiB"
+                        .formatted(lastUsableBytes >> 20, withMargin(neededBytes()) >> 20);
+    }
+
+    /**
+     * The reserve, and room to write the data once more. Without that room, no snapshot or merge
+     * could make the files smaller again. The default reserve of a large disk is meant to include
+     * it.
+     */
+    synchronized long neededBytes() {
+        return defaultReserve
+                ? Math.min(RESERVE_BYTES_MAX, reserveBytes + rewriteBytes)
+                : reserveBytes;
+    }
+
+    /**
+     * Judges the room for writing the data once more. Not to be called while that is being done,
+     * because the room is in use then.
+     */
+    synchronized void keepRoomFor(long dataBytes) {
+        rewriteBytes = dataBytes;
+        tooSmallForRewrite = lastUsableBytes < withMargin(neededBytes());
+        judge();
     }
 
     /** Whether the free space allows all requests. */
@@ -99,6 +170,7 @@ public final class DiskSpace {
         synchronized (this) {
             lastUsableBytes = usable;
             estimatedBytes = usable;
+            tooSmallForRewrite &= usable < withMargin(neededBytes());
             judge();
         }
     }
@@ -110,38 +182,65 @@ public final class DiskSpace {
     }
 
     /** After a shortage, needs a little more than the reserve, so that the level does not flap. */
-    private long neededBytes() {
-        return level == Level.ENOUGH ? reserveBytes : reserveBytes + reserveBytes / BACK_FRACTION;
+    private long withMargin(long bytes) {
+        return level == Level.ENOUGH ? bytes : bytes + reserveBytes / BACK_FRACTION;
     }
 
     private void judge() {
-        if (reserveBytes == 0) {
-            return;
+        DiskRoom now = reserveBytes == 0 ? DiskRoom.SUFFICIENT : estimatedRoom();
+        if (now != room) {
+            room = now;
+            judgeOwn();
+            judgeCluster();
         }
-        Level now = Level.ENOUGH;
+    }
+
+    private DiskRoom estimatedRoom() {
         if (estimatedBytes < reserveBytes / EXHAUSTED_FRACTION) {
-            now = Level.EXHAUSTED;
-        } else if (estimatedBytes < neededBytes()) {
-            now = Level.LOW;
+            return DiskRoom.BELOW_QUARTER;
         }
+        if (estimatedBytes < reserveBytes / 2) {
+            return DiskRoom.BELOW_HALF;
+        }
+        return tooSmallForRewrite || estimatedBytes < withMargin(reserveBytes)
+                ? DiskRoom.SHORT
+                : DiskRoom.SUFFICIENT;
+    }
+
+    private void judgeCluster() {
+        Level before = clusterLevel;
+        clusterLevel = others.levelWith(room);
+        if (clusterLevel != before) {
+            LogLine line =
+                    switch (clusterLevel) {
+                        case ENOUGH ->
+                                LogLine.info(
+                                        "enough members have disk space: writes are accepted again");
+                        case LOW ->
+                                LogLine.error(
+                                        "too few members have disk space: only requests that add no data are accepted");
+                        case EXHAUSTED ->
+                                LogLine.error(
+                                        "too few members have disk space: no writes are accepted");
+                    };
+            line.to(LOG);
+        }
+    }
+
+    private void judgeOwn() {
+        Level now = OtherDisks.NONE.levelWith(room);
         Level before = level;
         if (now == before) {
             return;
         }
         level = now;
-        boolean worse = now.compareTo(before) > 0;
         String text =
-                "%s: %d MiB free, the reserve is %d MiB; %s"
+                "%s: %d MiB free, this member needs %d MiB"
                         .formatted(
-                                worse ? "the disk is almost full" : "the disk has room again",
-                                estimatedBytes >> 20,
-                                reserveBytes >> 20,
-                                switch (now) {
-                                    case ENOUGH -> "writes are accepted again";
-                                    case LOW -> "only requests that add no data are accepted";
-                                    case EXHAUSTED -> "no writes are accepted";
-                                });
-        (worse ? LogLine.error(text) : LogLine.info(text))
+                                hasRoom() ? "the disk has room again" : "the disk is almost full",
+                                Math.max(0, estimatedBytes) >> 20,
+                                withMargin(neededBytes()) >> 20);
+        (now.compareTo(before) > 0 ? LogLine.error(text) : LogLine.info(text))
                 .fact("free-bytes", estimatedBytes)
                 .fact("reserve-bytes", reserveBytes)
                 .to(LOG);

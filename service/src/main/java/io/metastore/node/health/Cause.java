@@ -10,6 +10,8 @@ public enum Cause {
     PAUSES,
     BEHIND,
     UNREACHABLE,
+    /** Its disk is almost full. It still does its work, so it need not fall silent. */
+    SPACE,
 
     /** The only one that is no fault of this member. */
     COMMIT;

@@ -64,7 +64,8 @@ public final class MemberHealth {
             String leaderProblem,
             String refusal) {
         boolean atFault() {
-            return troubles.keySet().stream().anyMatch(cause -> cause != Cause.COMMIT);
+            return troubles.keySet().stream()
+                    .anyMatch(cause -> cause != Cause.COMMIT && cause != Cause.SPACE);
         }
     }
 
@@ -87,6 +88,9 @@ public final class MemberHealth {
     private long tickedNanos;
     private long awaitedIndex;
     private boolean toldOfTrouble;
+    private volatile String shortage = "";
+    private boolean othersHaveRoom;
+    private String wrongAddress = "";
     private volatile Consumer<String> refusals = reason -> {};
     private volatile long timerProbe;
     private volatile Verdict verdict =
@@ -109,7 +113,7 @@ public final class MemberHealth {
         for (Cause cause : Cause.values()) {
             meters.flag(
                     "metastore_member_trouble",
-                    "Whether this member is not ready because it is stuck or slow, by cause.",
+                    "Whether this member is not ready because it is stuck, slow or short of space, by cause.",
                     () -> hasTrouble(cause),
                     "cause",
                     cause.label());
@@ -141,6 +145,29 @@ public final class MemberHealth {
             refusals.accept(verdict.refusal());
         }
         tickedNanos = environment.nanoTime().getAsLong();
+    }
+
+    /**
+     * Notes the state of the disks. A shortage is a trouble only if a majority has room without
+     * this member. Otherwise clients must still reach it, to read and to make room. Watchdog
+     * thread.
+     *
+     * @param shortage what this member lacks; empty if it has room
+     */
+    public void setSpace(String shortage, boolean othersHaveRoom) {
+        this.shortage = shortage;
+        this.othersHaveRoom = othersHaveRoom;
+    }
+
+    public boolean isShortOfSpace() {
+        return !shortage.isEmpty();
+    }
+
+    /**
+     * Notes why the others cannot reach this member; empty if that is not known. Watchdog thread.
+     */
+    public void setWrongAddress(String explanation) {
+        wrongAddress = explanation;
     }
 
     private void look(Activity activity, Surroundings around) {
@@ -193,6 +220,9 @@ public final class MemberHealth {
                         || !slow.isEmpty()
                         || Stream.of(lostToDisk, lostToApply, lostToPauses, lostBehind)
                                 .anyMatch(LostTime::isNoticeable);
+        if (isShortOfSpace()) {
+            (othersHaveRoom ? troubles : slow).put(Cause.SPACE, shortage);
+        }
         return new Verdict(
                 troubles,
                 List.copyOf(slow.values()),
@@ -235,7 +265,11 @@ public final class MemberHealth {
                 "its process is paused again and again, for up to ");
         note(found, Cause.BEHIND, lostBehind, "it has fallen behind the others by ");
         if (hasLasted(unreached, UNREACHED_MILLIS_MAX)) {
-            found.put(Cause.UNREACHABLE, "the others get no response at its peer URL");
+            found.put(
+                    Cause.UNREACHABLE,
+                    wrongAddress.isEmpty()
+                            ? "the others get no response at its peer URL"
+                            : wrongAddress);
         }
         return found;
     }
@@ -300,7 +334,7 @@ public final class MemberHealth {
         return verdict.troubles().containsKey(cause);
     }
 
-    /** Why this member is slow, even if the others are no better off. */
+    /** Why this member is slow or short of space, even if the others are no better off. */
     public List<String> slowness() {
         return verdict.slowness();
     }

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class Defragmentation {
     private final MvccStore store;
     private final Supplier<CompletionStage<Void>> compacted;
+    private final Supplier<CompletionStage<Void>> recoverSpace;
     private final Executor thread;
     private final LongSupplier nanoTime;
     private final LongConsumer tookNanos;
@@ -32,17 +33,20 @@ public final class Defragmentation {
 
     /**
      * @param compacted completes when old versions have been removed, which frees the space
+     * @param recoverSpace drops the log and the snapshot, which still have the old data
      * @param thread runs it; occupied for as long as that takes
      * @param tookNanos called after each run, before its callers are answered
      */
     public Defragmentation(
             MvccStore store,
             Supplier<CompletionStage<Void>> compacted,
+            Supplier<CompletionStage<Void>> recoverSpace,
             Executor thread,
             LongSupplier nanoTime,
             LongConsumer tookNanos) {
         this.store = store;
         this.compacted = compacted;
+        this.recoverSpace = recoverSpace;
         this.thread = thread;
         this.nanoTime = nanoTime;
         this.tookNanos = tookNanos;
@@ -63,7 +67,8 @@ public final class Defragmentation {
         return caller.asRoot(
                 request,
                 () ->
-                        run().thenApplyAsync(
+                        run().thenCompose(done -> recoverSpace.get())
+                                .thenApplyAsync(
                                         done -> DefragmentResponse.getDefaultInstance(),
                                         caller.executor()));
     }

@@ -1,6 +1,8 @@
 package io.metastore.node.membership;
 
 import io.metastore.api.admin.VersionResponse;
+import io.metastore.peer.DiskRoom;
+import io.metastore.peer.LeaderFitness;
 import io.metastore.peer.ProgressResponse;
 import java.util.List;
 
@@ -15,6 +17,7 @@ import java.util.List;
  * @param roundTripNanos how long its response took; 0 for this member
  * @param leaderPriority its {@code --leader-priority}
  * @param troubles why it cannot do its work; empty if it can
+ * @param shortOfSpace whether its disk is almost full
  */
 public record MemberReport(
         String version,
@@ -24,7 +27,8 @@ public record MemberReport(
         long dataBytesInUse,
         long roundTripNanos,
         int leaderPriority,
-        List<String> troubles) {
+        List<String> troubles,
+        boolean shortOfSpace) {
     static MemberReport of(ProgressResponse progress, long committedIndex, long roundTripNanos) {
         return new MemberReport(
                 progress.getVersion(),
@@ -34,6 +38,16 @@ public record MemberReport(
                 progress.getDataBytesInUse(),
                 roundTripNanos,
                 Placement.priorityOf(progress),
-                progress.getTroublesList());
+                progress.getTroublesList(),
+                roomOf(progress) != DiskRoom.SUFFICIENT);
+    }
+
+    /** Older programs tell only whether they are short of space. */
+    static DiskRoom roomOf(ProgressResponse progress) {
+        DiskRoom told = progress.getDiskRoom();
+        boolean full = progress.getLeaderFitness() == LeaderFitness.DISK_FULL;
+        return told == DiskRoom.UNRECOGNIZED || (full && told == DiskRoom.SUFFICIENT)
+                ? DiskRoom.SHORT
+                : told;
     }
 }

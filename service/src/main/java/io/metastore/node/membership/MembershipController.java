@@ -2,6 +2,7 @@ package io.metastore.node.membership;
 
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.metrics.Meters;
+import io.metastore.node.disk.DiskSpace;
 import io.metastore.node.health.MemberHealth;
 import io.metastore.node.health.Patience;
 import io.metastore.node.replication.Headers;
@@ -11,6 +12,7 @@ import io.metastore.node.replication.Proposals;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.node.runtime.TaskScheduler;
 import io.metastore.peer.ClusterResponse;
+import io.metastore.peer.DiskRoom;
 import io.metastore.peer.LeaderFitness;
 import io.metastore.peer.ProgressResponse;
 import io.metastore.peer.PromotionCheckResponse;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
@@ -124,6 +127,27 @@ public final class MembershipController {
                 });
     }
 
+    /** Begins to compare the disk of this member with those of the others. */
+    public void watchDisks(DiskSpace disk) {
+        var comparison = new DiskComparison(disk, cluster, health, ownHealth, stepAside);
+        environment
+                .watchdog()
+                .every(
+                        MemberHealth.TICK_MILLIS,
+                        () -> comparison.tick(consensus.activity().leads()));
+    }
+
+    /**
+     * Begins to check that the others look for this member where it is.
+     *
+     * @param listener learns what is wrong and how to correct it; empty when that is over
+     */
+    public void watchAddress(OwnAddress own, Consumer<String> listener) {
+        var check = new AddressDiagnosis(own, cluster, health, consensus, environment);
+        Consumer<String> all = listener.andThen(ownHealth::setWrongAddress);
+        environment.watchdog().every(PeerHealth.TICK_MILLIS, () -> all.accept(check.tick()));
+    }
+
     /** Follows a change of the member list; apply thread. */
     public void membersChanged() {
         cluster.refresh();
@@ -167,12 +191,13 @@ public final class MembershipController {
     }
 
     /** What this member tells the others about itself as a possible leader. */
-    public ProgressResponse candidacy(boolean diskHasRoom) {
+    public ProgressResponse candidacy(DiskRoom room) {
         LeaderFitness withRoom = ownHealth.isHeldUp() ? LeaderFitness.HELD_UP : LeaderFitness.FIT;
-        LeaderFitness running = diskHasRoom ? withRoom : LeaderFitness.DISK_FULL;
+        LeaderFitness running = room == DiskRoom.SUFFICIENT ? withRoom : LeaderFitness.DISK_FULL;
         return ProgressResponse.newBuilder()
                 .setLeaderPriority(cluster.leaderPriority())
                 .setLeaderFitness(stopping ? LeaderFitness.STOPPING : running)
+                .setDiskRoom(room)
                 .addAllUnreachedMemberIds(health.unreached())
                 .addAllTroubles(ownHealth.troubles())
                 .build();

@@ -1,6 +1,7 @@
 package io.metastore.node.membership;
 
 import io.metastore.api.etcdserverpb.Member;
+import io.metastore.peer.DiskRoom;
 import io.metastore.peer.LeaderFitness;
 import io.metastore.peer.ProgressResponse;
 import io.metastore.raft.Consensus;
@@ -217,6 +218,22 @@ public final class PeerHealth {
         return contact == null
                 ? Placement.PRIORITY_DEFAULT
                 : Placement.priorityOf(contact.progress());
+    }
+
+    /** The free space that the member has reported; empty if it does not respond. */
+    Optional<DiskRoom> diskRoom(long id) {
+        return Optional.ofNullable(contacts.get(id))
+                .map(Contact::progress)
+                .map(MemberReport::roomOf);
+    }
+
+    /** Whether the member keeps up, is ready and has room on its disk. It may be slow. */
+    boolean servesWithRoom(long id) {
+        Contact contact = contacts.get(id);
+        return contact != null
+                && contact.keepsUp()
+                && contact.progress().getTroublesCount() == 0
+                && MemberReport.roomOf(contact.progress()) == DiskRoom.SUFFICIENT;
     }
 
     /** Whether the member responds, keeps up with this one, and knows no reason not to lead. */

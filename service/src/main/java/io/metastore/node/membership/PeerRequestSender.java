@@ -6,6 +6,8 @@ import io.metastore.api.admin.TopRequest;
 import io.metastore.api.admin.TopResponse;
 import io.metastore.peer.BackupsRequest;
 import io.metastore.peer.BackupsResponse;
+import io.metastore.peer.ClusterRequest;
+import io.metastore.peer.ClusterResponse;
 import io.metastore.peer.DefragmentationRequest;
 import io.metastore.peer.HistoryHashRequest;
 import io.metastore.peer.HistoryHashResponse;
@@ -59,6 +61,12 @@ public final class PeerRequestSender {
     public CompletionStage<ProgressResponse> progress(long memberId) {
         var request = PeerRequest.newBuilder().setProgress(ProgressRequest.getDefaultInstance());
         return send(memberId, request, ProgressResponse.parser(), RESPONSE_MILLIS_MAX);
+    }
+
+    /** Asks for the member list that a member has applied. */
+    CompletionStage<ClusterResponse> cluster(long memberId) {
+        var request = PeerRequest.newBuilder().setCluster(ClusterRequest.getDefaultInstance());
+        return send(memberId, request, ClusterResponse.parser(), RESPONSE_MILLIS_MAX);
     }
 
     CompletionStage<TimelineResponse> timeline(long memberId) {

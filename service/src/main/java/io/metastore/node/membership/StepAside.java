@@ -111,17 +111,22 @@ public final class StepAside {
         }
         leaving = true;
         leavingMillis = 0;
-        handovers.incrementAndGet();
-        String text =
-                "this member hands the leadership over to %s, because %s"
-                        .formatted(successor.getName(), health.troubles().get(0));
-        LogLine line = LogLine.warn(text).member(successor.getName(), successor.getID());
-        environment.events().happened(line.event("handover"));
+        announce(successor, health.troubles().get(0));
         return true;
     }
 
+    /** Logs and counts a handover. */
+    void announce(Member successor, String reason) {
+        handovers.incrementAndGet();
+        String text =
+                "this member hands the leadership over to %s, because %s"
+                        .formatted(successor.getName(), reason);
+        LogLine line = LogLine.warn(text).member(successor.getName(), successor.getID());
+        environment.events().happened(line.event("handover"));
+    }
+
     /** A refusal needs no handling: the next tick asks again. */
-    private void askToTakeOver(Member successor) {
+    void askToTakeOver(Member successor) {
         if (asking.compareAndSet(false, true)) {
             consensus
                     .transferLeadership(successor.getID())

@@ -5,6 +5,7 @@ import io.metastore.apply.Entry;
 import io.metastore.node.disk.DiskSpace;
 import io.metastore.peer.EntryResponse;
 import io.metastore.raft.Consensus;
+import io.metastore.raft.NotLeaderException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
@@ -41,6 +42,11 @@ public final class LeaderLog {
 
     /** Appends an entry of this member. */
     CompletionStage<Void> append(byte[] entry) {
+        if (disk.awaitsSuccessor() && containsClientWrite(entry)) {
+            // Its proposer sends it again.
+            return CompletableFuture.failedFuture(
+                    new NotLeaderException("the leader is short of space, and hands over"));
+        }
         Entry.stamp(entry, clock.nowMillis());
         disk.appended(entry.length);
         return consensus.propose(Entry.timed(entry, unixSeconds.getAsLong()));
@@ -58,14 +64,14 @@ public final class LeaderLog {
             return CompletableFuture.failedFuture(
                     new IllegalStateException("this member does not lead"));
         }
-        if (disk.level() == DiskSpace.Level.EXHAUSTED && containsClientWrite(entry)) {
+        if (disk.clusterLevel() == DiskSpace.Level.EXHAUSTED && containsClientWrite(entry)) {
             return CompletableFuture.completedFuture(
                     response(true, EntryResponse.DiskLevel.EXHAUSTED));
         }
         return append(entry)
                 .thenApply(
                         done ->
-                                switch (disk.level()) {
+                                switch (disk.clusterLevel()) {
                                     case ENOUGH -> APPENDED;
                                     case LOW -> response(false, EntryResponse.DiskLevel.LOW);
                                     case EXHAUSTED ->

@@ -11,6 +11,7 @@ import io.metastore.raft.Role;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 
 /**
@@ -27,17 +28,22 @@ public final class StateSnapshots {
     private final NodeStats stats;
     private final NodeEnvironment environment;
     private final LongConsumer durations;
+    private final BooleanSupplier hasRoom;
+    private volatile boolean writing;
 
     /**
      * @param entriesMin log entries after which a snapshot is due
+     * @param hasRoom whether a snapshot fits on the disk
      */
     public StateSnapshots(
             Stores stores,
             long entriesMin,
+            BooleanSupplier hasRoom,
             Consensus consensus,
             NodeStats stats,
             NodeEnvironment environment) {
         this.stores = stores;
+        this.hasRoom = hasRoom;
         this.policy = new SnapshotPolicy(entriesMin, stores.storage().writesWholeState());
         this.consensus = consensus;
         this.stats = stats;
@@ -59,7 +65,7 @@ public final class StateSnapshots {
 
     /** Requests a snapshot if the log has grown enough. */
     void requestIfDue() {
-        if (policy.isDue(stores.engine()::sizeBytes)) {
+        if (policy.isDue(stores.engine()::sizeBytes) && hasRoom.getAsBoolean()) {
             policy.taken();
             consensus.snapshot();
         }
@@ -72,9 +78,19 @@ public final class StateSnapshots {
                 () -> write(writing), environment.executors().snapshots());
     }
 
-    private void write(Runnable writing) {
+    /** Whether a snapshot is being written. Any thread. */
+    public boolean isWriting() {
+        return writing;
+    }
+
+    private void write(Runnable writer) {
         long startNanos = environment.nanoTime().getAsLong();
-        writing.run();
+        writing = true;
+        try {
+            writer.run();
+        } finally {
+            writing = false;
+        }
         durations.accept(environment.nanoTime().getAsLong() - startNanos);
     }
 
@@ -86,7 +102,15 @@ public final class StateSnapshots {
                         LogLine.warn(
                                 "the disk has no room for a snapshot, it is tried again in %d s: %s"
                                         .formatted(RETRY_MILLIS / 1000, cause.getMessage())));
-        environment.timer().after(RETRY_MILLIS, consensus::snapshot);
+        environment.timer().after(RETRY_MILLIS, this::retry);
+    }
+
+    private void retry() {
+        if (hasRoom.getAsBoolean()) {
+            consensus.snapshot();
+        } else {
+            environment.timer().after(RETRY_MILLIS, this::retry);
+        }
     }
 
     /**

@@ -38,7 +38,8 @@ public final class MemberStates {
             @Schema(description = "The level that it has applied.") int level,
             @Schema(description = "The voter with the highest one should lead.") int leaderPriority,
             @Schema(description = "Why it cannot do its work; empty if it can.")
-                    List<String> troubles) {}
+                    List<String> troubles,
+            @Schema(description = "Whether its disk is almost full.") boolean shortOfSpace) {}
 
     @Schema(description = "A build of MetaStore. At level 0, version and commit are empty.")
     public record Program(String version, String commit, int highestLevel) {
@@ -85,7 +86,8 @@ public final class MemberStates {
                 Program.of(report.ownVersion()),
                 report.ownVersion().getLevel(),
                 report.leaderPriority(),
-                report.troubles());
+                report.troubles(),
+                report.shortOfSpace());
     }
 
     /** The highest figure among the versions of this member and of those that respond. */
@@ -106,7 +108,8 @@ public final class MemberStates {
                 status.getDbSizeInUse(),
                 0,
                 cluster.leaderPriority(),
-                membership.ownHealth().troubles());
+                membership.ownHealth().troubles(),
+                membership.ownHealth().isShortOfSpace());
     }
 
     static String role(boolean learner, boolean leader) {

@@ -20,6 +20,7 @@ final class DefragmentationTest {
             new Defragmentation(
                     new MvccStore(engine()),
                     () -> compacted,
+                    () -> CompletableFuture.completedStage(null),
                     waiting::addLast,
                     () -> runs * 5L,
                     durations::addLast);

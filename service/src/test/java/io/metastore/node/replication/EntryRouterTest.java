@@ -1,6 +1,7 @@
 package io.metastore.node.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.etcdserverpb.LeaseKeepAliveRequest;
@@ -13,7 +14,11 @@ import io.metastore.node.ManualTimer;
 import io.metastore.node.disk.DiskSpace;
 import io.metastore.node.disk.DiskSpace.Level;
 import io.metastore.node.disk.LeaderDiskStatus;
+import io.metastore.node.disk.OtherDisks;
+import io.metastore.peer.DiskRoom;
 import io.metastore.peer.EntryResponse;
+import io.metastore.raft.NotLeaderException;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
@@ -90,6 +95,22 @@ final class EntryRouterTest {
 
         assertThat(send()).isCompleted();
         assertThat(leaderStatus.level()).isEqualTo(Level.LOW);
+    }
+
+    @Test
+    void writes_wait_while_a_leader_without_room_hands_over() {
+        leaderHas(0);
+        leaderDisk.setOthers(
+                new OtherDisks(
+                        List.of(DiskRoom.SUFFICIENT, DiskRoom.SUFFICIENT),
+                        2,
+                        OtherDisks.Part.REPLACEABLE_LEADER));
+
+        assertThatThrownBy(send(Command.newBuilder().setPut(PutRequest.getDefaultInstance()))::join)
+                .hasCauseInstanceOf(NotLeaderException.class);
+        assertThat(send()).as("what keeps leases alive").isCompleted();
+        assertThat(consensus.proposed).hasSize(1);
+        assertThat(leaderStatus.level()).isEqualTo(Level.ENOUGH);
     }
 
     private void leaderHas(long usableBytes) {

@@ -1,0 +1,98 @@
+package io.metastore.node.membership;
+
+import io.metastore.api.etcdserverpb.Member;
+import io.metastore.node.disk.DiskSpace;
+import io.metastore.node.disk.OtherDisks;
+import io.metastore.node.disk.OtherDisks.Part;
+import io.metastore.node.health.MemberHealth;
+import io.metastore.peer.DiskRoom;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Compares the disk of this member with those of the other voters (ADR 0010). That decides which
+ * writes it accepts and whether it is ready, and a leader that is short of space hands over. The
+ * lead only moves from a member without room to one with room, so it cannot go round. Runs on the
+ * watchdog thread.
+ */
+final class DiskComparison {
+    /**
+     * Equal disks fill up together. After this time, the reports of the others show whether they
+     * have.
+     */
+    static final long CONFIRM_MILLIS = 2 * PeerHealth.TICK_MILLIS + 200;
+
+    /** How long a leader tries to hand over, with the default patience. Writes wait meanwhile. */
+    static final long ATTEMPT_MILLIS = 4000;
+
+    /** A leader that has failed to hand over begins the next attempt so long after the last. */
+    static final long PERIOD_MILLIS = 30_000;
+
+    private final DiskSpace disk;
+    private final ClusterView cluster;
+    private final PeerHealth peers;
+    private final MemberHealth health;
+    private final StepAside stepAside;
+
+    private long shortMillis;
+    private long attemptMillis;
+    private boolean announced;
+
+    DiskComparison(
+            DiskSpace disk,
+            ClusterView cluster,
+            PeerHealth peers,
+            MemberHealth health,
+            StepAside stepAside) {
+        this.disk = disk;
+        this.cluster = cluster;
+        this.peers = peers;
+        this.health = health;
+        this.stepAside = stepAside;
+    }
+
+    /** Must be called every {@link MemberHealth#TICK_MILLIS}. */
+    void tick(boolean leads) {
+        String shortage = disk.shortage();
+        shortMillis = shortage.isEmpty() ? 0 : shortMillis + MemberHealth.TICK_MILLIS;
+        boolean confirmed = shortMillis > CONFIRM_MILLIS;
+        List<Member> voters = cluster.voters();
+        int majority = voters.size() / 2 + 1;
+        List<Long> withRoom = peers.successors().stream().filter(peers::servesWithRoom).toList();
+        health.setSpace(shortage, confirmed && withRoom.size() >= majority);
+
+        Optional<Member> successor = withRoom.stream().findFirst().flatMap(cluster::member);
+        boolean mayTry = attemptMillis < health.patience().millis(ATTEMPT_MILLIS);
+        List<DiskRoom> rooms =
+                voters.stream().flatMap(voter -> peers.diskRoom(voter.getID()).stream()).toList();
+        disk.setOthers(
+                new OtherDisks(rooms, majority, part(leads, mayTry && successor.isPresent())));
+
+        if (!leads || !confirmed) {
+            attemptMillis = 0;
+            announced = false;
+        } else if (successor.isPresent()) {
+            attemptMillis =
+                    (attemptMillis + MemberHealth.TICK_MILLIS)
+                            % health.patience().millis(PERIOD_MILLIS);
+            if (mayTry) {
+                handOver(successor.get(), shortage);
+            }
+        }
+    }
+
+    private Part part(boolean leads, boolean replaceable) {
+        if (leads) {
+            return replaceable ? Part.REPLACEABLE_LEADER : Part.LEADER;
+        }
+        return cluster.isLearner() ? Part.LEARNER : Part.FOLLOWER;
+    }
+
+    private void handOver(Member successor, String shortage) {
+        if (!announced) {
+            announced = true;
+            stepAside.announce(successor, shortage);
+        }
+        stepAside.askToTakeOver(successor);
+    }
+}
