@@ -74,9 +74,7 @@ public class WatchBenchmark {
                         WatchTime.FREE,
                         new WatchQuota(
                                 new Budget(() -> Long.MAX_VALUE),
-                                new Budget(() -> Long.MAX_VALUE),
-                                line -> {},
-                                () -> 0));
+                                new Budget(() -> Long.MAX_VALUE)));
         hub = new WatchHub(environment, WatchLimits.defaults(), revision);
         switch (audience) {
             case NOBODY -> {}

@@ -55,6 +55,18 @@ public enum LimitWarning {
     SLOW_SNAPSHOT(
             "heap",
             "a snapshot was ended because its state held too much memory; download it faster, or give the member more memory"),
+    WATCHERS(
+            "max-watchers",
+            "a watcher was refused because there are too many; raise the limit, or in a tenant its --watchers"),
+    STREAM_WATCHERS(
+            "max-watchers-per-stream",
+            "a watcher was refused because its stream has too many; use more streams, or raise the limit"),
+    WATCHED_KEYS(
+            "heap",
+            "a watcher was refused because the long keys of watchers take too much memory; watch shorter keys or prefixes, or give the member more memory"),
+    PREVIOUS_VALUES(
+            "message-memory-bytes",
+            "a watcher was canceled because the previous values of one revision exceed a third of the limit, or 1 GiB; delete fewer keys at once, watch without previous values, or raise the limit"),
     EVENT_STREAMS(
             "max-event-streams",
             "an event stream was refused because too many are open; raise the limit"),

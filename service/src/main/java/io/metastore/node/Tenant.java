@@ -228,9 +228,7 @@ public final class Tenant {
                 new WatchQuota(
                         node.watchers.part(
                                 scope.shares, () -> scope.limit(TenantLimits::getWatchers)),
-                        node.watchedKeys.part(scope.shares, () -> Long.MAX_VALUE),
-                        environment.events()::happened,
-                        environment.nanoTime());
+                        node.watchedKeys.part(scope.shares, () -> Long.MAX_VALUE));
         var watching =
                 new WatchEnvironment(
                         history, headers, replays, random, memory, scope.watchTime, quota);

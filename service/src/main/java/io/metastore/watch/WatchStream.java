@@ -5,6 +5,7 @@ import io.metastore.api.EtcdException;
 import io.metastore.api.WatchCancelReason;
 import io.metastore.api.etcdserverpb.WatchCancelRequest;
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
+import io.metastore.log.LimitWarning;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.row.KeyRange;
 import io.metastore.watch.PageReads.Held;
@@ -399,7 +400,7 @@ public final class WatchStream {
             // Its earlier events have left the inbox before the read began.
             watchers.remove(watcher.id());
             hub.stats().refused();
-            hub.environment().quota().previousValuesTooLarge(catchUp.fromRevision());
+            LimitWarning.PREVIOUS_VALUES.reached();
             String reason = TOO_LARGE.formatted(catchUp.fromRevision());
             outbox.add(responses.canceled(watcher.id(), hub.remove(watcher), reason));
         }

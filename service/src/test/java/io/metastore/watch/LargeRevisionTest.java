@@ -10,11 +10,12 @@ import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.api.etcdserverpb.WatchCreateRequest.FilterType;
 import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.api.mvccpb.Event;
+import io.metastore.log.LimitWarning;
 import io.metastore.mvcc.StoreFixture;
+import io.metastore.node.kv.AmpleMemory;
 import io.metastore.node.kv.MessageMemory;
 import io.metastore.node.kv.WatchPages;
 import io.metastore.turns.Budget;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
@@ -35,7 +36,7 @@ final class LargeRevisionTest {
     private final FakeSink sink = new FakeSink();
     private final ManualExecutor threads = new ManualExecutor();
     private final AtomicLong nanos = new AtomicLong();
-    private final List<String> log = new ArrayList<>();
+    private final long warnings = LimitWarning.PREVIOUS_VALUES.times();
     private MessageMemory memory;
     private WatchStream stream;
 
@@ -59,11 +60,7 @@ final class LargeRevisionTest {
                         new Random(1),
                         new Budget(() -> Long.MAX_VALUE),
                         WatchTime.FREE,
-                        new WatchQuota(
-                                new Budget(() -> 10),
-                                new Budget(() -> 0),
-                                line -> log.add(line.message()),
-                                nanos::get));
+                        AmpleMemory.watchers());
         stream = new WatchHub(environment, WatchLimits.defaults(), 5).open(sink, threads);
     }
 
@@ -165,7 +162,7 @@ final class LargeRevisionTest {
                             assertThat(canceled.getCancelReason())
                                     .contains("too large at revision 4", "message-memory-bytes");
                         });
-        assertThat(log).singleElement().asString().contains("revision 4", "message-memory-bytes");
+        assertThat(LimitWarning.PREVIOUS_VALUES.times()).isEqualTo(warnings + 1);
         assertThat(events(1)).map(FakeSink::text).containsExactly("PUT large/small@3");
         assertThat(events(2)).hasSize(1 + KEYS + 1);
         assertThat(events(3)).hasSize(1);

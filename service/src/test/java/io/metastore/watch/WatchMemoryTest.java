@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.api.etcdserverpb.WatchResponse;
+import io.metastore.log.LimitWarning;
 import io.metastore.node.kv.AmpleMemory;
 import io.metastore.turns.Budget;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -22,7 +22,6 @@ class WatchMemoryTest {
     private final ManualExecutor thread = new ManualExecutor();
     private final Budget memory = new Budget(() -> 10_000);
     private final Budget ofMember = new Budget(() -> 1000);
-    private final List<String> log = new ArrayList<>();
     private boolean overdue;
     private final WatchTime time =
             new WatchTime() {
@@ -42,9 +41,7 @@ class WatchMemoryTest {
                             time,
                             new WatchQuota(
                                     ofMember.part(1, () -> Long.MAX_VALUE),
-                                    new Budget(memory::limitBytes),
-                                    line -> log.add(line.message()),
-                                    () -> 0)),
+                                    new Budget(memory::limitBytes))),
                     WatchLimits.defaults(),
                     history.revision());
 
@@ -66,10 +63,11 @@ class WatchMemoryTest {
 
     @Test
     void long_keys_count_and_usual_ones_always_pass() {
+        long warnings = LimitWarning.WATCHED_KEYS.times();
         assertThat(open(watch("k".repeat(1200)), 3).take())
                 .extracting(WatchResponse::getCancelReason)
                 .containsExactly("", "", WatchStream.TOO_MANY_WATCHERS);
-        assertThat(log).singleElement().asString().contains("long keys", "more memory");
+        assertThat(LimitWarning.WATCHED_KEYS.times()).isEqualTo(warnings + 1);
         WatchStream large = stream;
         assertThat(open(watch("k".repeat(200)), 100).take()).noneMatch(WatchResponse::getCanceled);
 
@@ -86,14 +84,15 @@ class WatchMemoryTest {
     }
 
     @Test
-    void the_watchers_of_other_tenants_count_and_the_log_names_the_limit_once() {
+    void the_watchers_of_other_tenants_count_and_the_log_names_the_limit() {
+        long warnings = LimitWarning.WATCHERS.times();
         ofMember.add(998);
 
         assertThat(open(watch("k"), 4).take())
                 .map(WatchResponse::getCanceled)
                 .containsExactly(false, false, true, true);
 
-        assertThat(log).singleElement().asString().contains("raise max-watchers");
+        assertThat(LimitWarning.WATCHERS.times()).isEqualTo(warnings + 2);
         stream.close();
         assertThat(ofMember.usedBytes()).isEqualTo(998);
     }

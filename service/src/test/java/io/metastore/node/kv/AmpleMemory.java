@@ -17,11 +17,7 @@ public final class AmpleMemory {
     }
 
     public static WatchQuota watchers() {
-        return new WatchQuota(
-                new Budget(() -> Long.MAX_VALUE),
-                new Budget(() -> Long.MAX_VALUE),
-                line -> {},
-                () -> 0);
+        return new WatchQuota(new Budget(() -> Long.MAX_VALUE), new Budget(() -> Long.MAX_VALUE));
     }
 
     public static MessageMemory.Reservation open() {
