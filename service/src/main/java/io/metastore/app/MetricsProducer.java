@@ -7,6 +7,7 @@ import io.metastore.app.metrics.NodeHistograms;
 import io.metastore.app.metrics.ProcessVitals;
 import io.metastore.app.metrics.RegistryMeters;
 import io.metastore.connection.ClientConnections;
+import io.metastore.jdk.Background;
 import io.metastore.metrics.Meters;
 import io.metastore.node.Node;
 import io.micrometer.prometheus.PrometheusMeterRegistry;
@@ -57,6 +58,7 @@ final class MetricsProducer {
                         () ->
                                 node.services()
                                         .recent()
-                                        .start(new FigureSampler(node, histograms, clients::open)));
+                                        .start(new FigureSampler(node, histograms, clients::open)))
+                .whenComplete(Background::reportError);
     }
 }

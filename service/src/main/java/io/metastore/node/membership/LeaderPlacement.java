@@ -1,6 +1,7 @@
 package io.metastore.node.membership;
 
 import io.metastore.api.etcdserverpb.Member;
+import io.metastore.jdk.Background;
 import io.metastore.log.LogLine;
 import io.metastore.metrics.Meters;
 import io.metastore.node.replication.Leadership;
@@ -156,7 +157,8 @@ public final class LeaderPlacement {
         handOver.apply(voter.getID())
                 .whenComplete(
                         (moved, failure) ->
-                                environment.timer().execute(() -> ended(voter, failure == null)));
+                                environment.timer().execute(() -> ended(voter, failure == null)))
+                .whenComplete(Background::reportError);
     }
 
     private void ended(Member voter, boolean moved) {

@@ -5,6 +5,7 @@ import io.metastore.command.ClusterBootstrap;
 import io.metastore.command.Command;
 import io.metastore.command.MemberPublication;
 import io.metastore.command.MemberSurvival;
+import io.metastore.jdk.Background;
 import io.metastore.member.Identity;
 import io.metastore.member.MemberStore;
 import io.metastore.node.replication.Proposals;
@@ -87,7 +88,8 @@ public final class MemberPublisher {
                             } else if (!proposals.isStopped()) {
                                 timer.execute(this::publish);
                             }
-                        });
+                        })
+                .whenComplete(Background::reportError);
     }
 
     private CompletionStage<?> survive() {

@@ -1,6 +1,7 @@
 package io.metastore.node.membership;
 
 import io.metastore.api.etcdserverpb.AlarmMember;
+import io.metastore.jdk.Background;
 import io.metastore.metrics.Meters;
 import io.metastore.node.disk.DiskSpace;
 import io.metastore.node.health.MemberHealth;
@@ -118,13 +119,15 @@ public final class MembershipController {
                         monitor.tick();
                     }
                 });
-        published.thenRun(
-                () -> {
-                    cluster.becameCurrent();
-                    timer.every(Reconfiguration.TICK_MILLIS, reconfiguration::tick);
-                    timer.every(CorruptMembers.TICK_MILLIS, corrupt::tick);
-                    timer.every(LeaderPlacement.TICK_MILLIS, placement::tick);
-                });
+        published
+                .thenRun(
+                        () -> {
+                            cluster.becameCurrent();
+                            timer.every(Reconfiguration.TICK_MILLIS, reconfiguration::tick);
+                            timer.every(CorruptMembers.TICK_MILLIS, corrupt::tick);
+                            timer.every(LeaderPlacement.TICK_MILLIS, placement::tick);
+                        })
+                .whenComplete(Background::reportError);
     }
 
     /** Begins to compare the disk of this member with those of the others. */

@@ -1,5 +1,6 @@
 package io.metastore.node.membership;
 
+import io.metastore.jdk.Background;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.peer.DiskRoom;
 import io.metastore.peer.LeaderFitness;
@@ -108,7 +109,8 @@ public final class PeerHealth {
                                 failed(id, askedNanos);
                             }
                             asked.remove(id);
-                        });
+                        })
+                .whenComplete(Background::reportError);
     }
 
     /**

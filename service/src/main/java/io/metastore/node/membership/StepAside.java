@@ -1,6 +1,7 @@
 package io.metastore.node.membership;
 
 import io.metastore.api.etcdserverpb.Member;
+import io.metastore.jdk.Background;
 import io.metastore.log.LogLine;
 import io.metastore.metrics.Meters;
 import io.metastore.node.health.MemberHealth;
@@ -130,7 +131,8 @@ public final class StepAside {
         if (asking.compareAndSet(false, true)) {
             consensus
                     .transferLeadership(successor.getID())
-                    .whenComplete((asked, refusal) -> asking.set(false));
+                    .whenComplete((asked, refusal) -> asking.set(false))
+                    .whenComplete(Background::reportError);
         }
     }
 
