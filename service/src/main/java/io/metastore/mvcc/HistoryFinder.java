@@ -85,7 +85,7 @@ public final class HistoryFinder {
                 reached = row.main();
                 boolean put = HistoryKey.kind(rows.key()) == ChangeKind.PUT;
                 ByteBuffer record = rows.borrowValue();
-                ByteString key = Records.parse(record).getKey();
+                ByteString key = Records.key(record);
                 visitor.visit(row, put ? EventType.PUT : EventType.DELETE, key, record.remaining());
             }
             return toRevision + 1;

@@ -32,6 +32,12 @@ final class SharedScan {
     /** So many bytes of a value count as another row of a step. */
     private static final int ROW_BYTES = 1024;
 
+    /**
+     * For so many steps, a sweep turns back for late comers. Without an end, they could starve
+     * those ahead.
+     */
+    private static final int GATHERING_STEPS = 64;
+
     private final History history;
     private final int eventsMax;
     private final BiConsumer<Watcher, HistorySpans> found;
@@ -39,6 +45,7 @@ final class SharedScan {
     private final NavigableMap<Long, Group> groups = new TreeMap<>();
     private long sweepRevision;
     private long sweepEndRevision;
+    private long sweepSteps;
     private long newestRevision;
     private long scannedRows;
 
@@ -57,6 +64,10 @@ final class SharedScan {
     }
 
     void add(Watcher watcher, long fromRevision, long toRevision) {
+        if (entries.isEmpty()) {
+            sweepSteps = 0;
+            sweepEndRevision = toRevision;
+        }
         Group group = groups.computeIfAbsent(fromRevision, Group::new);
         group.toRevision = Math.max(group.toRevision, toRevision);
         newestRevision = Math.max(newestRevision, toRevision);
@@ -76,24 +87,33 @@ final class SharedScan {
         }
     }
 
-    /** Scans about so many rows, three quarters of them for the sweep. */
+    /** Scans about so many rows, most of them for the sweep. */
     void step(int rows, int spansPerWatcherMax) {
         spansMax = spansPerWatcherMax;
         rowsLeft = rows / 4;
-        while (rowsLeft > 0 && !groups.isEmpty()) {
+        while (rowsLeft > 0 && !groups.isEmpty() && isFarAhead(groups.lastKey())) {
             advance(groups.lastEntry().getValue());
         }
         rowsLeft = rows - rows / 4;
+        if (sweepSteps++ < GATHERING_STEPS) {
+            sweepRevision = 0;
+        }
         while (rowsLeft > 0 && !groups.isEmpty()) {
             Map.Entry<Long, Group> next = groups.ceilingEntry(sweepRevision);
             if (next == null || next.getKey() > sweepEndRevision) {
                 next = groups.firstEntry();
                 sweepEndRevision = newestRevision;
+                sweepSteps = 0;
             }
             Group group = next.getValue();
             advance(group);
             sweepRevision = group.revision;
         }
+    }
+
+    /** Whether a group would wait for the sweep many times as long as its own scan takes. */
+    private boolean isFarAhead(long revision) {
+        return (newestRevision - revision) * 8 < newestRevision - groups.firstKey();
     }
 
     private void advance(Group group) {

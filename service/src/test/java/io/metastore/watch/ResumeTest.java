@@ -52,8 +52,8 @@ final class ResumeTest {
         "small, 7, 1",
         "own%d, 7, 1",
         "medium, 7, 1",
-        "large, 0, 3",
-        "large, 7, 3"
+        "large, 0, 2",
+        "large, 7, 2"
     })
     void quiet_watchers_together_read_no_more_than_a_few_would(
             String name, int apart, int scansMax) {
@@ -188,7 +188,10 @@ final class ResumeTest {
             if (random.nextInt(5) == 0) {
                 txn.deleteRange(bytes(name + "/"), bytes(name + "0"), deleted -> {});
             } else {
-                putMany(txn, name + "/", 1 + random.nextInt(4));
+                putMany(
+                        txn,
+                        name + "/" + "k".repeat(random.nextBoolean() ? 0 : 120 + number),
+                        1 + random.nextInt(4));
             }
         }
     }

@@ -12,6 +12,8 @@ import java.nio.ByteBuffer;
 
 /** Decodes the records in the rows of HISTORY and LATEST. */
 public final class Records {
+    private static final byte KEY_TAG = 0x0A;
+
     private Records() {}
 
     /**
@@ -26,6 +28,19 @@ public final class Records {
     /** Like {@link #parse(byte[])}. It leaves the position of the buffer as it is. */
     public static KeyValue parse(ByteBuffer row) {
         return parse(UnsafeByteOperations.unsafeWrap(row));
+    }
+
+    /** Only the key of a record, which refers to the row. */
+    public static ByteString key(ByteBuffer row) {
+        int at = row.position();
+        // The key is the first field, and a length below 128 takes one byte.
+        int length =
+                row.hasArray() && row.remaining() > 2 && row.get(at) == KEY_TAG
+                        ? row.get(at + 1)
+                        : -1;
+        return length >= 0 && length + 2 <= row.remaining()
+                ? UnsafeByteOperations.unsafeWrap(row.array(), row.arrayOffset() + at + 2, length)
+                : parse(row).getKey();
     }
 
     private static KeyValue parse(ByteString row) {

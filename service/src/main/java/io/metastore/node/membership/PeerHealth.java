@@ -1,7 +1,7 @@
 package io.metastore.node.membership;
 
-import io.metastore.jdk.Background;
 import io.metastore.api.etcdserverpb.Member;
+import io.metastore.jdk.Background;
 import io.metastore.peer.DiskRoom;
 import io.metastore.peer.LeaderFitness;
 import io.metastore.peer.ProgressResponse;
