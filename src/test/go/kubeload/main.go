@@ -46,6 +46,8 @@ var (
 	ttl        = flag.Duration("ttl", time.Minute, "of these leases; longer than it takes to grant all")
 	lag        = flag.Bool("lag", false, "only watch the objects that another kubeload writes; latency is the age of each event")
 	repeat     = flag.String("repeat", "", "only send the same `put or range` again and again, as cheaply as possible")
+	listCall   = flag.String("list", "", "only list a folder of -objects again and again, with `range or stream`")
+	pageKeys   = flag.Int64("page", 0, "with -list, the keys of a page; 0 is all")
 	versions   = flag.Int("versions", 0, "only write -objects, and then this many small versions of other keys")
 	resume     = flag.String("resume", "", "after -versions, only let -watchers clients resume in this way: `same, own, large, ranges or connect`")
 
@@ -83,6 +85,8 @@ func main() {
 		repeatRequest(ctx, addresses[0])
 	case *fill > 0:
 		fillStore(ctx, connect(addresses)[0])
+	case *listCall != "":
+		timeLists(ctx, connect(addresses)[0])
 	case *versions > 0:
 		writeVersions(ctx, connect(addresses)[0])
 	case *resume != "":

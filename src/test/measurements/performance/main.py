@@ -9,6 +9,7 @@ With --tenants: many tenants on one member, beside as many etcd processes, and b
 With --pools: a move of a tenant, and two clusters beside one. It needs HAProxy.
 With --recovery: the agent and the follower beside many tenants, their restore, and their promotion.
 With --resume: the quiet watchers of one member arrive at the two others, 300,000 revisions behind. It takes a few minutes.
+With --growth: lists of that many keys and of ten times as many, with Range and RangeStream. It takes a few minutes.
 With --indexes: one member of MetaStore with an index of that many pods.
 The exit code is 1 if a request has failed. A missed goal does not change it.
 """
@@ -26,6 +27,7 @@ import time
 from pathlib import Path
 
 import disks
+import growth
 import indexes
 import ordinary
 import pools
@@ -52,14 +54,14 @@ def parser() -> argparse.ArgumentParser:
                                  ("parts with --size", size.PARTS), ("with --size and --more", size.MORE),
                                  ("parts with --tenants", tenants.PARTS), ("parts with --pools", pools.PARTS),
                                  ("parts with --recovery", recovery.PARTS), ("parts with --indexes", indexes.PARTS),
-                                 ("parts with --resume", resume.PARTS)])
+                                 ("parts with --resume", resume.PARTS), ("parts with --growth", growth.PARTS)])
     made = argparse.ArgumentParser("performance.sh", description=__doc__, epilog=parts,
                                    formatter_class=argparse.RawDescriptionHelpFormatter)
     add = made.add_argument
     add("--only", default="", metavar="LIST", help="products (etcd,memory,rocksdb) and parts, separated by commas")
     add("--more", action="store_true", help="also the parts that are listed below under --more")
     add("--rounds", type=positive, default=3, metavar="N", help="measurements of which the median counts (3)")
-    add("--turns", type=positive, default=Timing.repeats, metavar="N", help="by default, with --small and --resume: turns in each part (3)")
+    add("--turns", type=positive, default=Timing.repeats, metavar="N", help="by default, with --small, --resume and --growth: turns in each part (3)")
     add("--small", action="store_true", dest="speed", help="measure objects of 2 KiB, and other requests")
     add("--warm-up", type=positive, metavar="SECONDS",
         help="load before the warm figures (110); with --size, each store gets half of it (60)")
@@ -69,6 +71,7 @@ def parser() -> argparse.ArgumentParser:
     add("--pools", action="store_true", help="measure pools")
     add("--recovery", type=positive, nargs="?", const=recovery.Scale.tenants, metavar="TENANTS", help="tenants of 1 MB (1000)")
     add("--resume", type=positive, nargs="?", const=resume.Scale.watchers, metavar="WATCHERS", help="watchers that resume at once (500)")
+    add("--growth", type=positive, nargs="?", const=growth.KEYS, metavar="KEYS", help="keys of the short list (10000)")
     add("--size", type=byte_count, help="bytes of all values, such as 4GB")
     add("--value", type=byte_count, default="4KiB", metavar="SIZE", help="with --size: bytes of a value (4KiB); from 10000 on, the load has pods")
     add("--budget", type=byte_count, default="1GiB", metavar="SIZE", help="with --size: --rocksdb-memory-bytes (1GiB)")
@@ -105,7 +108,7 @@ def byte_count(text: str) -> int:
 def choose(options: argparse.Namespace) -> tuple[list[str], set[str]]:
     """The products and the parts to measure."""
     words = set(options.only.split(",")) - {""}
-    chosen = [table for table in (size, ordinary, tenants, pools, recovery, resume, indexes, speed) if getattr(options, table.__name__)]
+    chosen = [table for table in (size, ordinary, tenants, pools, recovery, resume, growth, indexes, speed) if getattr(options, table.__name__)]
     table = chosen[0] if chosen else speed if options.more or words & {*speed.PARTS, *speed.MORE} else disks
     if unknown := words - {*PRODUCTS, *table.PARTS, *table.MORE}:
         parser().error(f"--only does not know {', '.join(sorted(unknown))}; see --help")
@@ -144,6 +147,7 @@ def smoke(setup: Setup, report: Report) -> None:
                   pools.Scale(1, 1, 1, 2, 1))
     recovery.measure(setup, report, ["memory"], recovery.Scale(10, 2))
     resume.measure(setup, report, ["rocksdb"], set(resume.PARTS), resume.Scale(20, 3000, 1000))
+    growth.measure(setup, report, ["memory"], set(growth.PARTS), 200)
     # A new member must need a snapshot, although the log is short.
     store = size.Store(50_000, 256, budget=2**29, heap=2**29, rounds=1, watchers=200, leases=100, pods=400, lease_seconds=5,
                        flags=("--snapshot-count", "400"))
@@ -183,6 +187,9 @@ def measure(setup: Setup, report: Report, options: argparse.Namespace) -> None:
     if options.recovery:
         recovery.measure(setup, report, products, recovery.Scale(options.recovery))
         return
+    if options.growth:
+        growth.measure(setup, report, products, parts, options.growth)
+        return
     if options.resume:
         resume.measure(setup, report, products, parts, resume.Scale(options.resume))
         return
@@ -200,10 +207,11 @@ def main() -> None:
     timing = Timing(1, 1, 0.5, 1, 0.5, 0, repeats=1) if options.smoke else size.TIMING if options.size else Timing(repeats=options.turns)
     if options.warm_up and not options.smoke:
         timing = dataclasses.replace(timing, warm_up=options.warm_up)
-    table = next((name for name in ("smoke", "ordinary", "tenants", "pools", "recovery", "resume", "indexes") if getattr(options, name)), "speed")
+    tables = "smoke", "ordinary", "tenants", "pools", "recovery", "resume", "growth", "indexes"
+    table = next((name for name in tables if getattr(options, name)), "speed")
     name = f"size-{options.size / 1e9:g}GB" if options.size and not options.smoke else table
     rows = [*disks.ROWS, *speed.ROWS, *ordinary.ROWS, *size.ROWS, *tenants.ROWS, *pools.ROWS, *recovery.ROWS, *resume.ROWS,
-            *indexes.rows(options.indexes or indexes.SMOKE.pods)]
+            *growth.ROWS, *indexes.rows(options.indexes or indexes.SMOKE.pods)]
     report = Report(options.out / f"{name}-{time.strftime('%Y%m%d-%H%M%S')}", rows)
     with tempfile.TemporaryDirectory(prefix="metastore-performance.") as scratch:
         setup = Setup(options.server.resolve(), options.etcd, options.load, Path(scratch), timing)
