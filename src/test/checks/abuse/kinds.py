@@ -21,6 +21,8 @@ GUESSES = "wrong passwords"
 SENDERS = 4
 UNREAD_ANSWERS = 1_000
 UNFINISHED_MESSAGES = 400
+# So many frames of 16,000 bytes fit into the window of a new stream.
+FIRST_FRAMES = 4
 EVERYTHING = b"\x0a\x01\x00\x12\x01\x00"
 
 
@@ -61,16 +63,43 @@ class Sender:
             if not self.rest:
                 self.number += 1
                 self.rest = memoryview(self.block(self.number))
+        self.listen()
+
+    def listen(self):
         drain(self.connection)
 
 
-def flood(port, running, first, block):
+class Uploader(Sender):
+    """Each block is one large call, as a list of frames. It waits after the first window until the server has opened it further."""
+
+    def __init__(self, port, first, block):
+        self.calls, self.heard = block, b""
+        super().__init__(port, first, self.half)
+
+    def half(self, number):
+        parts = self.calls(number // 2)
+        return b"".join(parts[FIRST_FRAMES + 1:] if number % 2 else parts[:FIRST_FRAMES + 1])
+
+    def proceed(self):
+        # The second half of a call has the number of its stream.
+        if self.number % 2 and frame(http2.WINDOW_UPDATE, 0, self.number, bytes(4))[:-4] not in self.heard:
+            select.select([self.connection], [], [], 0.001)
+            self.listen()
+        else:
+            self.heard = self.heard if self.number % 2 else b""
+            super().proceed()
+
+    def listen(self):
+        self.heard += drain(self.connection)
+
+
+def flood(port, running, first, block, kind=Sender):
     """Sends on several connections, and on new ones when the server closes them."""
     senders = [None] * SENDERS
     while running():
         for i, sender in enumerate(senders):
             try:
-                senders[i] = sender or Sender(port, first, block)
+                senders[i] = sender or kind(port, first, block)
                 senders[i].proceed()
             except OSError:
                 closed()
@@ -81,10 +110,13 @@ def flood(port, running, first, block):
 
 def drain(connection):
     """Reads what the server has sent."""
+    heard = []
     with contextlib.suppress(BlockingIOError):
         while data := connection.recv(1 << 20):
             received(data)
+            heard.append(data)
         raise ConnectionError("the server closed the connection")
+    return b"".join(heard)
 
 
 def frames(*parts):
@@ -187,8 +219,9 @@ def unread_answers(port, running):
 def unfinished_messages(port, running):
     """Large messages that never end."""
     head = struct.pack(">BI", 0, 1_500_000)
-    part = frame(http2.DATA, 0, 1, head) + frame(http2.DATA, 0, 1, b"x" * 16_000) * 90
-    hold(port, running, start() + call(1, PUT) + part, UNFINISHED_MESSAGES)
+    begun = [call(id, PUT) + frame(http2.DATA, 0, id, head) + frame(http2.DATA, 0, id, b"x" * 16_000) * FIRST_FRAMES
+             for id in range(1, 45, 2)]
+    hold(port, running, start() + b"".join(begun), UNFINISHED_MESSAGES)
 
 
 def large_puts(port, running):
@@ -198,10 +231,10 @@ def large_puts(port, running):
     def block(number):
         id = 2 * number + 1
         head = frame(http2.DATA, 0, id, struct.pack(">BI", 0, len(content)))
-        body = b"".join(frame(http2.DATA, 0, id, piece) for piece in pieces)
-        return call(id, PUT) + head + body + frame(http2.DATA, http2.END_STREAM, id)
+        body = [frame(http2.DATA, 0, id, piece) for piece in pieces]
+        return [call(id, PUT) + head, *body, frame(http2.DATA, http2.END_STREAM, id)]
 
-    flood(port, running, start(), block)
+    flood(port, running, start(), block, Uploader)
 
 
 def packed_zeros(mebibytes):
@@ -220,11 +253,11 @@ def gzip_bomb(port, running):
     def block(number):
         id = 2 * number + 1
         parts = [body[i:i + 16_000] for i in range(0, len(body), 16_000)]
-        return (frame(http2.HEADERS, http2.END_HEADERS, id, headers)
-                + b"".join(frame(http2.DATA, 0, id, part) for part in parts)
-                + frame(http2.DATA, http2.END_STREAM, id))
+        return [frame(http2.HEADERS, http2.END_HEADERS, id, headers),
+                *(frame(http2.DATA, 0, id, part) for part in parts),
+                frame(http2.DATA, http2.END_STREAM, id)]
 
-    flood(port, running, start(), block)
+    flood(port, running, start(), block, Uploader)
 
 
 def post(body, headers="", path="/v3/kv/range"):

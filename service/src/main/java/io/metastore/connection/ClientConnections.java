@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -42,6 +43,10 @@ public final class ClientConnections {
     final AtomicInteger calls = new AtomicInteger();
     final Strangers strangers = new Strangers(this);
     final UploadQueue uploads = new UploadQueue();
+
+    /** The memory of the requests that wait in that queue. */
+    final AtomicLong pausedBytes = new AtomicLong();
+
     final SilenceLimits silence;
     final Supplier<MessageMemory> memory;
     final LongSupplier nanoTime;

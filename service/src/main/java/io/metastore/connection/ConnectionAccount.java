@@ -51,6 +51,7 @@ final class ConnectionAccount implements MessageMemory.Holder {
     private final Set<Integer> paused = new HashSet<>();
 
     private final AtomicLong pausedBytes = new AtomicLong();
+    private final AtomicLong pausedBytesOfAll;
     private final ConnectionUploads uploads;
     private boolean closed;
 
@@ -60,6 +61,7 @@ final class ConnectionAccount implements MessageMemory.Holder {
         this.channel = channel;
         this.nanoTime = clients.nanoTime;
         this.clientRequests = clientRequests;
+        this.pausedBytesOfAll = clients.pausedBytes;
         this.uploads = new ConnectionUploads(clients.uploads, channel, this);
     }
 
@@ -79,7 +81,7 @@ final class ConnectionAccount implements MessageMemory.Holder {
     /** The member stops reading a request. */
     void pause(int stream) {
         if (paused.add(stream)) {
-            pausedBytes.addAndGet(memoryBytes(stream));
+            countPaused(memoryBytes(stream));
         }
     }
 
@@ -88,8 +90,13 @@ final class ConnectionAccount implements MessageMemory.Holder {
             if (heldBytes() == 0) {
                 progressed();
             }
-            pausedBytes.addAndGet(-memoryBytes(stream));
+            countPaused(-memoryBytes(stream));
         }
+    }
+
+    private void countPaused(long moreBytes) {
+        pausedBytes.addAndGet(moreBytes);
+        pausedBytesOfAll.addAndGet(moreBytes);
     }
 
     private long memoryBytes(int stream) {
@@ -164,7 +171,7 @@ final class ConnectionAccount implements MessageMemory.Holder {
         boolean full = memory.isFull() || clientRequests.get() >= memory.bytesMax() / 2;
         count(more);
         if (!paused.isEmpty() && paused.contains(stream)) {
-            pausedBytes.addAndGet(more);
+            countPaused(more);
         }
         if (full && more > 0 && bytes > SMALL_BYTES) {
             LimitWarning.REQUEST_MEMORY.reached();
@@ -231,7 +238,9 @@ final class ConnectionAccount implements MessageMemory.Holder {
 
     @Override
     public long heldBytes() {
-        return Math.max(0, held.bytes() - servedBytes - pausedBytes.get());
+        // Requests that only begin must not keep the memory from all others.
+        long excused = pausedBytesOfAll.get() <= memory.bytesMax() / 2 ? pausedBytes.get() : 0;
+        return Math.max(0, held.bytes() - servedBytes - excused);
     }
 
     @Override

@@ -16,6 +16,7 @@ final class ConnectionUploads {
     private final UploadQueue queue;
     private final Channel channel;
     private final ConnectionAccount account;
+    private final UploadQueue.Line line = new UploadQueue.Line();
     private final Set<Turn> open = new HashSet<>();
 
     /** The turn of one request, from the beginning of its wait. */
@@ -29,6 +30,7 @@ final class ConnectionUploads {
             upload =
                     queue.add(
                             account.client(),
+                            line,
                             bytes,
                             () -> channel.eventLoop().execute(() -> begin(readOn)));
         }

@@ -3,8 +3,7 @@ package io.metastore.connection;
 import io.metastore.node.kv.MessageMemory;
 import io.metastore.node.replication.ProposalLimits;
 import io.netty.handler.codec.http2.Http2CodecUtil;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
@@ -15,12 +14,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A client that puts 100 values of 1 MiB at once would exceed the memory for messages and the
  * queue of writes on a small member, and most of its puts would be rejected. So a request that is
- * larger than {@link #FREE_BYTES} needs a turn before the member reads the rest of it. Clients get
- * their turns in rotation.
+ * larger than {@link #FREE_BYTES} needs a turn before the member reads the rest of it. Connections
+ * get their turns in rotation.
  *
- * <p>A turn ends with its request, or after {@link #TURN_MILLIS_MAX}, so a client that stops
- * sending blocks nobody. This queue only paces requests. {@link ConnectionAccount} counts their
- * memory, and rejects what does not fit. Any thread.
+ * <p>A turn ends with its request, or after {@link #TURN_MILLIS_MAX}, and a connection gets only
+ * half of its client's turns. So one that stops sending blocks nobody. This queue only paces
+ * requests. {@link ConnectionAccount} counts their memory, and rejects what does not fit. Any
+ * thread.
  */
 final class UploadQueue {
     /** What a request may send without a turn: the window that HTTP/2 gives a new stream. */
@@ -38,14 +38,23 @@ final class UploadQueue {
      */
     record Client(Object address, MessageMemory memory) {}
 
+    /** The large requests of one connection. Guarded by the queue. */
+    static final class Line {
+        private final Set<Upload> waiting = new LinkedHashSet<>();
+        private long runningBytes;
+    }
+
     /** One large request. Its owner must close it. */
     final class Upload implements AutoCloseable {
         private final Client client;
+        private final Line line;
         private final long bytes;
         private final Runnable begin;
+        private boolean running;
 
-        private Upload(Client client, long bytes, Runnable begin) {
+        private Upload(Client client, Line line, long bytes, Runnable begin) {
             this.client = client;
+            this.line = line;
             this.bytes = bytes;
             this.begin = begin;
         }
@@ -58,31 +67,26 @@ final class UploadQueue {
         }
     }
 
-    private static final class Line {
-        final Set<Upload> waiting = new LinkedHashSet<>();
-        final Set<Upload> running = new HashSet<>();
-        long runningBytes;
-    }
+    /** The lines in which requests wait. The one that has waited longest for a turn comes first. */
+    private final Set<Line> lines = new LinkedHashSet<>();
 
-    /** The client that has waited longest for a turn comes first. */
-    private final Map<Client, Line> lines = new LinkedHashMap<>();
-
+    private final Map<Client, Long> runningBytesByClient = new HashMap<>();
     private long runningBytes;
-    private int waiting;
 
     synchronized int waiting() {
-        return waiting;
+        return lines.stream().mapToInt(line -> line.waiting.size()).sum();
     }
 
     /**
-     * @param begin runs on any thread when it is the request's turn, perhaps before this returns
+     * Queues a request. {@code begin} runs on any thread when it is its turn, perhaps before this
+     * returns.
      */
-    Upload add(Client client, long bytes, Runnable begin) {
+    Upload add(Client client, Line line, long bytes, Runnable begin) {
         // A client may announce any size.
-        var upload = new Upload(client, Math.min(bytes, clientBytesMax(client)), begin);
+        var upload = new Upload(client, line, Math.min(bytes, lineBytesMax(client)), begin);
         synchronized (this) {
-            lines.computeIfAbsent(client, first -> new Line()).waiting.add(upload);
-            waiting++;
+            line.waiting.add(upload);
+            lines.add(line);
         }
         beginNext();
         return upload;
@@ -95,56 +99,65 @@ final class UploadQueue {
     }
 
     private synchronized @Nullable Upload takeNext() {
-        Line line = lines.values().stream().filter(this::mayBegin).findFirst().orElse(null);
-        if (line == null) {
-            return null;
+        Upload next =
+                lines.stream()
+                        .map(line -> line.waiting.iterator().next())
+                        .filter(this::mayBegin)
+                        .findFirst()
+                        .orElse(null);
+        if (next != null) {
+            next.line.waiting.remove(next);
+            lines.remove(next.line);
+            if (!next.line.waiting.isEmpty()) {
+                lines.add(next.line);
+            }
+            setRunning(next, true);
         }
-        Upload upload = line.waiting.iterator().next();
-        line.waiting.remove(upload);
-        waiting--;
-        line.running.add(upload);
-        line.runningBytes += upload.bytes;
-        runningBytes += upload.bytes;
-        lines.remove(upload.client);
-        lines.put(upload.client, line);
-        return upload;
+        return next;
     }
 
-    /** All turns fit into the queue of writes, and half of that is for clients that have none. */
-    private boolean mayBegin(Line line) {
-        if (line.waiting.isEmpty()) {
-            return false;
+    /**
+     * All turns fit into the queue of writes, and half of that is for clients that have none. The
+     * size of the request plays no part, or smaller ones could overtake it for ever.
+     */
+    private boolean mayBegin(Upload upload) {
+        Client client = upload.client;
+        long ofClient = runningBytesByClient.getOrDefault(client, 0L);
+        if (ofClient == 0) {
+            return runningBytes <= bytesMax(client);
         }
-        Upload upload = line.waiting.iterator().next();
-        long bytesMax = bytesMax(upload.client);
-        return line.running.isEmpty()
-                ? runningBytes + upload.bytes <= bytesMax
-                : runningBytes + upload.bytes <= bytesMax / 2
-                        && line.runningBytes + upload.bytes <= clientBytesMax(upload.client);
+        return runningBytes < bytesMax(client) / 2
+                && ofClient < clientBytesMax(client)
+                && upload.line.runningBytes < lineBytesMax(client);
     }
 
     private synchronized void remove(Upload upload) {
-        Line line = lines.get(upload.client);
-        if (line == null) {
-            return;
-        }
-        if (line.waiting.remove(upload)) {
-            waiting--;
-        } else if (line.running.remove(upload)) {
-            line.runningBytes -= upload.bytes;
-            runningBytes -= upload.bytes;
-        }
-        if (line.waiting.isEmpty() && line.running.isEmpty()) {
-            lines.remove(upload.client);
+        if (upload.running) {
+            setRunning(upload, false);
+        } else if (upload.line.waiting.remove(upload) && upload.line.waiting.isEmpty()) {
+            lines.remove(upload.line);
         }
     }
 
-    /** Leaves a quarter of the queue to small writes. */
+    private void setRunning(Upload upload, boolean running) {
+        long more = running ? upload.bytes : -upload.bytes;
+        upload.running = running;
+        upload.line.runningBytes += more;
+        runningBytes += more;
+        runningBytesByClient.merge(upload.client, more, Long::sum);
+        runningBytesByClient.remove(upload.client, 0L);
+    }
+
+    /** Leaves about a quarter of the queue to small writes. */
     private static long bytesMax(Client client) {
         return ProposalLimits.queueBytes(client.memory().bytesMax()) / 4 * 3;
     }
 
     private static long clientBytesMax(Client client) {
         return Math.min(client.memory().shareBytes() / CLIENT_PARTS, bytesMax(client) / 3);
+    }
+
+    private static long lineBytesMax(Client client) {
+        return clientBytesMax(client) / 2;
     }
 }

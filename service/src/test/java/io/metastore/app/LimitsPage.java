@@ -36,14 +36,14 @@ final class LimitsPage {
 
             ## Large reads and writes
 
-            All data within the quota can be read in one Range, or in one transaction that only reads, up to 2 GiB as in etcd. RangeStream has no such
-            limit. The member reads a large response piece by piece, as fast as its client takes it, so it needs about a megabyte for each. Many lists take turns.
+            All data within the quota can be read in one Range, or in one Txn that has only ranges, up to 2 GiB as in etcd. That includes the JSON gateway. RangeStream
+            has no such limit. The member reads a large response in pieces of about 512 KiB, as fast as its client takes them. Many lists take turns.
 
             - A compaction does not disturb a response that is being sent. But if its client takes nothing for 30 to 60 s, or the [earlier states](#memory) of the
               memory engine take too much, the member stops protecting it. If its revision is then compacted, the call ends with an error.
-            - A range that is sorted by anything but the key passes over all its keys once for each sixteenth of `message-memory-bytes` that it returns.
+            - A range that is sorted by anything but the key has pieces of a sixteenth of `message-memory-bytes`, and passes over all its keys for each.
             - A request above 64 KiB waits at its client while that client's other large requests take an eighth of `message-memory-bytes`, or
-              16 MiB. `metastore_client_waiting_uploads` counts those that wait. Over HTTP/1.1, a request can only wait if it has a `Content-Length`.
+              16 MiB; one connection gets half of that. `metastore_client_waiting_uploads` counts those that wait. Over HTTP/1.1, a request can only wait if it has a `Content-Length`.
 
             ## Stopping a member
 
@@ -82,7 +82,7 @@ final class LimitsPage {
             Size of a request|max-request-bytes|grpc_server_handled_total|`etcdserver: request is too large`
             Operations in a transaction|max-txn-ops|grpc_server_handled_total|`etcdserver: too many operations in txn request`
             Memory for requests and responses in progress|message-memory-bytes|metastore_message_memory_refusals_total|A response waits for its turn, and gets `etcdserver: too many requests` only if no other has had one for 7 s. A request above 16 KiB gets that error if the memory is full, or if those of its client take half of it; each that waits takes 64 KiB.
-            The response to a write, with its previous values and ranges: a third of this memory|message-memory-bytes|metastore_limit_reached_total|`etcdserver: request is too large`, and nothing is written. Read the keys with a separate request.
+            The response to a write, to a nested Txn, or to a transaction over [plain HTTP](../using/rest.md): a third of this memory|message-memory-bytes|metastore_limit_reached_total|`etcdserver: request is too large`, and nothing is written. Read the keys with a separate request.
             The keys that a `limit` selects from a range that is not sorted by key, with 160 bytes more for each: a third of this memory. Values count if it is sorted by them|message-memory-bytes|metastore_limit_reached_total|`grpc: trying to send message larger than max`. Without the `limit`, the range succeeds.
             Values that one write keeps with `ignore_value`: a quarter of this memory. In a tenant, as much for the values that it compares, or twice the tenant's size if that is more|message-memory-bytes|grpc_server_handled_total|`this write keeps, compares or deletes more bytes than one write may`
             Keys that one write deletes with RocksDB. Each takes three times its size, and 270 bytes, of this memory|message-memory-bytes|grpc_server_handled_total|`this write keeps, compares or deletes more bytes than one write may`

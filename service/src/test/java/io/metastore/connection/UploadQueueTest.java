@@ -23,8 +23,11 @@ final class UploadQueueTest {
 
     @Test
     void a_client_with_many_uploads_waits_and_another_does_not() {
-        add("many", 100);
-        assertThat(begun).hasSize(8);
+        add("many", 50);
+        assertThat(begun).as("of one connection").hasSize(4);
+        add("many", 25);
+        add("many", 25);
+        assertThat(begun).as("of one address").hasSize(8);
 
         add("one", 1);
 
@@ -33,24 +36,39 @@ final class UploadQueueTest {
     }
 
     @Test
-    void clients_get_the_turns_that_end_in_rotation() {
-        List<UploadQueue.Upload> first = add("a", 100);
-        add("b", 100);
+    void a_connection_that_stops_keeps_no_other_of_its_address_waiting() {
+        add("a", 100);
         begun.clear();
 
-        first.subList(0, 4).forEach(UploadQueue.Upload::close);
+        add("a", 20).forEach(UploadQueue.Upload::close);
 
-        assertThat(begun).containsExactly("a", "b", "a", "b");
+        assertThat(begun).hasSize(20);
+    }
+
+    @Test
+    void connections_get_the_turns_that_end_in_rotation() {
+        List<UploadQueue.Upload> first = add("a", 100);
+        add("a", 100);
+        queue.add(
+                new UploadQueue.Client("a", memory),
+                new UploadQueue.Line(),
+                3L * MEBIBYTE,
+                () -> begun.add("late and larger"));
+        begun.clear();
+
+        first.subList(0, 2).forEach(UploadQueue.Upload::close);
+
+        assertThat(begun).containsExactly("a", "late and larger");
     }
 
     @Test
     void an_upload_that_is_given_up_never_begins() {
-        List<UploadQueue.Upload> uploads = add("a", 9);
+        List<UploadQueue.Upload> uploads = add("a", 5);
 
-        uploads.get(8).close();
+        uploads.get(4).close();
         uploads.forEach(UploadQueue.Upload::close);
 
-        assertThat(begun).hasSize(8);
+        assertThat(begun).hasSize(4);
         assertThat(queue.waiting()).isZero();
     }
 
@@ -74,9 +92,29 @@ final class UploadQueueTest {
         assertThat(account.heldBytes()).isEqualTo(64 << 10);
     }
 
+    @Test
+    void waiting_requests_count_as_stalled_when_they_take_most_of_the_memory() {
+        var clients =
+                PreparedConnections.clients(
+                        new MessageMemory(200_000, 7_000, 3_000, () -> 0), () -> 0);
+        var first = new ConnectionAccount(clients, new EmbeddedChannel(), new AtomicLong());
+        var second = new ConnectionAccount(clients, new EmbeddedChannel(), new AtomicLong());
+
+        for (ConnectionAccount account : List.of(first, second)) {
+            account.pause(1);
+            account.receive(1, Unpooled.buffer().writeByte(0).writeInt(MEBIBYTE).writeZero(60_000));
+        }
+
+        assertThat(first.heldBytes()).isEqualTo(64 << 10);
+        second.end(1);
+        assertThat(first.heldBytes()).isZero();
+    }
+
+    /** Adds uploads on a new connection. */
     private List<UploadQueue.Upload> add(String address, int count) {
         var client = new UploadQueue.Client(address, memory);
-        return Stream.generate(() -> queue.add(client, MEBIBYTE, () -> begun.add(address)))
+        var line = new UploadQueue.Line();
+        return Stream.generate(() -> queue.add(client, line, MEBIBYTE, () -> begun.add(address)))
                 .limit(count)
                 .toList();
     }
