@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.Eventually;
 import io.metastore.node.disk.DirectoryFigures;
+import io.metastore.raft.ConsensusConfig;
 import io.metastore.raft.LogDrop;
 import io.metastore.raft.Peer;
+import io.metastore.raft.ReadMode;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -29,11 +32,6 @@ final class LogTruncationTest {
 
     private static void drop(TestMember member, LogDrop how) {
         Eventually.get(member.consensus().dropLog(how));
-    }
-
-    private static void commitLarge(TestMember leader) {
-        leader.commit(LARGE);
-        Eventually.get(leader.consensus().readBarrier());
     }
 
     @ParameterizedTest
@@ -81,7 +79,7 @@ final class LogTruncationTest {
             TestMember leader = group.leader();
             TestMember absent = group.others(leader).get(0);
             absent.close();
-            commitLarge(leader);
+            leader.commit(LARGE);
 
             drop(leader, LogDrop.UNLESS_NEEDED);
             assertThat(logBytes(leader)).isGreaterThan(LARGE.length());
@@ -90,6 +88,39 @@ final class LogTruncationTest {
 
             absent.restart();
             Eventually.until("it catches up", () -> absent.machine().entries().contains(LARGE));
+        }
+    }
+
+    @Test
+    void a_log_that_is_given_up_for_lack_of_room_goes_at_once() {
+        List<Peer> peers = TestGroup.peers(2);
+        Peer self = peers.get(0);
+        var keeping =
+                new ConsensusConfig(
+                        TestMember.GROUP,
+                        self,
+                        List.of(self),
+                        peers,
+                        self.host(),
+                        self.port(),
+                        directory,
+                        TestMember.ELECTION_MILLIS,
+                        TestMember.HEARTBEAT_MILLIS,
+                        ReadMode.INDEX,
+                        false,
+                        Long.MAX_VALUE);
+        try (var leader = new TestMember(keeping).start()) {
+            Eventually.until("leader", leader::leads);
+            leader.commit("what the other member lacks");
+            leader.consensus().snapshot();
+            Eventually.until(
+                    "a snapshot", () -> Files.exists(directory.resolve("snapshot/snapshot_2")));
+            leader.commit(LARGE);
+
+            leader.machine().reserveBytes = Long.MAX_VALUE / 2;
+            leader.consensus().snapshot();
+
+            Eventually.until("the log is gone", () -> logBytes(leader) < 1000);
         }
     }
 

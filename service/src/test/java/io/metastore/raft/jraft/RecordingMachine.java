@@ -33,6 +33,8 @@ public final class RecordingMachine implements StateMachine {
 
     final AtomicInteger appended = new AtomicInteger();
 
+    volatile long reserveBytes;
+
     RecordingMachine() {
         this(() -> {});
     }
@@ -79,6 +81,11 @@ public final class RecordingMachine implements StateMachine {
     @Override
     public void appended(byte[] entry) {
         appended.incrementAndGet();
+    }
+
+    @Override
+    public long reserveBytes() {
+        return reserveBytes;
     }
 
     @Override
