@@ -257,12 +257,19 @@ public final class Tenant {
                 isDefault()
                         ? node.spaceRecovery::recoverNow
                         : () -> CompletableFuture.completedStage(null);
+        // The old snapshot may hold the room that the engine needs to rewrite its files.
+        Supplier<CompletionStage<Void>> prepared =
+                isDefault()
+                        ? () ->
+                                compaction
+                                        .finished()
+                                        .thenCompose(done -> node.spaceRecovery.recoverIfShort())
+                        : compaction::finished;
         var thread = environment.executors().defragmentation();
         var clock = environment.nanoTime();
         return new Maintenance(
                 compaction,
-                new Defragmentation(
-                        stores.keys(), compaction::finished, recoverSpace, thread, clock, ended),
+                new Defragmentation(stores.keys(), prepared, recoverSpace, thread, clock, ended),
                 new HashService(stores.keys().hasher(), headers, node.guard, environment),
                 scope.backups,
                 new RevisionTimes(stores.keys()::revision, clock),

@@ -59,7 +59,7 @@ public final class RealLives {
         590966031, // A new leader sends entries that a snapshot has just replaced.
         645135485, // A leader reads an entry that it has just discarded.
         518127891, // Only the voter that is being removed has its removal in the log.
-        1045, // A new leader confirms a read while two voters become one.
+        1042, // A new leader confirms a read while two voters become one.
         1054,
     };
 

@@ -147,6 +147,8 @@ final class ShortOfSpaceIT {
         Client client = cluster.client();
         client.kv().compact(compact(client.revision()).toBuilder().setPhysical(true).build());
         for (Member member : cluster.members()) {
+            // After this read, the member has applied the compaction.
+            member.client().kv().range(get("key"));
             member.client().maintenance().defragment(DefragmentRequest.getDefaultInstance());
         }
     }

@@ -99,6 +99,11 @@ public final class SpaceRecovery {
                         thread);
     }
 
+    /** The same, but only for a member that is short of space. */
+    public CompletionStage<Void> recoverIfShort() {
+        return disk.hasRoom() ? CompletableFuture.completedStage(null) : recoverNow();
+    }
+
     private CompletionStage<Void> dropOnRequest() {
         Footprint files = count();
         return files.gainBytes() < GAIN_BYTES_MIN

@@ -6,7 +6,9 @@ import io.metastore.node.disk.OtherDisks;
 import io.metastore.node.disk.OtherDisks.Part;
 import io.metastore.node.health.MemberHealth;
 import io.metastore.peer.DiskRoom;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -28,11 +30,19 @@ final class DiskComparison {
     /** A leader that has failed to hand over begins the next attempt so long after the last. */
     static final long PERIOD_MILLIS = 30_000;
 
+    /**
+     * A member near its limit has room after each snapshot. That counts only when it has lasted.
+     */
+    static final long RECOVERED_MILLIS = 10_000;
+
     private final DiskSpace disk;
     private final ClusterView cluster;
     private final PeerHealth peers;
     private final MemberHealth health;
     private final StepAside stepAside;
+
+    /** For each voter that was short of space lately, the time until its room counts. */
+    private final Map<Long, Long> recoveringMillis = new HashMap<>();
 
     private long shortMillis;
     private long attemptMillis;
@@ -58,7 +68,7 @@ final class DiskComparison {
         boolean confirmed = shortMillis > CONFIRM_MILLIS;
         List<Member> voters = cluster.voters();
         int majority = voters.size() / 2 + 1;
-        List<Long> withRoom = peers.successors().stream().filter(peers::servesWithRoom).toList();
+        List<Long> withRoom = votersWithRoom();
         health.setSpace(shortage, confirmed && withRoom.size() >= majority);
 
         Optional<Member> successor = withRoom.stream().findFirst().flatMap(cluster::member);
@@ -79,6 +89,21 @@ final class DiskComparison {
                 handOver(successor.get(), shortage);
             }
         }
+    }
+
+    /** The other voters whose room has lasted, the best successor first. Once for each tick. */
+    private List<Long> votersWithRoom() {
+        recoveringMillis.replaceAll((id, millis) -> millis - MemberHealth.TICK_MILLIS);
+        recoveringMillis.values().removeIf(millis -> millis <= 0);
+        List<Long> others = peers.successors();
+        for (long id : others) {
+            if (peers.diskRoom(id).orElse(DiskRoom.SUFFICIENT) != DiskRoom.SUFFICIENT) {
+                recoveringMillis.put(id, RECOVERED_MILLIS);
+            }
+        }
+        return others.stream()
+                .filter(id -> peers.servesWithRoom(id) && !recoveringMillis.containsKey(id))
+                .toList();
     }
 
     private Part part(boolean leads, boolean replaceable) {

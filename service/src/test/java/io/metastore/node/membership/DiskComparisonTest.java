@@ -110,6 +110,23 @@ final class DiskComparisonTest {
     }
 
     @Test
+    void a_member_whose_room_comes_and_goes_does_not_get_the_lead() {
+        leave(80);
+        reports(3, DiskRoom.SHORT);
+        for (int round = 0; round < 5; round++) {
+            reports(2, DiskRoom.SHORT);
+            member.run(1000);
+            reports(2, DiskRoom.SUFFICIENT);
+            member.run(8000);
+        }
+        assertThat(member.consensus.successors).isEmpty();
+
+        member.run(3000);
+
+        assertThat(member.consensus.successors).containsOnly(2L);
+    }
+
+    @Test
     void room_counts_more_than_priority_and_speed_also_with_older_programs() {
         member.others.get(2L).setLeaderPriority(9).setLeaderFitness(LeaderFitness.DISK_FULL);
         member.others.get(3L).setLeaderPriority(0).setLeaderFitness(LeaderFitness.HELD_UP);
