@@ -49,11 +49,6 @@ public final class Planner {
         return RULES.stream()
                 .flatMap(rule -> rule.apply(state).stream())
                 .findFirst()
-                .map(
-                        decision ->
-                                waitsForMember(decision)
-                                        ? Grow.volumeSize(state).orElse(decision)
-                                        : decision)
                 .orElseGet(
                         () ->
                                 new Settled(
@@ -61,7 +56,14 @@ public final class Planner {
                                                 .formatted(state.voters().size())));
     }
 
-    /** A member whose disk is full may come back only with a larger volume. */
+    /**
+     * The step to take while a decision waits for a member: one whose disk is full may come back
+     * only with a larger volume. It does not replace the decision, which reports the outage.
+     */
+    public static Optional<Decision> beside(Decision decision, ObservedState state) {
+        return waitsForMember(decision) ? Grow.volumeSize(state) : Optional.empty();
+    }
+
     private static boolean waitsForMember(Decision decision) {
         return decision instanceof Decision.Wait wait
                 && (wait.reason() == Decision.Reason.MemberDown

@@ -47,9 +47,16 @@ final class PlannerTest {
     }
 
     @Test
-    void a_volume_is_expanded_while_its_member_is_down() {
-        step(Scene.settled(3).down(1).smallVolumeOf(1), Step.GrowVolume.class);
-        step(Scene.settled(3).withoutQuorum().smallVolumeOf(1), Step.GrowVolume.class);
+    void a_volume_is_expanded_beside_the_wait_for_its_member() {
+        Scene down = Scene.settled(3).down(1).smallVolumeOf(1);
+        Scene lost = Scene.settled(3).withoutQuorum().smallVolumeOf(1);
+
+        assertThat(waits(down)).isEqualTo(Reason.MemberDown);
+        assertThat(waits(lost)).isEqualTo(Reason.QuorumLost);
+        for (Scene scene : List.of(down, lost)) {
+            assertThat(Planner.beside(scene.next(), scene.state()).map(Decision::text))
+                    .contains("expand volume 1");
+        }
     }
 
     @Test

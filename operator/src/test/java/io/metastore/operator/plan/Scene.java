@@ -264,16 +264,11 @@ final class Scene {
     }
 
     Decision next() {
-        return Planner.next(
-                new ObservedState(
-                        desired,
-                        restore,
-                        upgrade,
-                        fleet,
-                        joinList,
-                        pods,
-                        volumes,
-                        members,
-                        Scene::url));
+        return Planner.next(state());
+    }
+
+    ObservedState state() {
+        return new ObservedState(
+                desired, restore, upgrade, fleet, joinList, pods, volumes, members, Scene::url);
     }
 }

@@ -166,7 +166,7 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
         }
         SiteState site = sites.keep(cluster, observation);
         Outcome outcome =
-                act(Planner.next(observation.state()), cluster, observation)
+                planAndAct(cluster, observation)
                         .and(stepTaker.checkImage(cluster, observation))
                         .and(volumes)
                         .and(certificates)
@@ -191,6 +191,14 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
         // The follower and the backup agent depend on the mode in the status.
         boolean urgent = site.isSwitching() || mode(status) != mode(cluster.getStatus());
         return answer(cluster, status).rescheduleAfter(pause(outcome, urgent));
+    }
+
+    private Outcome planAndAct(MetaStoreCluster cluster, Observation observation) {
+        Decision decision = Planner.next(observation.state());
+        return act(decision, cluster, observation)
+                .and(
+                        Planner.beside(decision, observation.state())
+                                .flatMap(step -> act(step, cluster, observation).failure()));
     }
 
     private Outcome act(Decision decision, MetaStoreCluster cluster, Observation observation) {
