@@ -17,6 +17,14 @@ public final class DurableFiles {
 
     /** Replaces a file atomically. Returns when the new content is durable. */
     public static void replace(Path file, byte[] bytes) throws IOException {
+        move(writeBeside(file, bytes), file);
+    }
+
+    /**
+     * The first half of {@link #replace}, which leaves the file as it is. Returns the durable file
+     * to {@link #move} over it.
+     */
+    public static Path writeBeside(Path file, byte[] bytes) throws IOException {
         Path fresh = file.resolveSibling(file.getFileName() + ".new");
         // Only a channel that was open during a failed write is sure to hear of it.
         try (var channel =
@@ -28,7 +36,7 @@ public final class DurableFiles {
             Channels.newOutputStream(channel).write(bytes);
             channel.force(true);
         }
-        move(fresh, file);
+        return fresh;
     }
 
     /**

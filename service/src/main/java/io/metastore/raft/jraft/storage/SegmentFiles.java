@@ -2,6 +2,7 @@ package io.metastore.raft.jraft.storage;
 
 import io.metastore.disk.DurableFiles;
 import io.metastore.disk.PrivateFiles;
+import io.metastore.jdk.Background;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +61,11 @@ final class SegmentFiles implements AutoCloseable {
         Long number = spares.pollLast();
         if (number == null) {
             number = ++lastNumber;
-            PrivateFiles.create(Segment.file(directory, number)).close();
+            try {
+                PrivateFiles.create(Segment.file(directory, number)).close();
+            } catch (IOException e) {
+                throw new LogUnchangedException(e);
+            }
             DurableFiles.sync(directory);
         }
         return new Segment(directory, number, stamps.nextLong(), firstIndex);
@@ -82,7 +87,7 @@ final class SegmentFiles implements AutoCloseable {
         while (spares.size() > kept) {
             // Deleting takes long enough to delay writes. The number is not used again meanwhile.
             Path file = Segment.file(directory, spares.remove());
-            deleting = deleting.thenRunAsync(() -> delete(file));
+            deleting = deleting.thenRunAsync(Background.vital(() -> delete(file)));
         }
     }
 

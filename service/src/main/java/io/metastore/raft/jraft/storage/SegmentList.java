@@ -62,7 +62,14 @@ record SegmentList(long firstIndex, List<Segment> segments) {
             bytes.putLong(segment.number()).putLong(segment.stamp()).putLong(segment.firstIndex());
         }
         bytes.putInt(checksum(bytes.array()));
-        DurableFiles.replace(directory.resolve(NAME), bytes.array());
+        Path file = directory.resolve(NAME);
+        Path fresh;
+        try {
+            fresh = DurableFiles.writeBeside(file, bytes.array());
+        } catch (IOException e) {
+            throw new LogUnchangedException(e);
+        }
+        DurableFiles.move(fresh, file);
     }
 
     private static int checksum(byte[] file) {

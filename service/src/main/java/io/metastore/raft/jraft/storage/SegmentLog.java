@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,8 @@ final class SegmentLog implements Closeable {
 
     /** Larger writes would gain less than it costs to write their blocks twice. */
     private static final int SMALL_WRITE_BYTES = AHEAD_BYTES / 16;
+
+    private static final Logger LOG = Logger.getLogger(SegmentLog.class);
 
     /** Waits until the disk has what was written to a segment. */
     @FunctionalInterface
@@ -223,12 +226,23 @@ final class SegmentLog implements Closeable {
      * Discards the entries before an index, and keeps no file for later. The log continues in a new
      * segment, because only whole segments can be deleted: the present one goes now if nothing is
      * left of it, or else the next time.
+     *
+     * <p>If the new list cannot be written, as on a disk without a free block, the entries stay and
+     * the log remains usable.
      */
     void shrinkTo(long index) throws IOException {
         files.deleteSpares();
-        discardBefore(index);
-        files.deleteSpares();
-        continueAt(firstIndex(), endIndex());
+        try {
+            discardBefore(index);
+            files.deleteSpares();
+            continueAt(firstIndex(), endIndex());
+        } catch (LogUnchangedException e) {
+            if (index > endIndex()) {
+                // The next entry would not follow the last one.
+                throw e;
+            }
+            LOG.warnf("the log in %s keeps its size for now: %s", directory, e.getMessage());
+        }
         files.deleteSpares();
     }
 
@@ -250,7 +264,12 @@ final class SegmentLog implements Closeable {
         kept.removeIf(segment -> firstIndex == index || segment.firstIndex() >= index);
         Segment next = files.next(index);
         kept.add(next);
-        replace(new SegmentList(firstIndex, kept));
+        try {
+            replace(new SegmentList(firstIndex, kept));
+        } catch (LogUnchangedException e) {
+            files.release(next.number());
+            throw e;
+        }
         stopWriting();
         FileChannel file = FileChannel.open(next.file(), StandardOpenOption.WRITE);
         writing = file;
