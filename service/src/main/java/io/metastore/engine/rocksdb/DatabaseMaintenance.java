@@ -4,6 +4,7 @@ import com.google.common.primitives.Ints;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.WriteStalls;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyMetaData;
@@ -69,23 +70,47 @@ final class DatabaseMaintenance {
                         || (bytes - mergedBytes) * UNUSED_FRACTION >= bytes)) {
             // SuggestCompactRange would move files down by one level only, and never those of the
             // last level that has any, even if that is level 0.
-            compact(database, List.of(history), BottommostLevelCompaction.kSkip, 0);
+            compactIfFits(database, history, BottommostLevelCompaction.kSkip);
         }
     }
 
-    /** Merges the deletions of a removed tenant with its rows. */
-    static void releaseTenant(Database database, int tenant) {
+    /**
+     * Merges the deletions of a removed tenant with its rows. That also rewrites the rows of other
+     * tenants in the same files.
+     *
+     * @param fits whether the disk has room to merge a family
+     * @return false if a family was left out
+     */
+    static boolean releaseTenant(
+            Database database, int tenant, Predicate<ColumnFamilyHandle> fits) {
         List<ColumnFamilyHandle> twins =
                 Stream.of(Keyspace.values())
                         .filter(Keyspace::isTwin)
                         .map(database::family)
                         .toList();
-        compact(database, twins, BottommostLevelCompaction.kForceOptimized, tenant);
+        boolean complete = true;
+        for (ColumnFamilyHandle twin : twins) {
+            if (fits.test(twin)) {
+                compact(database, twin, BottommostLevelCompaction.kForceOptimized, tenant);
+            } else {
+                complete = false;
+            }
+        }
+        return complete;
+    }
+
+    private static void compactIfFits(
+            Database database, ColumnFamilyHandle family, BottommostLevelCompaction last) {
+        if (MergeRoom.allows(database, family)) {
+            compact(database, family, last, 0);
+        }
     }
 
     /** Rewrites all files without deleted rows. Does not block writes. */
     static void compact(Database database) {
-        compact(database, database.families(), BottommostLevelCompaction.kForceOptimized, 0);
+        for (ColumnFamilyHandle family : database.families()) {
+            compactIfFits(database, family, BottommostLevelCompaction.kForceOptimized);
+        }
     }
 
     /**
@@ -93,7 +118,7 @@ final class DatabaseMaintenance {
      */
     private static void compact(
             Database database,
-            List<ColumnFamilyHandle> families,
+            ColumnFamilyHandle family,
             BottommostLevelCompaction last,
             int tenant) {
         byte[] from = tenant == 0 ? null : Ints.toByteArray(tenant);
@@ -102,11 +127,7 @@ final class DatabaseMaintenance {
                 new CompactRangeOptions()
                         .setBottommostLevelCompaction(last)
                         .setExclusiveManualCompaction(false)) {
-            for (ColumnFamilyHandle family : families) {
-                if (tenant != 0 || MergeRoom.allows(database, family)) {
-                    database.rocks().compactRange(family, from, to, options);
-                }
-            }
+            database.rocks().compactRange(family, from, to, options);
         } catch (RocksDBException e) {
             if (e.getStatus() != null
                     && e.getStatus().getCode() == Status.Code.ShutdownInProgress) {

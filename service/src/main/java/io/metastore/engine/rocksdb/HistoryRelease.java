@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.BiPredicate;
 import org.jboss.logging.Logger;
+import org.rocksdb.ColumnFamilyHandle;
 
 /**
  * Runs {@link DatabaseMaintenance#releaseHistory} on a thread of its own, so that nobody waits for
@@ -16,12 +19,29 @@ import org.jboss.logging.Logger;
 final class HistoryRelease {
     private static final Logger LOG = Logger.getLogger(HistoryRelease.class);
 
+    private final Executor threads;
+    private final BiPredicate<Database, ColumnFamilyHandle> fits;
     private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
     private final Set<Integer> removedTenants = ConcurrentHashMap.newKeySet();
     private boolean waiting;
     private boolean stopped;
 
-    /** The next run also merges the rows of a removed tenant, however few they are. */
+    HistoryRelease() {
+        this(HistoryRelease::startThread, MergeRoom::allows);
+    }
+
+    /**
+     * @param fits whether the disk has room to merge a family for a removed tenant
+     */
+    HistoryRelease(Executor threads, BiPredicate<Database, ColumnFamilyHandle> fits) {
+        this.threads = threads;
+        this.fits = fits;
+    }
+
+    /**
+     * The next run that has room for it also merges the rows of a removed tenant, however few they
+     * are.
+     */
     void request(Database database, int tenant) {
         removedTenants.add(tenant);
         request(database);
@@ -30,9 +50,7 @@ final class HistoryRelease {
     synchronized void request(Database database) {
         if (!waiting && !stopped) {
             waiting = true;
-            last =
-                    last.thenRunAsync(
-                            Background.vital(() -> run(database)), HistoryRelease::startThread);
+            last = last.thenRunAsync(Background.vital(() -> run(database)), threads);
         }
     }
 
@@ -52,7 +70,10 @@ final class HistoryRelease {
         try {
             for (int tenant : List.copyOf(removedTenants)) {
                 removedTenants.remove(tenant);
-                DatabaseMaintenance.releaseTenant(database, tenant);
+                if (!DatabaseMaintenance.releaseTenant(
+                        database, tenant, family -> fits.test(database, family))) {
+                    removedTenants.add(tenant);
+                }
             }
             DatabaseMaintenance.releaseHistory(database);
         } catch (IllegalStateException e) {
