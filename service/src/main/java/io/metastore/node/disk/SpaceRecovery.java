@@ -1,13 +1,17 @@
 package io.metastore.node.disk;
 
+import io.metastore.jdk.Background;
 import io.metastore.log.LogLine;
+import io.metastore.log.Occasional;
 import io.metastore.metrics.Meters;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.raft.LogDrop;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jboss.logging.Logger;
 
 /**
  * Gives the disk back what a member can do without (ADR 0010). Snapshots are usually due after so
@@ -33,6 +37,12 @@ public final class SpaceRecovery {
     /** A large gain is this fraction of what a snapshot leaves free. */
     private static final int LARGE_GAIN_FRACTION = 4;
 
+    /** A member with room copies its data only to gain at least this fraction of the copy. */
+    private static final int COPY_GAIN_FRACTION = 8;
+
+    /** The log may grow by this fraction of a snapshot while that is being written. */
+    private static final int GROWTH_FRACTION = 4;
+
     /** What a snapshot must leave for the log and the vote. */
     private static final long SLACK_BYTES = 512L << 10;
 
@@ -41,11 +51,14 @@ public final class SpaceRecovery {
     /** The files are counted so often, and whenever the free space has changed. */
     private static final int COUNT_TICKS = 10;
 
+    private static final Logger LOG = Logger.getLogger(SpaceRecovery.class);
+
     private final DiskSpace disk;
     private final StoredData data;
     private final Ballast ballast;
     private final NodeEnvironment environment;
     private final AtomicLong drops = new AtomicLong();
+    private final Occasional warnings;
 
     private CompletableFuture<Void> dropping = CompletableFuture.completedFuture(null);
     private CompletableFuture<Void> flushing = CompletableFuture.completedFuture(null);
@@ -55,12 +68,16 @@ public final class SpaceRecovery {
     private long attemptedGainBytes;
     private boolean lackedRoom;
 
+    /** The last attempt left the disk so full that the log may not have been shortened at all. */
+    private boolean stayedFull;
+
     public SpaceRecovery(
             DiskSpace disk, StoredData data, Ballast ballast, NodeEnvironment environment) {
         this.disk = disk;
         this.data = data;
         this.ballast = ballast;
         this.environment = environment;
+        warnings = new Occasional(Duration.ofMillis(PAUSE_MILLIS), environment.nanoTime());
     }
 
     public void measure(Meters meters) {
@@ -84,7 +101,11 @@ public final class SpaceRecovery {
      * A snapshot that does not fit would take the last byte from the log, which ends the member.
      */
     private boolean fits(Footprint files) {
-        return files.snapshotBytes() + SLACK_BYTES <= disk.freeBytes();
+        long growthBytes =
+                disk.clusterLevel() == DiskSpace.Level.ENOUGH
+                        ? Math.min(files.snapshotBytes() / GROWTH_FRACTION, disk.reserveBytes() / 2)
+                        : 0;
+        return files.snapshotBytes() + growthBytes + SLACK_BYTES <= disk.freeBytes();
     }
 
     /** Frees what can be freed, however much room the disk has. */
@@ -93,8 +114,10 @@ public final class SpaceRecovery {
         return CompletableFuture.completedStage(null)
                 .thenComposeAsync(
                         begun -> {
-                            dropping = dropping.thenComposeAsync(ended -> dropOnRequest(), thread);
-                            return dropping;
+                            CompletionStage<Void> attempt =
+                                    dropping.thenComposeAsync(ended -> dropOnRequest(), thread);
+                            dropping = reported(attempt);
+                            return attempt;
                         },
                         thread);
     }
@@ -132,7 +155,7 @@ public final class SpaceRecovery {
             files = count();
         }
         if (isDropDue(files)) {
-            dropping = drop(files, LogDrop.ALL).toCompletableFuture();
+            dropping = reported(drop(files, LogDrop.ALL));
         } else {
             judgeRoom(files);
             flushIfDue(files);
@@ -155,7 +178,11 @@ public final class SpaceRecovery {
             return false;
         }
         if (!fits(files)) {
-            return !lackedRoom && !data.isBeingRewritten();
+            boolean untried = !lackedRoom || (stayedFull && disk.freeBytes() >= SLACK_BYTES);
+            return untried && !data.isBeingRewritten();
+        }
+        if (disk.hasRoom() && gain < files.copyBytes() / COPY_GAIN_FRACTION) {
+            return false;
         }
         // What the last attempt could not free, the next one will hardly free at once.
         boolean changed = lackedRoom || Math.abs(gain - attemptedGainBytes) >= GAIN_BYTES_MIN;
@@ -166,9 +193,7 @@ public final class SpaceRecovery {
     private CompletionStage<Void> drop(Footprint before, LogDrop how) {
         attemptedGainBytes = before.gainBytes();
         lackedRoom = !fits(before);
-        // It fails only in a member that is stopping.
-        return data.dropLog(lackedRoom ? LogDrop.UP_TO_LAST_SNAPSHOT : how)
-                .exceptionally(stopping -> null)
+        return reported(data.dropLog(lackedRoom ? LogDrop.UP_TO_LAST_SNAPSHOT : how))
                 .thenRunAsync(() -> dropped(before), environment.background());
     }
 
@@ -176,6 +201,7 @@ public final class SpaceRecovery {
         Footprint after = count();
         long freedBytes = before.replacedBytes() - after.replacedBytes();
         pausedUntilTick = ticks + PAUSE_MILLIS / TICK_MILLIS;
+        stayedFull = disk.freeBytes() < SLACK_BYTES;
         if (freedBytes > 0) {
             drops.incrementAndGet();
             String text =
@@ -209,7 +235,20 @@ public final class SpaceRecovery {
                 && bytes > Math.max(FLUSH_BYTES_MIN, disk.reserveBytes() / 2)
                 && bytes + SLACK_BYTES <= disk.freeBytes()) {
             // After a failure, the engine's next commit fails with the same cause.
-            flushing = data.flush().toCompletableFuture();
+            flushing = reported(data.flush());
         }
+    }
+
+    /** Completes normally when the work has ended, so that its failure does not fail the next. */
+    private CompletableFuture<Void> reported(CompletionStage<Void> work) {
+        return work.exceptionally(
+                        failure -> {
+                            Background.reportError(failure);
+                            if (warnings.takeTurn()) {
+                                LOG.warnf("cannot free disk space now: %s", failure);
+                            }
+                            return null;
+                        })
+                .toCompletableFuture();
     }
 }

@@ -3,6 +3,7 @@ package io.metastore.node.disk;
 import static io.metastore.metrics.Scrape.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.Uncaught;
 import io.metastore.log.LogLine;
 import io.metastore.node.ManualTimer;
 import io.metastore.node.TestEnvironment;
@@ -30,6 +31,8 @@ final class SpaceRecoveryTest implements StoredData {
     private long data = 5;
     private long buffered;
     private boolean rewriting;
+    private boolean uncountable;
+    private CompletionStage<Void> result = CompletableFuture.completedStage(null);
 
     SpaceRecoveryTest(@TempDir Path directory) {
         ballast = directory.resolve("ballast");
@@ -48,7 +51,12 @@ final class SpaceRecoveryTest implements StoredData {
     }
 
     @Override
-    public void count() {}
+    public void count() {
+        if (uncountable) {
+            uncountable = false;
+            throw new IllegalStateException("cannot count");
+        }
+    }
 
     @Override
     public void fitMergesToDisk() {}
@@ -61,7 +69,7 @@ final class SpaceRecoveryTest implements StoredData {
     @Override
     public CompletionStage<Void> flush() {
         buffered = 0;
-        return CompletableFuture.completedStage(null);
+        return result;
     }
 
     @Override
@@ -72,7 +80,7 @@ final class SpaceRecoveryTest implements StoredData {
             log = 0;
             snapshot = data;
         }
-        return CompletableFuture.completedStage(null);
+        return result;
     }
 
     private void run(int ticks) {
@@ -191,5 +199,83 @@ final class SpaceRecoveryTest implements StoredData {
         foreign = 0;
         run(1);
         assertThat(ballast).exists();
+    }
+
+    /** Leaves so much free beside a snapshot of 600, which is more than a member ever needs. */
+    private void holdLargeData(long free) {
+        data = 600;
+        snapshot = 600;
+        foreign = 1000 - snapshot - free;
+    }
+
+    @Test
+    void a_member_with_room_copies_its_data_only_for_a_gain_in_proportion() {
+        holdLargeData(640);
+        log = 2;
+        run(600);
+        assertThat(drops).isEmpty();
+
+        foreign -= 73;
+        log += 73;
+        run(20);
+        assertThat(drops).containsExactly(LogDrop.ALL);
+    }
+
+    @Test
+    void a_snapshot_leaves_room_for_the_writes_that_go_on() {
+        holdLargeData(701);
+        log = 100;
+
+        run(20);
+
+        assertThat(drops).containsExactly(LogDrop.UP_TO_LAST_SNAPSHOT);
+    }
+
+    @Test
+    void a_snapshot_may_take_nearly_all_room_while_writes_are_rejected() {
+        data = 39;
+        log = 960;
+
+        run(20);
+
+        assertThat(drops).containsExactly(LogDrop.ALL);
+    }
+
+    @Test
+    void a_drop_on_a_disk_without_a_free_byte_is_repeated_when_there_are_some() {
+        log = 200;
+        foreign = 800;
+        run(600);
+        assertThat(drops).hasSize(1);
+
+        foreign--;
+        run(600);
+        assertThat(drops).containsExactly(LogDrop.UP_TO_LAST_SNAPSHOT, LogDrop.UP_TO_LAST_SNAPSHOT);
+    }
+
+    @Test
+    void errors_of_a_drop_and_of_a_flush_count_as_uncaught() {
+        var error = new InternalError();
+        result = CompletableFuture.failedStage(error);
+
+        log = 900;
+        assertThat(Uncaught.during(() -> run(2))).containsExactly(error);
+
+        buffered = 26;
+        assertThat(Uncaught.during(() -> run(2))).containsExactly(error);
+    }
+
+    @Test
+    void a_failed_defragmentation_does_not_fail_the_next() {
+        run(1);
+        uncountable = true;
+        CompletionStage<Void> first = recovery.recoverNow();
+        run(1);
+
+        CompletionStage<Void> second = recovery.recoverNow();
+        run(1);
+
+        assertThat(first).isCompletedExceptionally();
+        assertThat(second).isCompleted();
     }
 }
