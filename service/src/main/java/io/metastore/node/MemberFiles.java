@@ -1,6 +1,7 @@
 package io.metastore.node;
 
 import io.metastore.engine.Engine;
+import io.metastore.jdk.Background;
 import io.metastore.node.disk.DataDisks;
 import io.metastore.node.disk.Footprint;
 import io.metastore.node.disk.StoredData;
@@ -69,7 +70,8 @@ final class MemberFiles implements StoredData {
                         .listThroughLog()
                         // The response comes before Raft counts the entry as applied.
                         .thenCompose(listed -> node.consensus.readBarrier())
-                        .whenComplete((index, failure) -> advanced.complete(null));
+                        .whenComplete((index, failure) -> advanced.complete(null))
+                        .whenComplete(Background::reportError);
         node.environment.timer().after(ENTRY_MILLIS_MAX, () -> advanced.complete(null));
         return advanced.thenComposeAsync(
                 done -> node.consensus.dropLog(how), node.environment.background());

@@ -7,6 +7,7 @@ import io.metastore.api.etcdserverpb.AlarmRequest.AlarmAction;
 import io.metastore.api.etcdserverpb.AlarmResponse;
 import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.command.Command;
+import io.metastore.jdk.Background;
 import io.metastore.node.replication.Proposer;
 import java.util.List;
 import java.util.Map;
@@ -113,7 +114,8 @@ public final class Alarms {
                             } else {
                                 raising.completeExceptionally(failure);
                             }
-                        });
+                        })
+                .whenComplete(Background::reportError);
         return raising;
     }
 }

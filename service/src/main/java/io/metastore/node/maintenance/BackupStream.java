@@ -4,6 +4,7 @@ import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.SnapshotRequest;
 import io.metastore.api.etcdserverpb.SnapshotResponse;
 import io.metastore.engine.Engine;
+import io.metastore.jdk.Background;
 import io.metastore.log.LimitWarning;
 import io.metastore.node.access.Caller;
 import java.io.IOException;
@@ -94,6 +95,7 @@ public final class BackupStream implements AutoCloseable {
         } catch (RuntimeException e) {
             failure = e;
         } catch (Error e) {
+            Background.reportError(e);
             failure = new IllegalStateException("backup failed", e);
         }
         tell();

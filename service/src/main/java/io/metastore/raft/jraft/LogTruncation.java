@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.storage.LogManager;
+import io.metastore.jdk.Background;
 import io.metastore.raft.LogDrop;
 import io.metastore.raft.jraft.storage.RaftLog;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,13 +22,14 @@ import org.jspecify.annotations.Nullable;
  * newest one, for members that are behind. When the disk needs the space, it is <em>dropped</em> up
  * to the newest one. Any thread.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a snapshot reports its failure to the state machine
 final class LogTruncation {
     private static final long RETRY_MILLIS = 1000;
     private static final long POLL_MILLIS = 100;
 
     /** A leader waits so often for followers, which would otherwise need the whole snapshot. */
     private static final int POLLS_MAX = 10;
+
+    private static final Logger LOG = Logger.getLogger(LogTruncation.class);
 
     private final GuardedNode node;
     private final StateMachineDriver driver;
@@ -72,9 +75,16 @@ final class LogTruncation {
         }
         snapshotDue.set(false);
         if (delay.hasRunOutOfRoom()) {
-            drop(LogDrop.ALL);
+            var unused = drop(LogDrop.ALL).whenComplete((dropped, failure) -> report(failure));
         } else {
             node.snapshot(this::snapshotEnded);
+        }
+    }
+
+    private static void report(@Nullable Throwable failure) {
+        if (failure != null) {
+            Background.reportError(failure);
+            LOG.warnf("cannot drop the log now: %s", failure);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.metastore.raft.jraft;
 
+import io.metastore.jdk.Background;
 import io.metastore.raft.NotLeaderException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -64,7 +65,8 @@ final class ReadIndexBatcher {
         } catch (RuntimeException e) {
             answer = CompletableFuture.failedStage(e);
         }
-        answer.whenComplete((index, failure) -> finish(batch, index, failure));
+        answer.whenComplete((index, failure) -> finish(batch, index, failure))
+                .whenComplete(Background::reportError);
     }
 
     private void finish(

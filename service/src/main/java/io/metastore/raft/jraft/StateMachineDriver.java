@@ -14,6 +14,7 @@ import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
+import io.metastore.jdk.Background;
 import io.metastore.raft.Operations;
 import io.metastore.raft.StateMachine;
 import io.metastore.raft.jraft.network.PeerIds;
@@ -149,7 +150,8 @@ final class StateMachineDriver extends StateMachineAdapter {
     public void onSnapshotSave(SnapshotWriter writer, Closure done) {
         save(writer)
                 .thenAccept(saved -> finish(writer))
-                .whenComplete((ok, cause) -> done.run(saveStatus(cause)));
+                .whenComplete((ok, cause) -> done.run(saveStatus(cause)))
+                .whenComplete(Background::reportError);
     }
 
     private CompletionStage<Void> save(SnapshotWriter writer) {

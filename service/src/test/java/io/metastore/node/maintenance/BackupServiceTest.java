@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.metastore.Eventually;
+import io.metastore.Uncaught;
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.SnapshotRequest;
 import io.metastore.api.etcdserverpb.SnapshotResponse;
 import io.metastore.backup.BackupWriter;
+import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.WriteBatch;
 import io.metastore.engine.memory.MemoryEngine;
@@ -17,6 +19,7 @@ import io.metastore.mvcc.WriteTxn;
 import io.metastore.node.ManualTimer;
 import io.metastore.node.TestEnvironment;
 import io.metastore.node.access.Caller;
+import java.lang.reflect.Proxy;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
@@ -168,6 +171,24 @@ final class BackupServiceTest {
     private void end() throws InterruptedException {
         threads.shutdownNow();
         assertThat(threads.awaitTermination(120, TimeUnit.SECONDS)).isTrue();
+    }
+
+    @Test
+    void an_error_fails_the_backup_and_counts_as_uncaught() {
+        var error = new InternalError();
+        var broken =
+                (Engine)
+                        Proxy.newProxyInstance(
+                                Engine.class.getClassLoader(),
+                                new Class<?>[] {Engine.class},
+                                (proxy, method, arguments) -> {
+                                    throw error;
+                                });
+        try (var stream = new BackupStream(Caller.ofMember(signals::add), () -> {})) {
+            assertThat(Uncaught.during(() -> stream.send(broken, true, () -> {})))
+                    .containsExactly(error);
+            assertThatThrownBy(stream::poll).hasCause(error);
+        }
     }
 
     private BackupStream open() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.Eventually;
+import io.metastore.Uncaught;
 import io.metastore.raft.NotLeaderException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -113,5 +114,15 @@ class ReadIndexBatcherTest {
         timePasses();
 
         assertThat(afterTimeout).isEmpty();
+    }
+
+    @Test
+    void an_error_counts_as_uncaught() {
+        var error = new InternalError();
+        CompletionStage<Long> reader = batcher.join();
+
+        assertThat(Uncaught.during(() -> sent.get(0).completeExceptionally(error)))
+                .containsExactly(error);
+        assertThat(reader).isCompletedExceptionally();
     }
 }

@@ -5,6 +5,7 @@ import static io.metastore.peer.RequestFailure.NOT_HANDLED;
 
 import com.google.protobuf.BytesValue;
 import com.google.protobuf.UnsafeByteOperations;
+import io.metastore.jdk.Background;
 import io.metastore.peer.RequestHandler;
 import io.metastore.peer.RequestHandler.Answer;
 import io.metastore.peer.RequestHandlers;
@@ -69,7 +70,8 @@ public final class CallHandlers {
                             (result, failure) -> {
                                 room.release();
                                 answer(answer, result, failure);
-                            });
+                            })
+                    .whenComplete(Background::reportError);
         }
     }
 

@@ -7,6 +7,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
 import com.alipay.sofa.jraft.rpc.RpcUtils;
 import com.google.protobuf.Message;
+import io.metastore.jdk.Background;
 import io.metastore.peer.AnswerReceiver;
 import io.metastore.peer.RequestFailure;
 import java.util.concurrent.RejectedExecutionException;
@@ -69,7 +70,7 @@ record LibraryCallback(long member, Message request, InvokeCallback callback, Pe
             callback.executor().execute(task);
         } catch (RejectedExecutionException e) {
             // The library is stopping or overloaded.
-            var unused = RpcUtils.runInThread(task);
+            var unused = RpcUtils.runInThread(Background.vital(task));
         }
     }
 }

@@ -17,6 +17,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
 import com.google.protobuf.Message;
+import io.metastore.jdk.Background;
 import io.metastore.peer.RequestHandler.Answer;
 import io.metastore.peer.RequestHandlers;
 import java.util.List;
@@ -156,7 +157,9 @@ public final class RaftHandlers {
             @Override
             public void sendResponse(Message response) {
                 if (response instanceof AppendEntriesResponse stored && stored.getSuccess()) {
-                    var unused = applied.apply(last).thenRun(() -> done.sendResponse(response));
+                    var unused =
+                            applied.apply(last)
+                                    .thenRun(Background.vital(() -> done.sendResponse(response)));
                 } else {
                     done.sendResponse(response);
                 }
