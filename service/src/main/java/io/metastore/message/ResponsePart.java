@@ -14,6 +14,8 @@ public sealed interface ResponsePart {
     Encoded encoded();
 
     /**
+     * The first part.
+     *
      * @param message a range response or a txn response, without the last keys of its ranges
      * @param gapBytes for each range, the encoded size of the keys that it lacks
      * @param responseBytes the encoded size of the whole response
@@ -21,8 +23,6 @@ public sealed interface ResponsePart {
     record Head(Message message, List<Long> gapBytes, long responseBytes, Encoded encoded)
             implements ResponsePart {}
 
-    /**
-     * @param piece the next keys of the first gap that is not full
-     */
+    /** The next keys of the first gap that is not full. */
     record Keys(ListingTail.Piece piece, Encoded encoded) implements ResponsePart {}
 }

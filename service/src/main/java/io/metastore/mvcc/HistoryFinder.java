@@ -142,7 +142,7 @@ public final class HistoryFinder {
                 // The further rows of this key are older still. Most keys have none, so no seek is
                 // spent on the first.
                 onRow =
-                        old && IndexKey.sameKey(row, before)
+                        (old && IndexKey.sameKey(row, before))
                                 ? rows.skipTo(IndexKey.afterSameKey(row))
                                 : rows.next();
                 before = row;

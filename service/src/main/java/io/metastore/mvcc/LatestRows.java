@@ -42,7 +42,7 @@ final class LatestRows implements StoredVersion, AutoCloseable {
         boolean onRow = cursor.next();
         for (int steps = 1; onRow && isBefore(key); steps++) {
             onRow =
-                    steps < STEPS_MAX || direction == Direction.BACKWARD
+                    (steps < STEPS_MAX || direction == Direction.BACKWARD)
                             ? cursor.next()
                             : cursor.skipTo(key);
         }

@@ -94,7 +94,7 @@ final class SharedScan {
         while (rowsLeft > 0 && !groups.isEmpty() && isFarAhead(groups.lastKey())) {
             advance(groups.lastEntry().getValue());
         }
-        rowsLeft = rows - rows / 4;
+        rowsLeft = (long) rows - rows / 4;
         if (sweepSteps++ < GATHERING_STEPS) {
             sweepRevision = 0;
         }

@@ -34,7 +34,8 @@ final class LogDrops implements Script {
         List<SimulatedMember> running = cluster.running();
         if (!running.isEmpty()) {
             SimulatedMember member = running.get(lane.random().nextInt(running.size()));
-            LogDrop how = LogDrop.values()[lane.random().nextInt(LogDrop.values().length)];
+            List<LogDrop> ways = List.of(LogDrop.values());
+            LogDrop how = ways.get(lane.random().nextInt(ways.size()));
             Consensus consensus = ((RealHost) member.host()).consensus();
             member.thread("disk").execute(() -> consensus.dropLog(how));
         }

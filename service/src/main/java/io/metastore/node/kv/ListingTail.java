@@ -17,6 +17,8 @@ import java.util.concurrent.CompletionStage;
  */
 public final class ListingTail implements AutoCloseable {
     /**
+     * The next keys of a response.
+     *
      * @param keys has nothing but keys
      * @param endsRange whether they are the last ones of their range
      */

@@ -21,6 +21,7 @@ import io.metastore.tls.issue.PemFiles;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -131,7 +132,8 @@ final class TrustDatesTest {
                                 SslContextBuilder.forClient().trustManager(trust), SslProvider.JDK)
                         .build();
         Server server =
-                NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
+                NettyServerBuilder.forAddress(
+                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                         .sslContext(
                                 GrpcSslContexts.configure(
                                                 SslContextBuilder.forServer(own.keyManager()),
