@@ -73,6 +73,9 @@ public final class Main {
         System.setProperty(
                 "vertx.logger-delegate-factory-class-name",
                 "io.vertx.core.logging.JULLogDelegateFactory");
+        // A short command mostly loads classes, and a pool of buffers needs some forty more.
+        System.getProperties().putIfAbsent("io.grpc.netty.useCustomAllocator", "false");
+        System.getProperties().putIfAbsent("io.netty.allocator.type", "unpooled");
         Terminal terminal = Terminal.ofProcess(environment);
         // Only then has the launcher chosen all libraries.
         return Dispatch.replays(command)
