@@ -1,5 +1,6 @@
 package io.metastore.cli.command;
 
+import com.google.common.base.Throwables;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
 import io.metastore.cli.flags.Arguments;
@@ -19,10 +20,17 @@ public final class Remedy {
             "The cluster requires a user. Use --user, or --cert and --key with a certificate of a"
                     + " user.";
 
+    private static final String NO_MEMORY =
+            "The response does not fit into the memory of this command. Ask for fewer keys, or give it more, as with METASTORE_JAVA_OPTS=-Xmx2g.";
+
     private Remedy() {}
 
     /** What may help; empty if the message of the failure is enough. */
     public static Optional<String> of(RuntimeException failure, Arguments arguments) {
+        if (Throwables.getCausalChain(failure).stream()
+                .anyMatch(OutOfMemoryError.class::isInstance)) {
+            return Optional.of(NO_MEMORY);
+        }
         Throwable origin = failure.getCause() == null ? failure : failure.getCause();
         if (!(origin instanceof StatusRuntimeException request)) {
             return Optional.empty();

@@ -22,4 +22,12 @@ class RemedyTest {
                 .hasValueSatisfying(text -> assertThat(text).contains("--user", "--cert"));
         assertThat(of(EtcdError.KEY_NOT_FOUND)).isEmpty();
     }
+
+    @Test
+    void a_command_that_runs_out_of_memory_says_so() {
+        var failure = Status.fromThrowable(new OutOfMemoryError()).asRuntimeException();
+
+        assertThat(Remedy.of(failure, Arguments.parse(List.of(), Command.globalFlags())))
+                .hasValueSatisfying(text -> assertThat(text).contains("-Xmx"));
+    }
 }
