@@ -36,7 +36,9 @@ final class NewAddressIT {
         Cluster cluster = launcher.start();
         Member moved = cluster.followers().get(0);
         moved.stop();
-        moved.start("--listen-peer-urls", launcher.freeUrl());
+        // As from a template with the machine's address, --initial-cluster stays as it was.
+        String url = launcher.freeUrl();
+        moved.start("--listen-peer-urls", url, "--initial-advertise-peer-urls", url);
 
         String command =
                 Await.present("a command", Duration.ofSeconds(30), () -> commandInError(moved));

@@ -110,7 +110,8 @@ public record NodeConfig(
      * @param listenHttp only HTTP for clients, often none
      * @param advertiseClient shown in the member list
      * @param listenPeer Raft and calls between members
-     * @param advertisePeer the same as this member's URLs in the initial cluster
+     * @param advertisePeer at the first start, the same as this member's URLs in the initial
+     *     cluster
      * @param listenMetrics further addresses for metrics and health, often none
      */
     public record Urls(

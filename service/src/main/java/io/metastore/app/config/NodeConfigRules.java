@@ -1,6 +1,7 @@
 package io.metastore.app.config;
 
 import io.metastore.address.UrlHosts;
+import io.metastore.datadir.ClusterFile;
 import io.metastore.settings.SettingException;
 import io.metastore.settings.SettingValues;
 import io.metastore.settings.UrlList;
@@ -143,7 +144,9 @@ final class NodeConfigRules {
                         .filter(member -> member.name().equals(name))
                         .findFirst()
                         .orElseThrow(() -> notInCluster(node, name));
-        if (!sorted(own.peerUrls()).equals(sorted(node.urls().advertisePeer()))) {
+        // A member with data may have moved. It then tells how to correct the member list.
+        if (!sorted(own.peerUrls()).equals(sorted(node.urls().advertisePeer()))
+                && new ClusterFile(node.member().walDirectory()).read().isEmpty()) {
             throw new SettingException(
                     ("--initial-cluster has %s=%s but --initial-advertise-peer-urls is %s; both"
                                     + " must name the same URLs")
