@@ -31,7 +31,9 @@ store_open
 trap 'finish && store_close || store_close' EXIT
 store_use_tls apiserver
 certificates=$store_directory/certificates
-METASTORE_JAVA_OPTS="${METASTORE_JAVA_OPTS:-} -XX:MaxRAM=1g" store_start metastore 3 "${store_tls_flags[@]}" --storage "$@"
+# RocksDB does not go by MaxRAM, so it is given the quarter that it would take of such a machine.
+METASTORE_JAVA_OPTS="${METASTORE_JAVA_OPTS:-} -XX:MaxRAM=1g" store_start metastore 3 "${store_tls_flags[@]}" \
+    --rocksdb-memory-bytes $((256 << 20)) --storage "$@"
 
 start_apiserver() {
     apiserver_start "$programs/kube-apiserver" "$store_directory" "https://${store_endpoints//,/,https://}" \

@@ -15,7 +15,6 @@ import io.metastore.api.v3lockpb.LockRequest;
 import io.metastore.node.Node;
 import io.metastore.node.SoloMember;
 import io.metastore.node.access.Caller;
-import io.metastore.node.maintenance.BackupStream;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
@@ -95,13 +94,18 @@ final class LeftBehindTest {
         // Those who wait for a lock or a leader have watchers, too.
         Eventually.until("three watch", () -> node.tenant().watches().stats().streams() == 3);
         Eventually.until("two wait", () -> lockWaiters() == 2);
-        assertThat(isBackupPossible()).as("a further backup").isFalse();
+        var further =
+                node.tenant()
+                        .maintenance()
+                        .backups()
+                        .open(SnapshotRequest.getDefaultInstance(), STAYING, () -> {});
+        assertThat(further).as("a further backup").isNotDone();
 
         way.leave(client, calls);
 
         Eventually.until("no watcher", () -> node.tenant().watches().stats().watchers() == 0);
         Eventually.until("nobody waits", () -> lockWaiters() == 0);
-        Eventually.until("room for a backup", this::isBackupPossible);
+        Eventually.get(further).close();
         assertThat(node.tenant().watches().stats().streams()).isZero();
         GrpcFixture.await(client.close());
     }
@@ -111,18 +115,5 @@ final class LeftBehindTest {
         call.response().onSuccess(HttpClientResponse::pause);
         call.write(GrpcFixture.message(0, request.toByteArray()));
         return call;
-    }
-
-    private boolean isBackupPossible() {
-        try (BackupStream backup =
-                Eventually.get(
-                        node.tenant()
-                                .maintenance()
-                                .backups()
-                                .open(SnapshotRequest.getDefaultInstance(), STAYING, () -> {}))) {
-            return true;
-        } catch (RuntimeException e) {
-            return false;
-        }
     }
 }

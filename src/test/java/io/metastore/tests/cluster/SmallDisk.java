@@ -80,15 +80,18 @@ public final class SmallDisk implements AutoCloseable {
     }
 
     /**
-     * Creates a file that leaves only this number of bytes free.
+     * Creates a file that leaves only this number of bytes free. It does not take what a member
+     * frees meanwhile.
      *
      * @return the size of the file in bytes
      */
     public long fillUpTo(long freeBytes) {
         byte[] block = new byte[BLOCK_BYTES];
         try (var file = Files.newOutputStream(ballast())) {
-            while (free() > freeBytes) {
-                file.write(block, 0, (int) Math.min(BLOCK_BYTES, free() - freeBytes));
+            long left = free() - freeBytes;
+            while (left > 0) {
+                file.write(block, 0, (int) Math.min(BLOCK_BYTES, left));
+                left = Math.min(left - BLOCK_BYTES, free() - freeBytes);
             }
         } catch (IOException e) {
             // Another process used the last bytes. The disk is full, as intended.
