@@ -15,7 +15,7 @@ import org.jboss.logging.Logger;
 public enum LimitWarning {
     RESPONSE_MEMORY(
             "message-memory-bytes",
-            "a response has waited in vain for memory; look for clients that read slowly, or raise the limit"),
+            "a response has waited in vain for memory; look for clients that read slowly or sort large ranges, or raise the limit"),
     REQUEST_MEMORY(
             "message-memory-bytes",
             "a large request was refused for lack of memory; send fewer at once, or raise the limit"),
@@ -24,7 +24,7 @@ public enum LimitWarning {
             "closed a connection whose client held memory that others needed, and made no progress; check that client and its network, or raise the limit"),
     RESPONSE_IN_MEMORY(
             "message-memory-bytes",
-            "a response that must be in memory at once would exceed a third of the limit; ask for fewer keys, or raise the limit"),
+            "a response needs more memory at once than it may have; ask for fewer keys, sort them by key, or raise message-memory-bytes"),
     RESPONSE_SIZE(
             "2GiB",
             "a response would exceed the largest message of gRPC; read the keys in pages, or with RangeStream"),

@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * once, by one thread.
  */
 final class RangeEvaluator {
+    /** These passes occupy a thread without a pause. The last one takes all that is left. */
+    private static final int SIZING_PASSES_MAX = 32;
+
     private final Versions versions;
     private final RangeRequest request;
     private final KeyRange range;
@@ -164,10 +167,25 @@ final class RangeEvaluator {
                         return true;
                     });
         } else {
-            for (KeyValue selected : select(order, null, limit, PieceBudget.whole(budget.room()))) {
-                restBytes += fieldBytes(shown(selected).getSerializedSize());
+            restBytes += sizeOfFirst(order, limit);
+        }
+    }
+
+    /** The encoded size of the first keys in the order. The range has more than these. */
+    private long sizeOfFirst(Comparator<KeyValue> order, long keys) {
+        long bytes = 0;
+        long left = keys;
+        KeyValue last = null;
+        for (int pass = 1; left > 0; pass++) {
+            PieceBudget memory =
+                    pass < SIZING_PASSES_MAX ? budget : PieceBudget.whole(budget.room());
+            for (KeyValue selected : select(order, last, left, memory)) {
+                bytes += fieldBytes(shown(selected).getSerializedSize());
+                last = selected;
+                left--;
             }
         }
+        return bytes;
     }
 
     /** The next versions in the order. They have their values only if the order needs them. */

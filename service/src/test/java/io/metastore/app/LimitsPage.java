@@ -41,7 +41,7 @@ final class LimitsPage {
 
             - A compaction does not disturb a response that is being sent. But if its client takes nothing for 30 to 60 s, or the [earlier states](#memory) of the
               memory engine take too much, the member stops protecting it. If its revision is then compacted, the call ends with an error.
-            - A range that is sorted by anything but the key has pieces of a sixteenth of `message-memory-bytes`, and passes over all its keys for each.
+            - A range that is sorted by anything but the key has pieces of a sixteenth of `message-memory-bytes`, and passes over all its keys for each. As in etcd, RangeStream takes no sort order.
             - A request above 64 KiB waits at its client while that client's other large requests take an eighth of `message-memory-bytes`, or
               16 MiB; one connection gets half of that. `metastore_client_waiting_uploads` counts those that wait. Over HTTP/1.1, a request can only wait if it has a `Content-Length`.
 
@@ -83,7 +83,7 @@ final class LimitsPage {
             Operations in a transaction|max-txn-ops|grpc_server_handled_total|`etcdserver: too many operations in txn request`
             Memory for requests and responses in progress|message-memory-bytes|metastore_message_memory_refusals_total|A response waits for its turn, and gets `etcdserver: too many requests` only if no other has had one for 7 s. A request above 16 KiB gets that error if the memory is full, or if those of its client take half of it; each that waits takes 64 KiB.
             The response to a write, to a nested Txn, or to a transaction over [plain HTTP](../using/rest.md): a third of this memory|message-memory-bytes|metastore_limit_reached_total|`etcdserver: request is too large`, and nothing is written. Read the keys with a separate request.
-            The keys that a `limit` selects from a range that is not sorted by key, with 160 bytes more for each: a third of this memory. Values count if it is sorted by them|message-memory-bytes|metastore_limit_reached_total|`grpc: trying to send message larger than max`. Without the `limit`, the range succeeds.
+            The keys that a `limit` selects from a range that is not sorted by key, with 160 bytes more for each: about twice this memory. Values count if it is sorted by them|message-memory-bytes|metastore_limit_reached_total|`grpc: trying to send message larger than max`. Without the `limit`, the range succeeds.
             Values that one write keeps with `ignore_value`: a quarter of this memory. In a tenant, as much for the values that it compares, or twice the tenant's size if that is more|message-memory-bytes|grpc_server_handled_total|`this write keeps, compares or deletes more bytes than one write may`
             Keys that one write deletes with RocksDB. Each takes three times its size, and 270 bytes, of this memory|message-memory-bytes|grpc_server_handled_total|`this write keeps, compares or deletes more bytes than one write may`
             Time in which a client must take 64 KiB and a sixteenth of what it holds, while others need that memory|connection-stall-timeout|metastore_message_memory_dropped_connections_total|The connection is closed.

@@ -146,6 +146,13 @@ final class SmallMemberIT {
                                         .build())
                         .getKvsList(),
                 true);
+        var smallest =
+                prefix("k")
+                        .setSortTarget(SortTarget.VALUE)
+                        .setSortOrder(SortOrder.ASCEND)
+                        .setLimit(120);
+        assertThat(client.kv().range(smallest.build()).getKvs(119).getKey().toStringUtf8())
+                .isEqualTo(key(KEYS - 120));
         var txn =
                 client.kv()
                         .txn(

@@ -90,7 +90,7 @@ final class CallResponse {
     }
 
     void message(MessageLite message) {
-        data(prefixed(message.getSerializedSize(), Encoded.of(message)), ON_LOOP_BYTES_MAX);
+        data(prefixed(message.getSerializedSize(), Encoded.of(message)), false);
     }
 
     void part(ResponsePart part) {
@@ -98,7 +98,7 @@ final class CallResponse {
                 part instanceof ResponsePart.Head head
                         ? prefixed(Math.toIntExact(head.responseBytes()), head.encoded())
                         : part.encoded();
-        data(bytes, PART_ON_LOOP_BYTES_MAX);
+        data(bytes, true);
     }
 
     /** Puts gRPC's prefix before the beginning of a message. */
@@ -113,9 +113,9 @@ final class CallResponse {
         return new Encoded(PREFIX_BYTES + beginning.size(), prefixed);
     }
 
-    private void data(Encoded message, int onLoopBytesMax) {
+    private void data(Encoded message, boolean isPart) {
         if (behind != null) {
-            behind.add(() -> data(message, onLoopBytesMax));
+            behind.add(() -> data(message, isPart));
             return;
         }
         if (response.closed()) {
@@ -123,13 +123,13 @@ final class CallResponse {
         }
         hasMessages = true;
         int size = message.size();
-        if (work == null || size <= onLoopBytesMax) {
-            send(encode(message, size));
+        if (work == null || size <= (isPart ? PART_ON_LOOP_BYTES_MAX : ON_LOOP_BYTES_MAX)) {
+            send(encode(message, isPart));
             return;
         }
         behind = new ArrayDeque<>();
         Runnable counted = ClientPipeline.respond(request, size);
-        work.call(request, 0, () -> encode(message, size))
+        work.call(request, 0, () -> encode(message, isPart))
                 .onComplete(bytes -> encoded(bytes, counted));
     }
 
@@ -149,8 +149,11 @@ final class CallResponse {
         }
     }
 
-    private static ByteBuf encode(Encoded message, int size) {
-        ByteBuf bytes = outsideHeap(size);
+    private static ByteBuf encode(Encoded message, boolean isPart) {
+        int size = message.size();
+        // The parts of many lists can fill the memory for messages, which is a share of the heap. A
+        // small machine has no room for as much again beside it.
+        ByteBuf bytes = isPart ? null : outsideHeap(size);
         if (bytes == null) {
             return Unpooled.wrappedBuffer(write(message, ByteBuffer.allocate(size)).array());
         }

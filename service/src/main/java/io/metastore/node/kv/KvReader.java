@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Reads keys from the applied state; the caller has waited for a read point if it needs one. Small
@@ -85,7 +86,9 @@ public final class KvReader {
         stats.ranged();
         long expectedBytes = 0;
         try (ReadTxn txn = store.readBriefly()) {
-            if (txn.isAtMost(request, ROWS_ON_CALLER_MAX)) {
+            // Sorting by value reads all values, however few of them the first piece takes.
+            if (request.getSortTarget() != SortTarget.VALUE
+                    && txn.isAtMost(request, ROWS_ON_CALLER_MAX)) {
                 // Without memory for large values, reading them would only delay other clients.
                 expectedBytes = answers.isMemoryShort() ? txn.bytesUpTo(request, pieceBytes()) : 0;
                 RangePiece piece =
@@ -113,7 +116,7 @@ public final class KvReader {
 
     /** Runs a txn that writes nothing. */
     CompletionStage<Listing<TxnResponse>> txn(TxnRequest request, Extent extent, Caller caller) {
-        long headBytes = extent == Extent.WHOLE ? Long.MAX_VALUE : pieceBytes();
+        long headBytes = extent == Extent.WHOLE ? Long.MAX_VALUE : pieceBytes(request);
         Responder<TxnResponse> responder =
                 (txn, ranges) -> TxnReads.read(txn, request, headers.apply(txn.revision()), ranges);
         return answers.buildLarge(
@@ -194,6 +197,13 @@ public final class KvReader {
     /** Each piece of a sorted range passes over all its keys, so there should be few. */
     private long pieceBytes(RangeRequest request) {
         return request.getSortTarget() == SortTarget.KEY ? pieceBytes() : largestPieceBytes();
+    }
+
+    private long pieceBytes(TxnRequest txn) {
+        return Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
+                .mapToLong(operation -> pieceBytes(operation.getRequestRange()))
+                .max()
+                .orElse(pieceBytes());
     }
 
     private long largestPieceBytes() {
