@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A cursor over the keys of a past revision, which is also the version of its current key.
  *
- * <p>HISTORY has each version, but gives it only together with its value. Most keys have not
- * changed since the revision, so their size and their metadata come from LATEST, which is walked
+ * <p>HISTORY has each version, but only with a lookup for each key, and only together with its
+ * value. Most keys have not changed since the revision, so they come from LATEST, which is walked
  * alongside. Used by one thread.
  */
 final class PastRows implements StoredVersion, AutoCloseable {
@@ -48,7 +48,8 @@ final class PastRows implements StoredVersion, AutoCloseable {
 
     @Override
     public KeyValue read() {
-        if (!values && keys.isUnchanged()) {
+        // For a single version, a lookup is cheaper than a second cursor.
+        if (keys.isUnchanged() && !(values && range.isSingle())) {
             return latest().read();
         }
         KeyValue version = Records.at(view, keys.main(), keys.sub(), ChangeKind.PUT);

@@ -77,7 +77,7 @@ final class PageCountsTest {
             }
         }
 
-        assertThat(rowsRead).isBetween((long) keys, 4L * keys);
+        assertThat(rowsRead).isBetween((long) keys, 5L * keys);
     }
 
     /** Writes that many keys, and returns a request for 50 of them at the resulting revision. */
@@ -108,7 +108,7 @@ final class PageCountsTest {
                         type.getClassLoader(),
                         new Class<?>[] {type},
                         (proxy, method, arguments) -> {
-                            rowsRead += method.getName().equals("next") ? 1 : 0;
+                            rowsRead += method.getName().matches("next|get") ? 1 : 0;
                             Object result = method.invoke(source, arguments);
                             return result instanceof Cursor cursor
                                     ? countingRows(Cursor.class, cursor)

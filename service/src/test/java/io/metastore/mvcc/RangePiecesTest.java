@@ -35,7 +35,7 @@ final class RangePiecesTest {
         assertThat(readInPieces(request(past).setSortOrder(order))).isEqualTo(KEYS);
 
         assertThat(valuesRead).isEqualTo(KEYS);
-        assertThat(rowsRead).isLessThan(4L * KEYS);
+        assertThat(rowsRead).isLessThan(5L * KEYS);
     }
 
     @ParameterizedTest

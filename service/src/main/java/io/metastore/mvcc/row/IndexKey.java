@@ -78,14 +78,15 @@ public final class IndexKey {
     /** The user key of a row. */
     static ByteString userKey(byte[] row) {
         int end = row.length - REVISION_LENGTH - 2;
-        ByteString.Output key = ByteString.newOutput(end);
+        byte[] key = new byte[end];
+        int length = 0;
         for (int at = 0; at < end; at++) {
-            key.write(row[at]);
+            key[length++] = row[at];
             if (row[at] == 0) {
                 at++;
             }
         }
-        return key.toByteString();
+        return ByteString.copyFrom(key, 0, length);
     }
 
     private static byte[] withRevision(byte[] row, long main, long sub) {
