@@ -148,11 +148,20 @@ final class LogTruncation {
             return CompletableFuture.completedStage(null);
         }
         delay.dropped(followers.get(), index);
-        CompletionStage<Void> shrunk = log.shrinkAtNextTruncation();
-        // A follower must not lose the entry to which it is just appending others.
-        node.exclusively(node.fields.log()::clearBufferedLogs);
+        CompletableFuture<Void> shrunk = log.shrinkAtTruncationOf(index).toCompletableFuture();
+        clearUntil(shrunk, POLLS_MAX);
         // What follows must not run on the thread of the log.
         return shrunk.thenRunAsync(() -> {}, threads);
+    }
+
+    /** The library's log learns of a new snapshot a moment after its index can be seen. */
+    private void clearUntil(CompletableFuture<Void> shrunk, int attempts) {
+        if (attempts > 0 && !shrunk.isDone() && node.getNodeState().isActive()) {
+            // A follower must not lose the entry to which it is just appending others.
+            node.exclusively(node.fields.log()::clearBufferedLogs);
+            CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS, threads)
+                    .execute(() -> clearUntil(shrunk, attempts - 1));
+        }
     }
 
     /**

@@ -30,6 +30,11 @@ final class LogTruncationTest {
         return files.log().bytes();
     }
 
+    /** The response to a proposal comes before its entry counts as applied. */
+    private static void awaitApplied(TestMember leader) {
+        Eventually.get(leader.consensus().readBarrier());
+    }
+
     private static void drop(TestMember member, LogDrop how) {
         Eventually.get(member.consensus().dropLog(how));
     }
@@ -40,6 +45,7 @@ final class LogTruncationTest {
         try (var group = new TestGroup(directory, 1).start()) {
             TestMember member = group.leader();
             member.commit(LARGE);
+            awaitApplied(member);
             if (how == LogDrop.UP_TO_LAST_SNAPSHOT) {
                 member.takeSnapshot();
             }
@@ -81,6 +87,7 @@ final class LogTruncationTest {
             absent.close();
             leader.commit(LARGE);
 
+            awaitApplied(leader);
             drop(leader, LogDrop.UNLESS_NEEDED);
             assertThat(logBytes(leader)).isGreaterThan(LARGE.length());
             drop(leader, LogDrop.ALL);
@@ -112,10 +119,12 @@ final class LogTruncationTest {
         try (var leader = new TestMember(keeping).start()) {
             Eventually.until("leader", leader::leads);
             leader.commit("what the other member lacks");
+            awaitApplied(leader);
             leader.consensus().snapshot();
             Eventually.until(
                     "a snapshot", () -> Files.exists(directory.resolve("snapshot/snapshot_2")));
             leader.commit(LARGE);
+            awaitApplied(leader);
 
             leader.machine().reserveBytes = Long.MAX_VALUE / 2;
             leader.consensus().snapshot();

@@ -44,7 +44,10 @@ public final class RaftLog implements LogStorage {
     private final RecentEntries recent = new RecentEntries();
     private final Operations operations = new Operations();
     private final LongAdder writtenBytes = new LongAdder();
-    private final Queue<CompletableFuture<Void>> shrinkRequests = new ConcurrentLinkedQueue<>();
+
+    private record ShrinkRequest(long index, CompletableFuture<Void> done) {}
+
+    private final Queue<ShrinkRequest> shrinkRequests = new ConcurrentLinkedQueue<>();
     private final LogInspection.@Nullable Segments scanned;
 
     /** Not used once there are segments. Readers hold the lock of this, so that it stays open. */
@@ -214,26 +217,29 @@ public final class RaftLog implements LogStorage {
     }
 
     /**
-     * Lets the next {@link #truncatePrefix} give all space back that it can. Completes after it.
+     * Lets the next {@link #truncatePrefix} beyond an index give all space back that it can, and
+     * completes after it. A shorter one, which a snapshot has caused, may still be on its way.
      */
-    public CompletionStage<Void> shrinkAtNextTruncation() {
+    public CompletionStage<Void> shrinkAtTruncationOf(long index) {
         var shrunk = new CompletableFuture<Void>();
-        shrinkRequests.add(shrunk);
+        shrinkRequests.add(new ShrinkRequest(index, shrunk));
         return shrunk;
     }
 
     @Override
     public boolean truncatePrefix(long firstIndexKept) {
         recent.keep(firstIndexKept, Long.MAX_VALUE);
-        CompletableFuture<Void> shrunk = shrinkRequests.poll();
+        List<ShrinkRequest> due =
+                shrinkRequests.stream()
+                        .filter(request -> request.index() < firstIndexKept)
+                        .toList();
+        shrinkRequests.removeAll(due);
         Change ofSegments =
-                shrunk == null
+                due.isEmpty()
                         ? log -> log.discardBefore(firstIndexKept)
                         : log -> log.shrinkTo(firstIndexKept);
         boolean truncated = change(ofSegments, () -> database().truncatePrefix(firstIndexKept));
-        if (shrunk != null) {
-            shrunk.complete(null);
-        }
+        due.forEach(request -> request.done().complete(null));
         return truncated;
     }
 

@@ -212,4 +212,17 @@ final class RaftLogTest implements ConsensusObserver {
             image.remove("segments");
         }
     }
+
+    @Test
+    void a_shrink_waits_for_the_truncation_that_covers_its_index() {
+        allowed = true;
+        append();
+        var shrunk = log.shrinkAtTruncationOf(3);
+
+        log.truncatePrefix(3);
+        assertThat(shrunk).isNotDone();
+        log.truncatePrefix(4);
+
+        assertThat(shrunk).isCompleted();
+    }
 }
