@@ -19,6 +19,7 @@ record Recording(String commit) {
     private static final String FIRST_RELEASE = "4e3e9a34";
     private static final List<String> BEFORE_LEVELS = List.of(FIRST_RELEASE, "639ab56f");
     private static final String LAST_WITHOUT_TENANTS = "b861d4bf";
+    private static final String FIRST_WITH_TENANTS = "4fcd9e77";
     private static final int COMMIT_DIGITS = 8;
 
     /** One for each release, whether or not its files exist. */
@@ -48,6 +49,11 @@ record Recording(String commit) {
     /** Whether the release has tenants, indexes, pools and encrypted snapshots. */
     boolean hasTenants() {
         return hasLevelSix() && !commit.equals(LAST_WITHOUT_TENANTS);
+    }
+
+    /** Whether its continuous backups have the host names, CAs and limits of tenants. */
+    boolean backsUpTenantSettings() {
+        return hasTenants() && !commit.equals(FIRST_WITH_TENANTS);
     }
 
     Path directory() {

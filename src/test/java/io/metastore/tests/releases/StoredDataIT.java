@@ -161,7 +161,7 @@ final class StoredDataIT {
         } else {
             member.restore(location, "--bump-revision=0");
         }
-        Client root = start(member, recording);
+        Client root = start(member, recording, new TenantSample(launcher, recording).flags(member));
 
         List<String> restored = Contents.of(root, recording);
         assertThat(Contents.present(restored))
@@ -179,7 +179,19 @@ final class StoredDataIT {
             if (encrypted) {
                 restore.add(Recording.keyFlag(scratch));
             }
-            assertThat(Tool.METASTORE.run(restore)).contains("the backup has no host names");
+            String said = Tool.METASTORE.run(restore);
+            if (recording.backsUpTenantSettings()) {
+                TenantInfo back =
+                        new Tenants(root)
+                                .list().stream()
+                                        .filter(one -> one.getName().equals(name))
+                                        .findFirst()
+                                        .orElseThrow();
+                assertThat(Contents.ofTenant(recorded, name))
+                        .containsSequence(Contents.settings(back));
+            } else {
+                assertThat(said).contains("the backup has no host names");
+            }
             assertThat(Contents.present(root.inTenant(name))).containsExactlyElementsOf(present);
         }
     }
