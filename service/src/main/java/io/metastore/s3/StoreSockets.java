@@ -31,6 +31,9 @@ public final class StoreSockets extends SSLSocketFactory {
     /** Without such a limit, closing waits for the thread that writes. */
     private static final int LINGER_SECONDS = 1;
 
+    /** Machines set the variable for all programs, also for agents that never connect to S3. */
+    private static volatile boolean bundleInUse;
+
     private final byte @Nullable [] bundle;
     private final SSLSocketFactory sockets;
     private final SSLSessionContext sessions;
@@ -57,6 +60,7 @@ public final class StoreSockets extends SSLSocketFactory {
             if (file == null) {
                 return last == null ? new StoreSockets(null, DatedTrust.ofSystem()) : last;
             }
+            bundleInUse = true;
             byte[] bundle = read(file);
             return last != null && Arrays.equals(last.bundle, bundle)
                     ? last
@@ -72,11 +76,14 @@ public final class StoreSockets extends SSLSocketFactory {
         }
     }
 
-    /** When the first authority in {@code AWS_CA_BUNDLE} expires. Empty without a usable bundle. */
+    /**
+     * When the first authority in {@code AWS_CA_BUNDLE} expires. Empty without a usable bundle that
+     * a connection has needed.
+     */
     public static Optional<Expiry> expiry() {
         Path file = StoreVariable.AWS_CA_BUNDLE.file().orElse(null);
         try {
-            return file == null
+            return (file == null || !bundleInUse)
                     ? Optional.empty()
                     : Expiry.firstOf(PemFile.parse(file, read(file)).certificates());
         } catch (IOException | UnusableCertificateException reportedByEachRequest) {
