@@ -4,7 +4,7 @@
 # usage: secrets.sh memory|rocksdb [FLAG...]
 #
 # Three members have TLS, 1 GiB each, and default settings apart from the FLAGs. That makes 148 MiB of Secrets with the memory
-# engine. With RocksDB it makes 1.6 GiB, for which the API server needs about 10 GiB. KUBE_PROGRAMS is the directory of kube-apiserver.
+# engine. With RocksDB it makes 1.6 GiB, which the API server holds several times. KUBE_PROGRAMS is the directory of kube-apiserver.
 # shellcheck disable=SC2154 # the sourced files set the variables store_* and apiserver_*
 set -euo pipefail
 

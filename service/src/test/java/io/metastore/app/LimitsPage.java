@@ -21,6 +21,7 @@ final class LimitsPage {
             - Many clients that do not read their responses can delay the large responses of their tenant for some seconds. From `default`, that also hits the other tenants.
             - All wait for each single write. One that deletes 100,000 keys, or ends a lease with as many, can take seconds.
             - A new process is slower for its first minute or two.
+            - With RocksDB on a machine with 512 MiB, a full heap and a full cache leave little room. Lower `rocksdb-memory-bytes` there.
             - A connection with TLS and a watch takes about 22 kB. With a heap below 1 GiB, lower `max-connections`.
             - Below [level](upgrade.md#levels) 8, puts with `ignore_value` and leases with very many keys can take more memory than a member has.
 
