@@ -142,7 +142,10 @@ public enum Level {
             "metastore.v1.ImportRequest.tenants",
             "metastore.v1.FollowedTenants.idle_epochs",
             "metastore.v1.FollowedTenants.unix_millis",
-            "metastore.v1.FollowedTenants.missing");
+            "metastore.v1.FollowedTenants.missing"),
+
+    /** All members show each other which history their data belongs to. */
+    HISTORIES(9, "0.6.0");
 
     /** The highest level that this program can run at. */
     public static final Level HIGHEST = values()[values().length - 1];
