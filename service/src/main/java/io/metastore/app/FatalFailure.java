@@ -3,6 +3,7 @@ package io.metastore.app;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.metastore.jdk.Threads;
 import io.metastore.node.membership.MemberRemovedException;
+import io.metastore.raft.OtherHistoryException;
 import io.quarkus.runtime.Quarkus;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -35,6 +36,8 @@ final class FatalFailure {
             LOG.fatal(
                     "this member is damaged, and stops to ask for its repair. Leave its files alone unless that is refused. The damage: "
                             + cause.getMessage());
+        } else if (cause instanceof OtherHistoryException) {
+            LOG.fatal(cause.getMessage());
         } else {
             LOG.fatal("this member cannot continue and is stopping: " + cause.getMessage(), cause);
         }

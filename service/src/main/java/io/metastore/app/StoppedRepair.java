@@ -21,6 +21,7 @@ import io.metastore.node.repair.RepairRequests;
 import io.metastore.peer.RepairResponse;
 import io.metastore.peer.RepairResponse.Verdict;
 import io.metastore.raft.CorruptLogException;
+import io.metastore.raft.OtherHistoryException;
 import io.metastore.raft.Peer;
 import io.metastore.raft.jraft.BootstrapClient;
 import io.metastore.raft.jraft.network.StoredPeers;
@@ -101,6 +102,7 @@ public final class StoppedRepair {
 
     private static boolean isOfData(Throwable cause) {
         return cause instanceof CorruptLogException
+                || (cause instanceof OtherHistoryException other && other.isRepairable())
                 || (cause instanceof EngineException engine && engine.isDamage())
                 || (cause instanceof InconsistentDataException wrong && wrong.isOutvoted());
     }

@@ -1,5 +1,6 @@
 package io.metastore.datadir;
 
+import io.metastore.api.HistoryText;
 import io.metastore.command.DataOwner;
 import io.metastore.datadir.CheckReport.Part;
 import io.metastore.disk.DirectoryTree;
@@ -17,6 +18,7 @@ import io.metastore.raft.jraft.storage.DirectoryInspection;
 import io.metastore.raft.jraft.storage.DirectoryInspection.LogRange;
 import io.metastore.raft.jraft.storage.DirectoryInspection.SnapshotPosition;
 import io.metastore.raft.jraft.storage.DirectoryLock;
+import io.metastore.raft.jraft.storage.HistoryFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -90,6 +92,7 @@ public final class DataDirectoryCheck {
             checkCluster();
             if (!isBeingMovedAside()) {
                 checkVote();
+                checkHistory();
                 checkLogAndState();
             }
             return new CheckReport(parts);
@@ -151,6 +154,26 @@ public final class DataDirectoryCheck {
         try {
             term = raft.term();
             findings.facts("term " + term);
+        } catch (CorruptLogException e) {
+            findings.problem(String.valueOf(e.getMessage()));
+        }
+        parts.add(findings.part());
+    }
+
+    /** A directory of an earlier release has no such file. */
+    private void checkHistory() throws IOException {
+        HistoryFile file = raft.historyFile();
+        if (!Files.exists(file.path())) {
+            return;
+        }
+        var findings = new Findings("history", file.path());
+        try {
+            var lineage = file.read();
+            findings.facts(
+                    HistoryText.of(lineage.getHistory())
+                            + (lineage.getLeftBehind().isEmpty()
+                                    ? ""
+                                    : "; its cluster has gone on without it"));
         } catch (CorruptLogException e) {
             findings.problem(String.valueOf(e.getMessage()));
         }

@@ -30,7 +30,8 @@ import java.util.Optional;
  * </ol>
  */
 public final class DirectorySuccession {
-    private static final List<String> MOVED = List.of("state", "log", "snapshot", "peers", "vote");
+    private static final List<String> MOVED =
+            List.of("state", "log", "snapshot", "peers", "history", "vote");
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT)
                     .withZone(ZoneOffset.UTC);

@@ -26,7 +26,7 @@ public final class LogPlace {
     static final String NAME = "wal-dir";
 
     private static final List<String> LOG_FILES =
-            List.of(ClusterFile.NAME, "vote", "peers", "log", "snapshot");
+            List.of(ClusterFile.NAME, "vote", "history", "peers", "log", "snapshot");
     private static final String MOVED = String.join(", ", LOG_FILES);
     private static final Pattern CONTENT =
             Pattern.compile("(?s)([^\\x00]+?)(?:\\R(\\p{XDigit}{16}) (\\p{XDigit}{16}))?\\R?");

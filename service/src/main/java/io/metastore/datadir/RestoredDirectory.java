@@ -1,14 +1,13 @@
 package io.metastore.datadir;
 
+import io.metastore.api.admin.HistoryInfo;
 import io.metastore.backup.RestoreOptions;
 import io.metastore.backup.StateSource;
-import io.metastore.command.TenantRecord;
 import io.metastore.disk.DirectoryTree;
 import io.metastore.disk.DurableFiles;
 import io.metastore.disk.PrivateFiles;
 import io.metastore.disk.library.UnpackedLibrary;
 import io.metastore.engine.Engine;
-import io.metastore.engine.Keyspace;
 import io.metastore.engine.Snapshot;
 import io.metastore.engine.SnapshotFile;
 import io.metastore.engine.SnapshotFileFormat;
@@ -17,15 +16,10 @@ import io.metastore.engine.rocksdb.RocksDbEngine;
 import io.metastore.level.Level;
 import io.metastore.level.LevelStore;
 import io.metastore.member.Identity;
-import io.metastore.member.MemberStore;
-import io.metastore.mvcc.hash.RunningHash;
 import io.metastore.raft.Peer;
 import io.metastore.raft.jraft.RestoredLog;
-import io.metastore.tenant.Register;
-import io.metastore.tenant.TenantStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,9 +46,6 @@ public final class RestoredDirectory {
     private static final Level CHECKPOINT_LEVEL = Level.LARGE_STORES;
 
     private static final String ROOM = "backup";
-    private static final byte[] AUTH_ENABLED =
-            "auth/authEnabled".getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] OFF = {0};
 
     private static final int DELETE_TRIES_MAX = 100;
 
@@ -264,8 +255,13 @@ public final class RestoredDirectory {
                 backup.load(engine, options);
             }
             DirectoryTree.delete(fresh.resolve(ROOM));
-            begin(engine, disableAuth);
+            // Before the row that depends on the engine of this member.
+            HistoryInfo history = RestoredHistory.begin(engine, identity, disableAuth);
+            if (checkpoint) {
+                requireProgram(engine);
+            }
             RestoredLog.create(member, voters(), state -> write(engine, state));
+            RestoredLog.beginHistory(member, history);
             restored = RestoredState.of(engine);
             level =
                     Math.max(
@@ -279,26 +275,9 @@ public final class RestoredDirectory {
         return restored;
     }
 
-    /** Stores the initial members, as the bootstrap of a cluster does, and the applied index. */
-    private void begin(Engine engine, boolean disableAuth) {
+    private static void requireProgram(Engine engine) {
         try (WriteBatch batch = engine.begin()) {
-            if (disableAuth) {
-                batch.put(Keyspace.AUTH, AUTH_ENABLED, OFF);
-            }
-            if (checkpoint) {
-                LevelStore.requireProgram(batch, CHECKPOINT_LEVEL);
-            }
-            // A program below this level would not see the tenants.
-            Register register = TenantStore.read(engine);
-            if (register.isUsed()) {
-                boolean marked =
-                        register.all().stream().anyMatch(TenantRecord::getByHostOnly)
-                                || !RestoredState.awaiting(engine).isEmpty();
-                new LevelStore(engine)
-                        .raise(batch, (marked ? Level.LEDGER : Level.TENANTS).number());
-                RunningHash.begin(batch);
-            }
-            new MemberStore(engine).bootstrap(batch, identity.owner().getCluster());
+            LevelStore.requireProgram(batch, CHECKPOINT_LEVEL);
             batch.applied(RestoredLog.INDEX, RestoredLog.TERM);
             batch.commit();
         }

@@ -24,7 +24,7 @@ public final class StartDirectory {
     private static final Set<String> OF_MEMBERS =
             Set.of("log", "snapshot", "state", "vote", LogPlace.NAME);
     private static final Set<String> BESIDE_DATA =
-            Set.of(ClusterFile.NAME, "lock", "peers", "ballast");
+            Set.of(ClusterFile.NAME, "lock", "peers", "history", "ballast");
     private static final int LEVELS_SEARCHED = 3;
     private static final int NAMES_SHOWN_MAX = 5;
     private static final String MEMBER = "member";

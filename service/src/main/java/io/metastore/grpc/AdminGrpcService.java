@@ -5,6 +5,8 @@ import io.metastore.api.admin.BackupReport;
 import io.metastore.api.admin.ChangeModeRequest;
 import io.metastore.api.admin.FinishUpgradeRequest;
 import io.metastore.api.admin.FinishUpgradeResponse;
+import io.metastore.api.admin.HistoryRequest;
+import io.metastore.api.admin.HistoryResponse;
 import io.metastore.api.admin.ImportRequest;
 import io.metastore.api.admin.IndexResponse;
 import io.metastore.api.admin.ListIndexesRequest;
@@ -32,6 +34,7 @@ import io.metastore.node.Node;
 import io.metastore.node.Tenant;
 import io.metastore.node.browse.BrowseService;
 import io.metastore.node.browse.TimeService;
+import io.metastore.node.history.HistoryService;
 import io.metastore.node.index.IndexService;
 import io.metastore.node.maintenance.BackupReports;
 import io.metastore.node.standby.StandbyService;
@@ -54,6 +57,7 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
     private final TopService top;
     private final SpaceService space;
     private final StandbyService standby;
+    private final HistoryService histories;
     private final BackupReports backups;
     private final Function<String, @Nullable Tenant> others;
 
@@ -68,6 +72,7 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
         indexes = tenant.indexService();
         space = tenant.space();
         standby = tenant.standby();
+        histories = tenant.histories();
     }
 
     @Override
@@ -123,6 +128,11 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
     @Override
     public Uni<RevisionTimesResponse> revisionTimes(RevisionTimesRequest request) {
         return calls.unary(request, times::timesOf);
+    }
+
+    @Override
+    public Uni<HistoryResponse> history(HistoryRequest request) {
+        return calls.unary(request, histories::history);
     }
 
     @Override

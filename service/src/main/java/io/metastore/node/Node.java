@@ -17,6 +17,7 @@ import io.metastore.node.disk.Ballast;
 import io.metastore.node.disk.DirectoryFigures;
 import io.metastore.node.disk.SpaceRecovery;
 import io.metastore.node.health.MemberHealth;
+import io.metastore.node.history.HistorySurvey;
 import io.metastore.node.kv.MessageMemory;
 import io.metastore.node.membership.ClusterView;
 import io.metastore.node.membership.MemberPublisher;
@@ -69,6 +70,7 @@ public final class Node implements AutoCloseable {
     final ApplyMeter meter;
     final SpaceRecovery spaceRecovery;
     final StateSnapshots snapshots;
+    final HistorySurvey histories;
     final Traffic traffic = new Traffic();
     final Budget indexMemory;
     final Budget watchMemory =
@@ -138,6 +140,14 @@ public final class Node implements AutoCloseable {
                         replication.proposals(),
                         environment.timer(),
                         settings.consensus().forceNewCluster());
+        histories =
+                new HistorySurvey(
+                        settings.identity(),
+                        settings.consensus().forceNewCluster(),
+                        cluster,
+                        membership.peerHealth(),
+                        consensus,
+                        environment);
         directories =
                 new DirectoryFigures(
                         settings.consensus().directory(),
@@ -175,8 +185,8 @@ public final class Node implements AutoCloseable {
         measure(environment.meters());
         // From then on, clients may ask for the revision of an earlier time.
         ready =
-                publisher
-                        .published()
+                histories
+                        .passed()
                         .thenCompose(
                                 done -> services.upgrades().raiseNewCluster(environment.timer()))
                         .thenRun(tenant.maintenance().revisionTimes()::sample)
@@ -225,6 +235,7 @@ public final class Node implements AutoCloseable {
         leadership().measure(meters);
         proposals().measure(meters);
         membership.measure(meters);
+        histories.measure(meters);
         repair().measure(meters);
         services.top().measure(meters);
         services.upgrades().measure(meters);
@@ -247,7 +258,7 @@ public final class Node implements AutoCloseable {
     }
 
     boolean isRecovering() {
-        return !publisher.isPublished();
+        return !histories.allowsServing();
     }
 
     private void refuse(String reason) {
@@ -292,7 +303,10 @@ public final class Node implements AutoCloseable {
                         settings.values().list("initial-advertise-peer-urls"),
                         settings.consensus().listenHost(),
                         settings.consensus().listenPort()),
-                tenant.gate::explainRecovery);
+                ofAddress ->
+                        tenant.gate.explainRecovery(
+                                histories.obstacle().isEmpty() ? ofAddress : histories.obstacle()));
+        histories.start(publisher.published());
         checks.start();
         publisher.publish();
     }

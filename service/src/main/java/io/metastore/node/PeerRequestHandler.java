@@ -41,11 +41,13 @@ record PeerRequestHandler(
         return answer(parse(request)).thenApply(Message::toByteArray);
     }
 
-    /** A process that is no member may only ask for the cluster, or for its own repair. */
+    /**
+     * A process that is no member may only ask for the cluster, its history, or for its own repair.
+     */
     @Override
     public CompletionStage<byte[]> handleStranger(byte[] bytes) {
         PeerRequest request = parse(bytes);
-        boolean allowed = request.hasCluster() || request.hasRepair();
+        boolean allowed = request.hasCluster() || request.hasStanding() || request.hasRepair();
         return (allowed ? answer(request) : unknown()).thenApply(Message::toByteArray);
     }
 
@@ -71,6 +73,7 @@ record PeerRequestHandler(
                 membership.placement().hold(request.getLeaderHold().getTerm());
                 yield CompletableFuture.completedStage(RequestOutcome.getDefaultInstance());
             }
+            case STANDING -> node.histories.answer(request.getStanding());
             case REPAIR -> repair.answer(request.getRepair());
             case TOP ->
                     inTenant(request, tenant -> tenant.member().top().measure(request.getTop()));

@@ -28,6 +28,7 @@ import io.metastore.node.browse.BrowseService;
 import io.metastore.node.browse.Restorer;
 import io.metastore.node.browse.StateReader;
 import io.metastore.node.browse.TimeService;
+import io.metastore.node.history.HistoryService;
 import io.metastore.node.index.IndexService;
 import io.metastore.node.index.Indexes;
 import io.metastore.node.kv.KvReader;
@@ -356,6 +357,7 @@ public final class Tenant {
             gate.measure(meters);
             guards.measure(meters);
             standby.status().measure(meters);
+            histories().measure(meters);
         }
         watches.stats().measure(meters);
         lockWaiters.measure(meters);
@@ -557,5 +559,10 @@ public final class Tenant {
 
     public StandbyService standby() {
         return standby;
+    }
+
+    /** Which history its data belongs to. */
+    public HistoryService histories() {
+        return new HistoryService(node.consensus, reads, stores, () -> record().getIdSeed());
     }
 }

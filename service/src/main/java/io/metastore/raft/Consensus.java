@@ -18,6 +18,7 @@ public interface Consensus extends AutoCloseable {
      * @param machine called from now on, even before this method returns
      * @param handler answers the calls of other processes
      * @throws CorruptLogException when the log is damaged anywhere but at its very end
+     * @throws OtherHistoryException after {@link #leftBehind}
      * @throws DirectoryInUseException when another process works on the data directory
      */
     void start(StateMachine machine, PeerHandler handler);
@@ -94,6 +95,26 @@ public interface Consensus extends AutoCloseable {
     default Optional<Peer> addressOf(long memberId) {
         return Optional.empty();
     }
+
+    /** Where the log of this member comes from; empty unless it has been started. Never waits. */
+    default Optional<Lineage> lineage() {
+        return Optional.empty();
+    }
+
+    /**
+     * A call to whichever process has an address, answered by its {@link
+     * PeerHandler#handleStranger} even if it does not know this member.
+     */
+    default CompletionStage<byte[]> callAsStranger(
+            Peer address, byte[] request, long timeoutMillis) {
+        return CompletableFuture.failedStage(new NotLeaderException("not supported"));
+    }
+
+    /**
+     * Lets later starts fail with this message, unless they force a new cluster. Writes a small
+     * file.
+     */
+    default void leftBehind(String message) {}
 
     /** The snapshots that this member is sending or receiving. */
     default List<SnapshotTransfer> transfers() {

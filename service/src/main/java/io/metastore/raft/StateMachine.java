@@ -16,6 +16,11 @@ public interface StateMachine {
         return 0;
     }
 
+    /** The last entry in the state that the machine has at its start. */
+    default EntryId appliedAtStart() {
+        return EntryId.NONE;
+    }
+
     /** Applies a committed entry. An exception stops the member for good. */
     void apply(long index, long term, byte[] entry);
 

@@ -120,6 +120,7 @@ public record RequestRow(
     SpaceRequest                     LOCAL_READ  TENANT         no   READ        BRIEF
     RevisionAtRequest                LOCAL_READ  TENANT         no   READ        BRIEF
     RevisionTimesRequest             LOCAL_READ  TENANT         no   READ        BRIEF
+    HistoryRequest                   READ        TENANT         yes  READ        BRIEF
     StandbyStatusRequest             STATUS      TENANT         yes  READ        BRIEF
     BackupReport                     STATUS      TENANT         yes  READ        BRIEF
     ChangeModeRequest                WRITE       ADMINISTRATOR  yes  NONE        BRIEF

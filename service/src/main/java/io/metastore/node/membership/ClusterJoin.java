@@ -1,6 +1,7 @@
 package io.metastore.node.membership;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.metastore.api.HistoryText;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.member.Identity;
 import io.metastore.peer.ClusterRequest;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Asks the members of a running cluster, before this member starts without data: which member it is
@@ -79,10 +81,14 @@ public final class ClusterJoin {
         throw new IllegalStateException(trouble);
     }
 
-    /** Refuses to start without data as a member that has already been part of the cluster. */
+    /**
+     * Refuses to start without data as a member that has already been part of the cluster, or if
+     * empty members could outvote one that has data.
+     */
     public void requireNew(long memberId) {
+        List<ClusterResponse> answers = answers().toList();
         boolean known =
-                firstAnswer().stream()
+                answers.stream()
                         .flatMap(cluster -> cluster.getMembersList().stream())
                         .anyMatch(
                                 member ->
@@ -91,6 +97,24 @@ public final class ClusterJoin {
         if (known) {
             throw bootstrapped(memberId);
         }
+        List<ClusterResponse> waiting =
+                answers.stream().filter(ClusterJoin::waitsWithData).toList();
+        if (!waiting.isEmpty() && waiting.size() <= peerUrls.size() / 2) {
+            throw new IllegalStateException(
+                    ("this member has no data, but another one has %s, and waits for a majority. Is --data-dir right?"
+                                    + " If the cluster was restored, restore this member from the same backup. If the other disks are lost, start the member that has data with --force-new-cluster."
+                                    + " See docs/running/lost.md")
+                            .formatted(HistoryText.of(waiting.get(0).getWaitingHistory())));
+        }
+    }
+
+    /**
+     * After a restore, and before it has replayed its log, a member cannot tell who has started.
+     */
+    private static boolean waitsWithData(ClusterResponse member) {
+        return member.hasWaitingHistory()
+                && member.getMembersList().stream()
+                        .allMatch(listed -> listed.getClientURLsCount() == 0);
     }
 
     /** Where each of the others that responds reaches a member. */
@@ -105,12 +129,20 @@ public final class ClusterJoin {
     }
 
     private Optional<ClusterResponse> firstAnswer() {
+        return answers().filter(cluster -> cluster.getMembersCount() > 0).findFirst();
+    }
+
+    private Stream<ClusterResponse> answers() {
         return peerUrls.entrySet().stream()
                 .filter(member -> !member.getKey().equals(name))
-                .flatMap(member -> member.getValue().stream().sorted())
+                .flatMap(member -> answerAtAny(member.getValue()).stream())
+                .map(ClusterJoin::parse);
+    }
+
+    private Optional<byte[]> answerAtAny(List<String> urls) {
+        return urls.stream()
+                .sorted()
                 .flatMap(url -> ask.apply(Peer.at(0, url), REQUEST).stream())
-                .map(ClusterJoin::parse)
-                .filter(cluster -> cluster.getMembersCount() > 0)
                 .findFirst();
     }
 
@@ -168,7 +200,7 @@ public final class ClusterJoin {
         return new IllegalStateException(
                 ("member %x has already been bootstrapped; its data is missing here. Is --data-dir"
                                 + " right? If the data is lost, remove the member from the cluster,"
-                                + " and add it again with a new ID")
+                                + " and add it again with a new ID. If no majority is left, start a member that has data with --force-new-cluster first")
                         .formatted(memberId));
     }
 

@@ -48,14 +48,6 @@ public final class MemberPublisher {
         return published;
     }
 
-    /**
-     * Whether this member has applied its publication, and with it everything that was committed
-     * before its start.
-     */
-    public boolean isPublished() {
-        return published.isDone();
-    }
-
     /** Begins to publish, and repeats it until it succeeds or the node stops. */
     public void publish() {
         ClusterBootstrap bootstrap =

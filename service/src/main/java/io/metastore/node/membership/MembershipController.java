@@ -237,7 +237,12 @@ public final class MembershipController {
     }
 
     public ClusterResponse describeCluster() {
-        return cluster.describe();
+        var description = cluster.describe().toBuilder();
+        consensus
+                .lineage()
+                .filter(own -> own.record().hasHistory() && !leadership.isKnown())
+                .ifPresent(own -> description.setWaitingHistory(own.history()));
+        return description.build();
     }
 
     public CompletionStage<RaftMembershipResponse> raftMembership(long memberId) {

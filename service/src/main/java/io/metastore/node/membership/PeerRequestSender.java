@@ -23,11 +23,14 @@ import io.metastore.peer.RaftMembershipResponse;
 import io.metastore.peer.RepairRequest;
 import io.metastore.peer.RepairResponse;
 import io.metastore.peer.RequestOutcome;
+import io.metastore.peer.Standing;
 import io.metastore.peer.TenantLoadsRequest;
 import io.metastore.peer.TenantLoadsResponse;
 import io.metastore.peer.TimelineRequest;
 import io.metastore.peer.TimelineResponse;
 import io.metastore.raft.Consensus;
+import io.metastore.raft.Peer;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -72,6 +75,19 @@ public final class PeerRequestSender {
     CompletionStage<TimelineResponse> timeline(long memberId) {
         var request = PeerRequest.newBuilder().setTimeline(TimelineRequest.getDefaultInstance());
         return send(memberId, request, TimelineResponse.parser(), RESPONSE_MILLIS_MAX);
+    }
+
+    /** Exchanges histories with a member, also if that does not know this one any more. */
+    public CompletionStage<Standing> standing(Peer member, Standing own, long timeoutMillis) {
+        byte[] request = PeerRequest.newBuilder().setStanding(own).build().toByteArray();
+        return consensus
+                .callMember(member.id(), request, timeoutMillis)
+                .exceptionallyCompose(
+                        failure ->
+                                isUnknownRequest(failure)
+                                        ? CompletableFuture.failedStage(failure)
+                                        : consensus.callAsStranger(member, request, timeoutMillis))
+                .thenApply(bytes -> parse(Standing.parser(), bytes));
     }
 
     /** Asks what the agents of continuous backups have told a member. */

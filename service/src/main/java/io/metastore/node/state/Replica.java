@@ -1,6 +1,8 @@
 package io.metastore.node.state;
 
 import io.metastore.apply.EntryResult;
+import io.metastore.raft.EntryId;
+import io.metastore.raft.OtherHistoryException;
 import io.metastore.raft.StateMachine;
 import java.nio.file.Path;
 import java.util.concurrent.CompletionStage;
@@ -67,6 +69,7 @@ public final class Replica implements StateMachine {
     @Override
     public void apply(long index, long term, byte[] entry) {
         if (index <= stores.engine().appliedIndex()) {
+            requireContained(new EntryId(term, index));
             return;
         }
         EntryResult result = result(index, term, entry);
@@ -78,6 +81,27 @@ public final class Replica implements StateMachine {
         }
         if (result.membersChanged()) {
             listener.membersChanged();
+        }
+    }
+
+    @Override
+    public EntryId appliedAtStart() {
+        return stores.applied();
+    }
+
+    /**
+     * A durable engine skips what it has applied before. An equal index alone does not prove that.
+     */
+    private void requireContained(EntryId entry) {
+        EntryId applied = stores.applied();
+        if (entry.term() > applied.term()
+                || (entry.index() == applied.index() && !entry.equals(applied))) {
+            throw new OtherHistoryException(
+                    ("this member stops, because its state ends with entry %d of term %d, but its log has entry %d in term %d."
+                                    + " Move the directory member/state aside, and start again: the member then builds its state from its log")
+                            .formatted(
+                                    applied.index(), applied.term(), entry.index(), entry.term()),
+                    true);
         }
     }
 

@@ -5,6 +5,7 @@ import io.metastore.apply.StateStores;
 import io.metastore.auth.AuthStore;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
+import io.metastore.engine.Snapshot;
 import io.metastore.engine.StateStorage;
 import io.metastore.engine.TenantEngine;
 import io.metastore.lease.LeaseStore;
@@ -14,6 +15,7 @@ import io.metastore.member.MemberStore;
 import io.metastore.metrics.Meters;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.node.runtime.CorruptionGuard;
+import io.metastore.raft.EntryId;
 import io.metastore.standby.StandbyStore;
 import io.metastore.tenant.TenantStore;
 import io.metastore.watch.History;
@@ -121,5 +123,12 @@ public record Stores(StateStorage storage, Engine engine, StateStores state) {
     /** The number of existing keys. */
     public long keyCount() {
         return engine().count(Keyspace.LATEST, new byte[0], null);
+    }
+
+    /** The last entry of the log that the state contains. */
+    public EntryId applied() {
+        try (Snapshot snapshot = engine().snapshot()) {
+            return new EntryId(snapshot.appliedTerm(), snapshot.appliedIndex());
+        }
     }
 }

@@ -9,6 +9,7 @@ import io.metastore.raft.ConsensusObserver;
 import io.metastore.raft.ConsensusStatus;
 import io.metastore.raft.GroupChange;
 import io.metastore.raft.GroupConfiguration;
+import io.metastore.raft.Lineage;
 import io.metastore.raft.LogDrop;
 import io.metastore.raft.NotLeaderException;
 import io.metastore.raft.Peer;
@@ -34,6 +35,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +76,9 @@ public final class JRaftConsensus implements Consensus {
     private volatile @Nullable RunningNode closing;
 
     private @Nullable DirectoryLock lock;
+
+    /** Is created at the first call, because most members never need its threads. */
+    private final AtomicReference<@Nullable BootstrapClient> stranger = new AtomicReference<>();
 
     /** A member that joins may have to go back to the program of an old cluster. */
     private boolean beginsInSegments;
@@ -282,6 +287,37 @@ public final class JRaftConsensus implements Consensus {
     }
 
     @Override
+    public Optional<Lineage> lineage() {
+        return Optional.ofNullable(running)
+                .filter(RunningNode::isOpen)
+                .map(node -> node.lineage().current());
+    }
+
+    @Override
+    public CompletionStage<byte[]> callAsStranger(
+            Peer address, byte[] request, long timeoutMillis) {
+        synchronized (stranger) {
+            if (running == null) {
+                return refused("not started");
+            }
+            BootstrapClient client = stranger.get();
+            if (client == null) {
+                client = new BootstrapClient(access.certificates(), config.electionTimeoutMillis());
+                stranger.set(client);
+            }
+            return client.call(address, request, timeoutMillis);
+        }
+    }
+
+    @Override
+    public void leftBehind(String message) {
+        RunningNode node = running;
+        if (node != null) {
+            node.lineage().leftBehind(message);
+        }
+    }
+
+    @Override
     public List<SnapshotTransfer> transfers() {
         RunningNode node = running;
         return node == null ? List.of() : node.transfers();
@@ -319,8 +355,19 @@ public final class JRaftConsensus implements Consensus {
             }
         } finally {
             closing = null;
+            closeStranger();
             proposals.forEach(proposal -> proposal.lost("closed"));
             unlock();
+        }
+    }
+
+    private void closeStranger() {
+        BootstrapClient client;
+        synchronized (stranger) {
+            client = stranger.getAndSet(null);
+        }
+        if (client != null) {
+            client.close();
         }
     }
 

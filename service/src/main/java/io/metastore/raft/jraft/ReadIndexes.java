@@ -3,9 +3,11 @@ package io.metastore.raft.jraft;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import io.metastore.raft.Consensus;
 import io.metastore.raft.ConsensusConfig;
+import io.metastore.raft.NotLeaderException;
 import io.metastore.raft.jraft.network.PeerCalls;
 import io.metastore.raft.jraft.network.PeerIds;
 import io.metastore.raft.jraft.network.PeerRequests;
+import io.metastore.raft.jraft.storage.LineageStore;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -20,13 +22,13 @@ import java.util.function.LongSupplier;
  */
 final class ReadIndexes {
     private static final byte[] NO_CONTEXT = {};
-    private static final byte[] NO_BODY = {};
 
     private final ConsensusConfig config;
     private final NodeImpl node;
     private final LongSupplier leaderId;
     private final AppliedIndex applied;
     private final PeerCalls peerCalls;
+    private final LineageStore lineage;
     private final ReadIndexBatcher batcher;
 
     ReadIndexes(
@@ -34,7 +36,9 @@ final class ReadIndexes {
             NodeImpl node,
             StateMachineDriver driver,
             LongSupplier leaderId,
-            PeerCalls peerCalls) {
+            PeerCalls peerCalls,
+            LineageStore lineage) {
+        this.lineage = lineage;
         this.leaderId = leaderId;
         this.config = config;
         this.node = node;
@@ -57,7 +61,12 @@ final class ReadIndexes {
      * this member leads. That entry is at or after every write acknowledged before the call. The
      * answer is 0 when no entry has been applied since the start or the last snapshot.
      */
-    CompletionStage<byte[]> nextForPeer() {
+    CompletionStage<byte[]> nextForPeer(byte[] termId) {
+        long followedId = termId.length == Long.BYTES ? ByteBuffer.wrap(termId).getLong() : 0;
+        if (followedId != 0 && followedId != lineage.own().getId()) {
+            // An index of this log may mean nothing in the log of that member.
+            return CompletableFuture.failedStage(new NotLeaderException("another term has begun"));
+        }
         return batcher.join()
                 .thenApply(
                         confirmed ->
@@ -76,7 +85,7 @@ final class ReadIndexes {
                 .call(
                         leader,
                         PeerRequests.CALL_FOR_READ_INDEX,
-                        NO_BODY,
+                        ByteBuffer.allocate(Long.BYTES).putLong(lineage.followed().getId()).array(),
                         config.electionTimeoutMillis())
                 .thenCompose(answer -> awaitApplied(ByteBuffer.wrap(answer).getLong()));
     }

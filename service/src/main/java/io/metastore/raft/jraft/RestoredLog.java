@@ -8,9 +8,11 @@ import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
+import io.metastore.api.admin.HistoryInfo;
 import io.metastore.disk.DirectoryTree;
 import io.metastore.disk.DurableFiles;
 import io.metastore.disk.PrivateFiles;
+import io.metastore.peer.LineageRecord;
 import io.metastore.raft.Peer;
 import io.metastore.raft.StateMachine;
 import io.metastore.raft.jraft.network.PeerIds;
@@ -60,10 +62,33 @@ public final class RestoredLog {
             PrivateFiles.createDirectory(created);
         }
         createEmptyLog(files.log());
+        createBesideLog(directory, voters, state);
+    }
+
+    /** The snapshot and the vote. */
+    static void createBesideLog(Path directory, List<Peer> voters, StateWriter state)
+            throws IOException {
+        var files = new DataDirectory(directory);
         createSnapshot(files.snapshots(), position(voters), state);
         DurableFiles.replace(
                 files.voteFile(), new Vote(TERM, PeerId.emptyPeer().toString()).encode());
         DirectoryTree.sync(directory);
+    }
+
+    /**
+     * Notes which data a directory from {@link #create} begins with. Members with different roots
+     * refuse each other.
+     *
+     * @param history its ID must follow from the state alone
+     */
+    public static void beginHistory(Path directory, HistoryInfo history) throws IOException {
+        var lineage =
+                LineageRecord.newBuilder()
+                        .setCommittedTerm(TERM)
+                        .setCommittedIndex(INDEX)
+                        .setHistory(history);
+        lineage.addTermsBuilder().setTerm(TERM).setId(history.getId()).setHistory(history);
+        new DataDirectory(directory).historyFile().write(lineage.build());
     }
 
     private static SnapshotMeta position(List<Peer> voters) {

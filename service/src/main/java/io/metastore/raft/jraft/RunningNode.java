@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.EnumOutter.ErrorType;
+import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RaftException;
@@ -13,6 +14,7 @@ import io.metastore.raft.Activity;
 import io.metastore.raft.ConsensusConfig;
 import io.metastore.raft.ConsensusObserver;
 import io.metastore.raft.ConsensusStatus;
+import io.metastore.raft.EntryId;
 import io.metastore.raft.GroupChange;
 import io.metastore.raft.Peer;
 import io.metastore.raft.PeerHandler;
@@ -20,6 +22,8 @@ import io.metastore.raft.Role;
 import io.metastore.raft.SnapshotTransfer;
 import io.metastore.raft.StateMachine;
 import io.metastore.raft.jraft.network.CallHandlers;
+import io.metastore.raft.jraft.network.HistoryGuard;
+import io.metastore.raft.jraft.network.HistoryStamps;
 import io.metastore.raft.jraft.network.LateHeartbeatDetector;
 import io.metastore.raft.jraft.network.PeerAccess;
 import io.metastore.raft.jraft.network.PeerCalls;
@@ -33,6 +37,7 @@ import io.metastore.raft.jraft.network.SnapshotFileService;
 import io.metastore.raft.jraft.network.SnapshotSender;
 import io.metastore.raft.jraft.network.Transfers;
 import io.metastore.raft.jraft.storage.DataDirectory;
+import io.metastore.raft.jraft.storage.LineageStore;
 import io.metastore.raft.jraft.storage.RaftLog;
 import io.metastore.raft.jraft.storage.StorageFactory;
 import io.metastore.raft.jraft.storage.VoteFile;
@@ -57,6 +62,8 @@ final class RunningNode implements AutoCloseable {
     private final PeerOptions options;
     private final GuardedNode node;
     private final VoteFile voteFile;
+    private final LineageStore lineage;
+    private final EntryId appliedAtStart;
     private final RaftLog log;
     private final StateMachineDriver driver;
     private final SoleVoter soleVoter;
@@ -84,17 +91,26 @@ final class RunningNode implements AutoCloseable {
         var directory = new DataDirectory(config.directory());
         this.self = PeerIds.peerId(config.self());
         this.forceNewCluster = config.forceNewCluster();
+        this.lineage = directory.openLineage(config, this::inBackground);
+        this.appliedAtStart = machine.appliedAtStart();
         this.voteFile = directory.open();
+        voteFile.beforeOwnVote(term -> lineage.campaign(term, lastEntry()));
         this.handler = handler;
         this.node = new GuardedNode(config.group(), self);
         this.driver =
                 new StateMachineDriver(
-                        machine, self, this::halt, this::notifyFollowers, this::deposed);
+                        machine, self, this::halt, this::notifyFollowers, this::deposed, lineage);
         this.soleVoter = new SoleVoter(self, node, driver);
         this.status = new NodeStatus(node, driver, voteFile);
         this.network =
                 new PeerNetwork(
-                        config, directory.peersFile(), access, silenceMillis, node, observer);
+                        config,
+                        directory.peersFile(),
+                        access,
+                        silenceMillis,
+                        node,
+                        observer,
+                        lineage::metOlderProgram);
         this.changes =
                 new GroupChanges(node, network.slowThreads(), config.electionTimeoutMillis());
         var lateHeartbeats =
@@ -104,7 +120,8 @@ final class RunningNode implements AutoCloseable {
                 new PeerOptions(
                         network.transport(),
                         new PeerMetrics(observer, lateHeartbeats),
-                        voteFile::getTerm);
+                        voteFile::getTerm,
+                        new HistoryStamps(lineage));
         JRaftOptions.apply(config, directory, options);
         this.others = othersThan(self, config.peers());
         this.transfers = new Transfers(observer, line -> line.to(LOG), System::nanoTime);
@@ -130,18 +147,38 @@ final class RunningNode implements AutoCloseable {
                 FirstElection.isCalledBy(config, voteFile.getTerm())
                         ? () -> callFirstElection(config)
                         : () -> {};
-        this.readIndexes = new ReadIndexes(config, node, driver, status::leaderId, network.calls());
+        this.readIndexes =
+                new ReadIndexes(config, node, driver, status::leaderId, network.calls(), lineage);
         new RaftHandlers(
                         node,
                         driver.appliedIndex()::await,
                         truncation::snapshotAfter,
                         voteFile::getTerm,
                         this::refusal,
+                        new HistoryGuard(lineage, this::lastEntry, voteFile::getTerm),
                         network.threads(),
                         network.slowThreads())
                 .addTo(network.handlers());
         new CallHandlers(handler, readIndexes::nextForPeer, () -> node.isLeader(false))
                 .addTo(network.handlers());
+    }
+
+    private EntryId lastEntry() {
+        LogId last = node.fields.log().getLastLogId(false);
+        return new EntryId(last.getTerm(), last.getIndex());
+    }
+
+    private void inBackground(Runnable task) {
+        network.slowThreads().execute(task);
+    }
+
+    LineageStore lineage() {
+        return lineage;
+    }
+
+    /** Whether the log has been read. */
+    boolean isOpen() {
+        return opened;
     }
 
     /** Why the library cannot take a request of another member; null if it can. */
@@ -197,10 +234,13 @@ final class RunningNode implements AutoCloseable {
 
     Activity activity() {
         long write = log.operations().current();
+        long vote = voteFile.operations().current();
+        // Operations have odd numbers, so doubling keeps those of the two files apart.
+        long smallFile = vote != 0 ? vote : 2 * lineage.operations().current();
         return new Activity(
                 status.role() == Role.LEADER,
                 status.appliedIndex(),
-                write != 0 ? write : -voteFile.operations().current(),
+                write != 0 ? write : -smallFile,
                 driver.operations().current());
     }
 
@@ -266,10 +306,12 @@ final class RunningNode implements AutoCloseable {
     void start() {
         NodeManager.getInstance().addAddress(self.getEndpoint());
         network.open();
+        lineage.committed(appliedAtStart);
         if (!node.init(options)) {
             throw new IllegalStateException(
                     "cannot open log and snapshot in " + options.getLogUri(), driver.failure());
         }
+        lineage.endsAt(lastEntry());
         opened = true;
         node.startTimerOfLearner();
         if (forceNewCluster) {
@@ -341,6 +383,7 @@ final class RunningNode implements AutoCloseable {
         try {
             node.shutdown();
             awaitStopped();
+            lineage.close();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {

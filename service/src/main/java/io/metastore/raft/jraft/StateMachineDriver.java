@@ -15,9 +15,11 @@ import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import io.metastore.jdk.Background;
+import io.metastore.raft.EntryId;
 import io.metastore.raft.Operations;
 import io.metastore.raft.StateMachine;
 import io.metastore.raft.jraft.network.PeerIds;
+import io.metastore.raft.jraft.storage.LineageStore;
 import io.metastore.raft.jraft.storage.SnapshotFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 final class StateMachineDriver extends StateMachineAdapter {
     private final StateMachine machine;
     private final PeerId self;
+    private final LineageStore lineage;
     private final Consumer<Throwable> halt;
     private final Runnable applied;
     private final Runnable deposed;
@@ -58,7 +61,9 @@ final class StateMachineDriver extends StateMachineAdapter {
             PeerId self,
             Consumer<Throwable> halt,
             Runnable applied,
-            Runnable deposed) {
+            Runnable deposed,
+            LineageStore lineage) {
+        this.lineage = lineage;
         this.machine = machine;
         this.self = self;
         this.halt = halt;
@@ -130,6 +135,7 @@ final class StateMachineDriver extends StateMachineAdapter {
         while (entries.hasNext()) {
             operations.begin();
             last = entries.getIndex();
+            lineage.committed(new EntryId(entries.getTerm(), last));
             if (entries.getData().hasRemaining()) {
                 machine.apply(last, entries.getTerm(), bytes(entries.getData()));
             }
@@ -196,6 +202,8 @@ final class StateMachineDriver extends StateMachineAdapter {
             if (opened) {
                 received = new LogId(loaded.getLastIncludedIndex(), loaded.getLastIncludedTerm());
             }
+            lineage.committed(
+                    new EntryId(loaded.getLastIncludedTerm(), loaded.getLastIncludedIndex()));
             machine.loadSnapshot(SnapshotFiles.state(reader));
             appliedIndex.snapshotLoaded(loaded.getLastIncludedIndex());
             if (opened) {

@@ -5,7 +5,6 @@ import io.grpc.StatusRuntimeException;
 import io.metastore.api.etcdserverpb.HashKVRequest;
 import io.metastore.api.etcdserverpb.HashKVResponse;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
-import io.metastore.api.etcdserverpb.MaintenanceGrpc.MaintenanceBlockingStub;
 import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.cli.command.Client;
 import io.metastore.cli.command.Command;
@@ -72,7 +71,8 @@ Further columns show a snapshot that is being sent, priorities for the lead othe
                                                 "rev",
                                                 0,
                                                 "Hash the history up to this revision; 0 means each member's latest."))
-                                .examples("endpoint hashkv --cluster --rev 1000 -w table"))
+                                .examples("endpoint hashkv --cluster --rev 1000 -w table"),
+                        EndpointHistoryCommand.command())
                 .with(Members.CLUSTER);
     }
 
@@ -90,7 +90,9 @@ Further columns show a snapshot that is being sent, priorities for the lead othe
         return show(
                 call,
                 "status",
-                stub -> stub.status(StatusRequest.getDefaultInstance()),
+                member ->
+                        member.stub(MaintenanceGrpc::newBlockingStub)
+                                .status(StatusRequest.getDefaultInstance()),
                 StatusLayout.LAYOUT);
     }
 
@@ -99,20 +101,21 @@ Further columns show a snapshot that is being sent, priorities for the lead othe
                 HashKVRequest.newBuilder().setRevision(call.arguments().number("rev")).build();
         return call.isTool()
                 ? EndpointTool.hashkv(new ToolCall(call), request)
-                : show(call, "hash", stub -> stub.hashKV(request), HASH);
+                : show(
+                        call,
+                        "hash",
+                        member -> member.stub(MaintenanceGrpc::newBlockingStub).hashKV(request),
+                        HASH);
     }
 
-    private static <T> int show(
-            Invocation call,
-            String what,
-            Function<MaintenanceBlockingStub, T> request,
-            Layout<Report<T>> layout) {
+    static <T> int show(
+            Invocation call, String what, Function<Client, T> request, Layout<Report<T>> layout) {
         int code = ExitCodes.OK;
         List<Report<T>> reports = new ArrayList<>();
         Members members = Members.chosen(call);
         for (String endpoint : members.endpoints()) {
             try (Client member = connect(call, endpoint)) {
-                T response = request.apply(member.stub(MaintenanceGrpc::newBlockingStub));
+                T response = request.apply(member);
                 reports.add(new Report<>(endpoint, response));
             } catch (StatusRuntimeException e) {
                 code = ExitCodes.ERROR;

@@ -15,7 +15,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,13 +23,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CallHandlers {
     private final PeerHandler handler;
-    private final Supplier<CompletionStage<byte[]>> readIndex;
+    private final Function<byte[], CompletionStage<byte[]>> readIndex;
     private final BooleanSupplier leading;
     private final Semaphore room = new Semaphore(PeerCalls.IN_FLIGHT_MAX);
 
     public CallHandlers(
             PeerHandler handler,
-            Supplier<CompletionStage<byte[]>> readIndex,
+            Function<byte[], CompletionStage<byte[]>> readIndex,
             BooleanSupplier leading) {
         this.handler = handler;
         this.readIndex = readIndex;
@@ -39,7 +38,7 @@ public final class CallHandlers {
 
     public void addTo(RequestHandlers handlers) {
         handlers.on(PeerRequests.CALL_LEADER, forLeader(handler::handleAsLeader));
-        handlers.on(PeerRequests.CALL_FOR_READ_INDEX, forLeader(body -> readIndex.get()));
+        handlers.on(PeerRequests.CALL_FOR_READ_INDEX, forLeader(readIndex));
         handlers.on(
                 PeerRequests.CALL_MEMBER,
                 (sender, body, answer) -> handle(body, answer, handler::handleAsMember));

@@ -22,6 +22,7 @@ record LibraryCallback(long member, Message request, InvokeCallback callback, Pe
         implements AnswerReceiver<Message> {
     @Override
     public void answered(Message answer) {
+        options.stamps().answered(member, request);
         if (Terms.isAbsurd(options.term(), Terms.of(answer))) {
             fail("member %x answered with an absurd term".formatted(member));
         } else if (request instanceof AppendEntriesRequest entries) {
@@ -48,6 +49,7 @@ record LibraryCallback(long member, Message request, InvokeCallback callback, Pe
 
     @Override
     public void failed(RequestFailure failure) {
+        options.stamps().failed(member);
         if (failure.kind() == RequestFailure.Kind.REJECTED && failure.code() > 0) {
             ErrorResponse error =
                     ErrorResponse.newBuilder()

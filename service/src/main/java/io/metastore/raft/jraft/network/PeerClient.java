@@ -93,12 +93,13 @@ final class PeerClient implements RpcClient {
             throw new RemotingException("the log has just been truncated");
         }
         var message = (Message) request;
+        Message stamped = ours.stamps().stamp(member, message);
         ours.metrics().sending(member, message);
         ours.transport()
                 .send(
                         member,
                         PeerRequests.typeOf(message),
-                        message,
+                        stamped,
                         timeoutMillis,
                         new LibraryCallback(member, message, callback, ours));
     }

@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
 import io.metastore.address.PeerAddress;
+import io.metastore.level.Level;
 import io.metastore.peer.OriginCheck;
 import io.metastore.peer.PeerIdentity;
 import io.metastore.peer.PeerListener;
@@ -52,6 +53,7 @@ public final class PeerNetwork implements AutoCloseable {
     /**
      * @param file remembers the addresses of members
      * @param silenceMillis see {@link PeerSettings}
+     * @param olderProgramMet told of each connection with a member that knows no histories
      */
     public PeerNetwork(
             ConsensusConfig config,
@@ -59,7 +61,8 @@ public final class PeerNetwork implements AutoCloseable {
             PeerAccess access,
             int silenceMillis,
             NodeImpl node,
-            ConsensusObserver observer) {
+            ConsensusObserver observer,
+            Runnable olderProgramMet) {
         this.config = config;
         this.access = access;
         this.file =
@@ -79,7 +82,7 @@ public final class PeerNetwork implements AutoCloseable {
                         access.certificates(),
                         config.electionTimeoutMillis(),
                         silenceMillis,
-                        traffic(observer));
+                        traffic(observer, olderProgramMet));
         transport = new PeerTransport(settings, addresses::of, slowThreads);
         calls = new PeerCalls(transport, observer::sendFailed);
         var lookup =
@@ -112,8 +115,15 @@ public final class PeerNetwork implements AutoCloseable {
         return members.stream().filter(member -> !file.isRemoved(member.id())).toList();
     }
 
-    private static PeerTraffic traffic(ConsensusObserver observer) {
+    private static PeerTraffic traffic(ConsensusObserver observer, Runnable olderProgramMet) {
         return new PeerTraffic() {
+            @Override
+            public void met(int highestLevel) {
+                if (highestLevel < Level.HISTORIES.number()) {
+                    olderProgramMet.run();
+                }
+            }
+
             @Override
             public void sent(long memberId, long bytes) {
                 observer.sent(memberId, bytes);

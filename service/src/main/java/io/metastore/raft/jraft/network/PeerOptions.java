@@ -12,13 +12,16 @@ public final class PeerOptions extends NodeOptions {
     private final PeerTransport transport;
     private final PeerMetrics metrics;
     private final LongSupplier term;
+    private final HistoryStamps stamps;
     private final Replicators replicators = new Replicators();
     private volatile boolean aside;
 
     /**
      * @param term the present term
      */
-    public PeerOptions(PeerTransport transport, PeerMetrics metrics, LongSupplier term) {
+    public PeerOptions(
+            PeerTransport transport, PeerMetrics metrics, LongSupplier term, HistoryStamps stamps) {
+        this.stamps = stamps;
         this.transport = transport;
         this.metrics = metrics;
         this.term = term;
@@ -30,6 +33,10 @@ public final class PeerOptions extends NodeOptions {
 
     PeerMetrics metrics() {
         return metrics;
+    }
+
+    HistoryStamps stamps() {
+        return stamps;
     }
 
     long term() {

@@ -59,7 +59,10 @@ public final class PeerRequests {
     /** For {@link io.metastore.raft.PeerHandler#handleStranger}. */
     public static final RequestType<BytesValue, BytesValue> CALL_SERVER = call(12, true);
 
-    /** The leader answers with a read index. There is no body. */
+    /**
+     * The leader answers with a read index. The body has the ID of the term that the sender
+     * follows, if it knows one.
+     */
     public static final RequestType<BytesValue, BytesValue> CALL_FOR_READ_INDEX = call(13, false);
 
     private static final Map<Class<?>, RequestType<?, ?>> OF_LIBRARY =

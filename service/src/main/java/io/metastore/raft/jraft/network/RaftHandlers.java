@@ -43,6 +43,7 @@ public final class RaftHandlers {
     private final LongFunction<@Nullable LogId> snapshotAfter;
     private final LongSupplier term;
     private final Supplier<@Nullable String> obstacle;
+    private final HistoryGuard histories;
     private final Executor threads;
     private final Executor slowThreads;
 
@@ -61,8 +62,10 @@ public final class RaftHandlers {
             LongFunction<@Nullable LogId> snapshotAfter,
             LongSupplier term,
             Supplier<@Nullable String> obstacle,
+            HistoryGuard histories,
             Executor threads,
             Executor slowThreads) {
+        this.histories = histories;
         this.snapshotAfter = snapshotAfter;
         this.node = node;
         this.applied = applied;
@@ -78,14 +81,17 @@ public final class RaftHandlers {
                 PeerRequests.VOTE,
                 (sender, request, answer) -> {
                     if (isValid(sender, request.getServerId(), request.getTerm(), answer)) {
-                        later(answer, done -> vote(request));
+                        laterIfAdmitted(request, answer, done -> vote(request));
                     }
                 });
         handlers.on(
                 PeerRequests.TIMEOUT_NOW,
                 (sender, request, answer) -> {
                     if (isValid(sender, request.getServerId(), request.getTerm(), answer)) {
-                        later(answer, done -> node.handleTimeoutNowRequest(request, done));
+                        laterIfAdmitted(
+                                request,
+                                answer,
+                                done -> node.handleTimeoutNowRequest(request, done));
                     }
                 });
         handlers.on(PeerRequests.INSTALL_SNAPSHOT, this::installSnapshot);
@@ -110,8 +116,8 @@ public final class RaftHandlers {
                 done ->
                         node.handleAppendEntriesRequest(
                                 afterSnapshot(request), paced(request, done));
-        if (request.getTerm() > term.getAsLong()) {
-            later(answer, append);
+        if (request.getTerm() > term.getAsLong() || !histories.follows(request)) {
+            laterIfAdmitted(request, answer, append);
         } else {
             handle(answer, append);
         }
@@ -204,7 +210,7 @@ public final class RaftHandlers {
      */
     private void install(InstallSnapshotRequest request, Answer answer) {
         try {
-            handle(answer, done -> node.handleInstallSnapshot(request, done));
+            handleIfAdmitted(request, answer, done -> node.handleInstallSnapshot(request, done));
         } catch (RuntimeException e) {
             answer.fail(RaftError.EBUSY.getNumber(), "cannot install a snapshot now: " + e);
         }
@@ -228,6 +234,25 @@ public final class RaftHandlers {
 
     private void later(Answer answer, Function<RpcRequestClosure, @Nullable Message> handler) {
         threads.execute(() -> handle(answer, handler));
+    }
+
+    private void laterIfAdmitted(
+            Message request,
+            Answer answer,
+            Function<RpcRequestClosure, @Nullable Message> handler) {
+        threads.execute(() -> handleIfAdmitted(request, answer, handler));
+    }
+
+    private void handleIfAdmitted(
+            Message request,
+            Answer answer,
+            Function<RpcRequestClosure, @Nullable Message> handler) {
+        String refusal = histories.refusal(request);
+        if (refusal == null) {
+            handle(answer, handler);
+        } else {
+            answer.fail(NOT_HANDLED, refusal);
+        }
     }
 
     /** The library answers either at once or later with the closure. */

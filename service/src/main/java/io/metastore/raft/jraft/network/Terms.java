@@ -1,8 +1,11 @@
 package io.metastore.raft.jraft.network;
 
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
+import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
+import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowResponse;
 import com.google.protobuf.Message;
 
@@ -32,5 +35,16 @@ public final class Terms {
             return snapshot.getTerm();
         }
         return answer instanceof TimeoutNowResponse timeout ? timeout.getTerm() : 0;
+    }
+
+    /** The term in a request of a leader; 0 for other requests. */
+    static long ofLeader(Message request) {
+        if (request instanceof AppendEntriesRequest entries) {
+            return entries.getTerm();
+        }
+        if (request instanceof InstallSnapshotRequest snapshot) {
+            return snapshot.getTerm();
+        }
+        return request instanceof TimeoutNowRequest timeout ? timeout.getTerm() : 0;
     }
 }

@@ -2,12 +2,14 @@ package io.metastore.raft.jraft.storage;
 
 import io.metastore.disk.DurableFiles;
 import io.metastore.disk.PrivateFiles;
+import io.metastore.raft.ConsensusConfig;
 import io.metastore.raft.ConsensusObserver;
 import io.metastore.raft.CorruptLogException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,25 @@ public final class DataDirectory {
 
     public Path voteFile() {
         return root.resolve("vote");
+    }
+
+    public HistoryFile historyFile() {
+        return new HistoryFile(root.resolve("history"));
+    }
+
+    /**
+     * Reads the lineage of the log, and changes nothing.
+     *
+     * @throws CorruptLogException when its file is damaged
+     */
+    public LineageStore openLineage(ConsensusConfig config, Executor background) {
+        try {
+            return new LineageStore(historyFile(), config, background);
+        } catch (CorruptLogException e) {
+            throw corrupt(e);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot open " + root, e);
+        }
     }
 
     /**

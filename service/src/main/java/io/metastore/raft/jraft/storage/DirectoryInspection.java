@@ -71,6 +71,10 @@ public final class DirectoryInspection {
         }
     }
 
+    public HistoryFile historyFile() {
+        return files.historyFile();
+    }
+
     /** Whether a member with this term must have a log. */
     public boolean hasLog(long term) {
         return files.hasLog(term);

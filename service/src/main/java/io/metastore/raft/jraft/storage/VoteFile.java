@@ -20,10 +20,17 @@ import org.jspecify.annotations.Nullable;
  * the term.
  */
 public final class VoteFile implements RaftMetaStorage {
+    /** Prepares a term in which this member is a candidate. */
+    @FunctionalInterface
+    public interface Candidacy {
+        void prepare(long term) throws IOException;
+    }
+
     private final Path file;
     private final Operations operations = new Operations();
     private volatile Vote vote;
     private @Nullable NodeImpl node;
+    private Candidacy candidacy = term -> {};
 
     VoteFile(Path file, Vote vote) {
         this.file = file;
@@ -68,6 +75,11 @@ public final class VoteFile implements RaftMetaStorage {
         return save(new Vote(term, peer.toString()));
     }
 
+    /** Sets what happens before this member votes for itself. To be called before the start. */
+    public void beforeOwnVote(Candidacy preparation) {
+        candidacy = preparation;
+    }
+
     public Operations operations() {
         return operations;
     }
@@ -75,6 +87,9 @@ public final class VoteFile implements RaftMetaStorage {
     private boolean save(Vote next) {
         operations.begin();
         try {
+            if (node != null && next.votedFor().equals(node.getServerId().toString())) {
+                candidacy.prepare(next.term());
+            }
             DurableFiles.replace(file, next.encode());
             vote = next;
             return true;

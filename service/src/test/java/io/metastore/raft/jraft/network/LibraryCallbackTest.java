@@ -17,6 +17,7 @@ import io.metastore.peer.PeerTraffic;
 import io.metastore.peer.PeerTransport;
 import io.metastore.raft.ConsensusObserver;
 import io.metastore.raft.jraft.storage.LibrarySettings;
+import io.metastore.raft.jraft.storage.Lineages;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +71,8 @@ final class LibraryCallbackTest {
                         return libraryThread::add;
                     }
                 },
-                new PeerOptions(transport, metrics, () -> 5));
+                new PeerOptions(
+                        transport, metrics, () -> 5, new HistoryStamps(Lineages.unsaved())));
     }
 
     private static AppendEntriesResponse confirmation(long term) {

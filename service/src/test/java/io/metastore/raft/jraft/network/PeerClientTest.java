@@ -18,6 +18,7 @@ import io.metastore.peer.PeerTraffic;
 import io.metastore.peer.PeerTransport;
 import io.metastore.raft.ConsensusObserver;
 import io.metastore.raft.jraft.storage.LibrarySettings;
+import io.metastore.raft.jraft.storage.Lineages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +43,8 @@ class PeerClientTest {
             new PeerOptions(
                     transport,
                     new PeerMetrics(ConsensusObserver.NONE, new LateHeartbeatDetector(1, 1)),
-                    () -> 1);
+                    () -> 1,
+                    new HistoryStamps(Lineages.unsaved()));
     private final ReplicatorGroup replicators = new ReplicatorGroupImpl();
     private final PeerClient client = new PeerClient();
 

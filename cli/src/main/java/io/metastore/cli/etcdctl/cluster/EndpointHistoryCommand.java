@@ -1,0 +1,75 @@
+package io.metastore.cli.etcdctl.cluster;
+
+import io.metastore.api.HistoryText;
+import io.metastore.api.admin.AdminGrpc;
+import io.metastore.api.admin.HistoryInfo;
+import io.metastore.api.admin.HistoryRequest;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.etcdctl.cluster.EndpointAnswer.Layout;
+import io.metastore.cli.etcdctl.cluster.EndpointCommands.Report;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Shows which history the data of each member belongs to. */
+final class EndpointHistoryCommand {
+    private static final Layout<Report<HistoryInfo>> LAYOUT =
+            new Layout<>(
+                    List.of("endpoint", "history", "origin"),
+                    report ->
+                            List.of(
+                                    report.endpoint(),
+                                    id(report),
+                                    HistoryText.origin(report.response())),
+                    (report, lines) -> {
+                        lines.quotedField("Endpoint", report.endpoint());
+                        lines.quotedField("History", id(report));
+                        lines.quotedField("Origin", HistoryText.origin(report.response()));
+                    },
+                    EndpointHistoryCommand::json);
+
+    private EndpointHistoryCommand() {}
+
+    static Command command() {
+        return Command.of(
+                        "history",
+                        "",
+                        "Shows which history each member's data belongs to, and how that began.",
+                        EndpointHistoryCommand::run)
+                .explained(
+"""
+A history begins when a cluster is founded, restored, forced to be a new one, or promoted. Unlike the cluster ID, it
+tells a cluster from an empty one with the same flags. A member needs a majority to answer. For one that has stopped,
+metastore check shows the history of its data directory.""")
+                .examples("endpoint history --cluster -w table");
+    }
+
+    private static int run(Invocation call) {
+        return EndpointCommands.show(
+                call,
+                "history",
+                member ->
+                        member.stub(AdminGrpc::newBlockingStub)
+                                .history(HistoryRequest.getDefaultInstance())
+                                .getHistory(),
+                LAYOUT);
+    }
+
+    private static String id(Report<HistoryInfo> report) {
+        return "%016x".formatted(report.response().getId());
+    }
+
+    private static Map<String, @Nullable Object> json(Report<HistoryInfo> report) {
+        HistoryInfo history = report.response();
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        fields.put("endpoint", report.endpoint());
+        fields.put("id", id(report));
+        fields.put("cause", history.getCause().name().toLowerCase(Locale.ROOT));
+        fields.put("unixSeconds", history.getUnixSeconds());
+        fields.put("source", history.getSource());
+        return fields;
+    }
+}

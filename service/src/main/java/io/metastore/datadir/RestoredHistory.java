@@ -1,0 +1,106 @@
+package io.metastore.datadir;
+
+import io.metastore.api.admin.HistoryInfo;
+import io.metastore.command.TenantRecord;
+import io.metastore.engine.Cursor;
+import io.metastore.engine.Direction;
+import io.metastore.engine.Engine;
+import io.metastore.engine.Keyspace;
+import io.metastore.engine.View;
+import io.metastore.engine.WriteBatch;
+import io.metastore.level.Level;
+import io.metastore.level.LevelStore;
+import io.metastore.member.Identity;
+import io.metastore.member.MemberStore;
+import io.metastore.mvcc.hash.RunningHash;
+import io.metastore.raft.jraft.RestoredLog;
+import io.metastore.tenant.Register;
+import io.metastore.tenant.TenantStore;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
+
+/**
+ * The history that a restore begins. Members are restored one by one, so its ID is a hash of the
+ * data.
+ */
+public final class RestoredHistory {
+    private static final byte[] AUTH_ENABLED =
+            "auth/authEnabled".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] OFF = {0};
+
+    private RestoredHistory() {}
+
+    /** Turns a loaded backup into the first state of a cluster. Reads all of it. */
+    public static HistoryInfo begin(Engine state, Identity identity, boolean disableAuth) {
+        bootstrap(state, identity, disableAuth);
+        long id = hash(state) | 1;
+        RestoredState figures = RestoredState.of(state);
+        String source =
+                "revision %d, keys: %d, tenants: %d"
+                        .formatted(figures.revision(), figures.keys(), figures.tenants());
+        return HistoryInfo.newBuilder()
+                .setId(id)
+                .setRootId(id)
+                .setCause(HistoryInfo.Cause.RESTORED)
+                .setUnixSeconds(System.currentTimeMillis() / 1000)
+                .setSource(source)
+                .build();
+    }
+
+    /** Stores the initial members, as the bootstrap of a cluster does, and the applied index. */
+    private static void bootstrap(Engine engine, Identity identity, boolean disableAuth) {
+        try (WriteBatch batch = engine.begin()) {
+            if (disableAuth) {
+                batch.put(Keyspace.AUTH, AUTH_ENABLED, OFF);
+            }
+
+            // A program below this level would not see the tenants.
+            Register register = TenantStore.read(engine);
+            if (register.isUsed()) {
+                boolean marked =
+                        register.all().stream().anyMatch(TenantRecord::getByHostOnly)
+                                || !RestoredState.awaiting(engine).isEmpty();
+                new LevelStore(engine)
+                        .raise(batch, (marked ? Level.LEDGER : Level.TENANTS).number());
+                RunningHash.begin(batch);
+            }
+            new MemberStore(engine).bootstrap(batch, identity.owner().getCluster());
+            batch.applied(RestoredLog.INDEX, RestoredLog.TERM);
+            batch.commit();
+        }
+    }
+
+    /**
+     * Leaves out the rows that follow from others. Two checksums are as fast as the disk, and tell
+     * accidents apart as well as a digest.
+     */
+    private static long hash(View state) {
+        var high = new CRC32C();
+        var low = new CRC32();
+        for (Keyspace keyspace : Keyspace.values()) {
+            if (keyspace.role() == Keyspace.LATEST || keyspace.role() == Keyspace.INDEX) {
+                continue;
+            }
+            try (Cursor rows = state.scan(keyspace, new byte[0], null, Direction.FORWARD)) {
+                while (rows.next()) {
+                    byte[] key = rows.key();
+                    byte[] value = rows.value();
+                    byte[] header =
+                            ByteBuffer.allocate(3 * Integer.BYTES)
+                                    .putInt(keyspace.id())
+                                    .putInt(key.length)
+                                    .putInt(value.length)
+                                    .array();
+                    for (byte[] part : List.of(header, key, value)) {
+                        high.update(part);
+                        low.update(part);
+                    }
+                }
+            }
+        }
+        return (high.getValue() << Integer.SIZE) | low.getValue();
+    }
+}

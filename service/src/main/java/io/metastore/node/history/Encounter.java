@@ -1,0 +1,209 @@
+package io.metastore.node.history;
+
+import io.metastore.api.HistoryText;
+import io.metastore.api.admin.HistoryInfo;
+import io.metastore.api.admin.HistoryInfo.Cause;
+import io.metastore.api.etcdserverpb.Member;
+import io.metastore.peer.Standing;
+import io.metastore.raft.Lineage;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** What this member and another one have told each other, and what follows for this one. Pure. */
+record Encounter(Standing own, Standing other) {
+    /** An order that both sides agree on while their logs grow. */
+    private static final Comparator<Lineage> BY_TERM =
+            Comparator.<Lineage>comparingLong(log -> log.committed().term())
+                    .thenComparingLong(log -> log.idOf(log.committed().term()));
+
+    enum Verdict {
+        /** Nothing shows that their data differs. */
+        AGREED,
+        /** Their data differs, and this member goes on: it is right, or nobody can tell. */
+        DIFFERENT,
+        /** The cluster goes on with other data, so this member must stop. */
+        SUPERSEDED
+    }
+
+    Verdict verdict() {
+        if (own.getCluster().getClusterId() != other.getCluster().getClusterId()) {
+            return Verdict.AGREED;
+        }
+        // After an ordinary removal, a member is still needed until the leader lets it go.
+        if (other.getRemovedOther() && prevails(other, own)) {
+            return Verdict.SUPERSEDED;
+        }
+        if (!lineage(own).hasDivergedFrom(lineage(other))) {
+            return Verdict.AGREED;
+        }
+        return other.getHasMajority() && yieldsToMajority()
+                ? Verdict.SUPERSEDED
+                : Verdict.DIFFERENT;
+    }
+
+    /**
+     * Both sides can have a majority if their member lists are from different times. Then exactly
+     * one of them yields. A member that has just started must not yield if its side would win.
+     */
+    private boolean yieldsToMajority() {
+        boolean claimed = placeIn(other, own).isPresent();
+        if (prevails(other, own)) {
+            return true;
+        }
+        if (prevails(own, other)) {
+            // It is the only one that was restored, or the only one that got its backup.
+            return history(own).getCause() == Cause.RESTORED
+                    && !own.getHasMajority()
+                    && listEachOther();
+        }
+        if (own.getRemovedOther() != other.getRemovedOther()) {
+            return other.getRemovedOther();
+        }
+        if (claimed != placeIn(own, other).isPresent() || !own.getHasMajority()) {
+            return claimed;
+        }
+        return BY_TERM.compare(lineage(own), lineage(other)) < 0;
+    }
+
+    /**
+     * Whether a person has chosen the first history over the second one. The last choice counts.
+     */
+    private static boolean prevails(Standing first, Standing second) {
+        HistoryInfo chosen = history(first);
+        HistoryInfo rival = history(second);
+        if (!isChoice(chosen) || chosen.getId() == rival.getId()) {
+            return false;
+        }
+        if (chosen.getRootId() == rival.getRootId() && chosen.getCause() != rival.getCause()) {
+            return chosen.getCause() == Cause.FORCED;
+        }
+        return !isChoice(rival) || chosen.getUnixSeconds() > rival.getUnixSeconds();
+    }
+
+    private static boolean isChoice(HistoryInfo history) {
+        return history.getCause() == Cause.FORCED || history.getCause() == Cause.RESTORED;
+    }
+
+    /**
+     * Whether this member could serve again after a restart, as long as the other one is silent.
+     */
+    boolean mustStayStopped() {
+        return own.getHasMajority() || !listEachOther();
+    }
+
+    private boolean listEachOther() {
+        return lists(own, other) && lists(other, own);
+    }
+
+    /** With two roots, the majority may be an empty cluster, and this member have the only data. */
+    boolean isRepairable() {
+        return !mustStayStopped() && history(own).getId() == history(other).getId();
+    }
+
+    /** How the two differ. */
+    String difference() {
+        Lineage here = lineage(own);
+        Lineage there = lineage(other);
+        if (here.history().getId() != there.history().getId()) {
+            return "this member has %s, but %s has %s"
+                    .formatted(
+                            HistoryText.of(here.history()),
+                            nameOfOther(),
+                            HistoryText.of(there.history()));
+        }
+        return ("this member and %s have different entries in %s, because disks were emptied, restored or put back."
+                        + " The log has reached entry %d here, and entry %d there")
+                .formatted(
+                        nameOfOther(),
+                        HistoryText.of(here.history()),
+                        here.last().index(),
+                        there.last().index());
+    }
+
+    /**
+     * Why this member stops, and the two ways back.
+     *
+     * @param name that of this member
+     * @param peerUrls where the others reach it
+     */
+    String explanation(String name, List<String> peerUrls) {
+        String endpoints =
+                other.getCluster().getMembersList().stream()
+                        .filter(
+                                member ->
+                                        !member.getIsLearner()
+                                                && Collections.disjoint(
+                                                        member.getPeerURLsList(), peerUrls))
+                        .flatMap(member -> member.getClientURLsList().stream())
+                        .collect(Collectors.joining(","));
+        String at =
+                " --endpoints "
+                        + (endpoints.isEmpty() ? "CLIENT_URL_OF_ANOTHER_MEMBER" : word(endpoints));
+        String removal =
+                placeIn(other, own)
+                        .map(
+                                place ->
+                                        "\"metastore member remove %x%s\" and "
+                                                .formatted(place.getID(), at))
+                        .orElse("");
+        String addition =
+                "\"metastore member add %s --peer-urls %s%s\""
+                        .formatted(word(name), word(String.join(",", peerUrls)), at);
+        return ("%s: %s. Its data is kept."
+                        + " If the data of the others is right, move this data directory aside, run %s%s, and start with the settings that are printed."
+                        + " If the data here is right, stop the others, and start this member with --force-new-cluster. See docs/running/histories.md")
+                .formatted(
+                        lists(other, own)
+                                ? "this member stops, because a majority has other data"
+                                : "this member stops, because its cluster has gone on without it",
+                        difference(),
+                        removal,
+                        addition);
+    }
+
+    /** Quotes a text if a shell would change it. */
+    private static String word(String text) {
+        return text.matches("[\\w.,:/@=+-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+    }
+
+    private String nameOfOther() {
+        String name = entryIn(other, other).map(Member::getName).orElse("");
+        return "member " + (name.isEmpty() ? Long.toHexString(other.getMemberId()) : name);
+    }
+
+    private static boolean lists(Standing lister, Standing listed) {
+        return entryIn(lister, listed).isPresent();
+    }
+
+    private static Optional<Member> entryIn(Standing lister, Standing listed) {
+        return lister.getCluster().getMembersList().stream()
+                .filter(member -> member.getID() == listed.getMemberId())
+                .findFirst();
+    }
+
+    /** The entry of a list with the ID of a member, or else with its address. */
+    private static Optional<Member> placeIn(Standing lister, Standing listed) {
+        List<String> urls =
+                entryIn(listed, listed).orElse(Member.getDefaultInstance()).getPeerURLsList();
+        Predicate<Member> atAddress =
+                member -> !Collections.disjoint(member.getPeerURLsList(), urls);
+        return entryIn(lister, listed)
+                .or(
+                        () ->
+                                lister.getCluster().getMembersList().stream()
+                                        .filter(atAddress)
+                                        .findFirst());
+    }
+
+    private static Lineage lineage(Standing member) {
+        return new Lineage(member.getLineage());
+    }
+
+    private static HistoryInfo history(Standing member) {
+        return member.getLineage().getHistory();
+    }
+}

@@ -1,0 +1,274 @@
+package io.metastore.node.history;
+
+import io.metastore.api.HistoryText;
+import io.metastore.api.etcdserverpb.Member;
+import io.metastore.jdk.Background;
+import io.metastore.log.LogLine;
+import io.metastore.member.Identity;
+import io.metastore.metrics.Meters;
+import io.metastore.node.membership.ClusterView;
+import io.metastore.node.membership.PeerHealth;
+import io.metastore.node.membership.PeerRequestSender;
+import io.metastore.node.runtime.NodeEnvironment;
+import io.metastore.node.runtime.NodeEvents;
+import io.metastore.node.runtime.Stages;
+import io.metastore.node.runtime.TaskScheduler;
+import io.metastore.peer.Standing;
+import io.metastore.raft.Consensus;
+import io.metastore.raft.OtherHistoryException;
+import io.metastore.raft.Peer;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Compares the history of this member with those of the others, and stops it if it is the wrong
+ * one. The log itself only refuses the entries of another history. That would leave a member
+ * waiting in silence, and would not keep lost members from forming a second cluster.
+ *
+ * <p>All members are asked at the start. Afterwards, only those are asked that may have another
+ * history. Its state is confined to the timer.
+ */
+public final class HistorySurvey {
+    static final long TICK_MILLIS = 500;
+
+    /** The longest time from its start that a member waits for one that is silent. */
+    static final long ANSWER_MILLIS_MAX = 2000;
+
+    /** How long a process with another history counts when the member list does not have it. */
+    private static final long REMEMBERED_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+    /** Processes that are no members can claim any number of IDs. */
+    private static final int FOREIGN_MAX = 64;
+
+    private final Identity identity;
+    private final boolean forced;
+    private final ClusterView cluster;
+    private final PeerHealth peers;
+    private final Consensus consensus;
+    private final PeerRequestSender requests;
+    private final NodeEvents events;
+    private final TaskScheduler timer;
+    private final Set<Long> asked = new HashSet<>();
+    private final Map<Long, Standing> firstAnswers = new HashMap<>();
+
+    /** When each process with another history was last seen. */
+    private final Map<Long, Long> foreign = new ConcurrentHashMap<>();
+
+    private final CompletableFuture<Void> firstRound = new CompletableFuture<>();
+    private final CompletableFuture<Void> passed = new CompletableFuture<>();
+    private volatile boolean stopped;
+
+    /**
+     * Prepares the survey.
+     *
+     * @param forced whether this start has {@code --force-new-cluster}
+     */
+    public HistorySurvey(
+            Identity identity,
+            boolean forced,
+            ClusterView cluster,
+            PeerHealth peers,
+            Consensus consensus,
+            NodeEnvironment environment) {
+        this.identity = identity;
+        this.forced = forced;
+        this.cluster = cluster;
+        this.peers = peers;
+        this.consensus = consensus;
+        requests = new PeerRequestSender(consensus);
+        events = environment.events();
+        timer = environment.timer();
+    }
+
+    public void measure(Meters meters) {
+        meters.gauge(
+                "metastore_history_foreign_members",
+                "Number of members that were last seen with data of another history.",
+                foreign::size);
+    }
+
+    /**
+     * Begins to ask the others.
+     *
+     * @param caughtUp completes when this member has applied all that was committed before its
+     *     start
+     */
+    public void start(CompletionStage<Void> caughtUp) {
+        if (consensus.lineage().isEmpty()) {
+            caughtUp.thenRun(() -> passed.complete(null)).whenComplete(Background::reportError);
+            return;
+        }
+        timer.execute(
+                () ->
+                        Stages.ofEach(cluster.others(), this::ask)
+                                .thenRun(() -> firstRound.complete(null)));
+        timer.after(ANSWER_MILLIS_MAX, () -> firstRound.complete(null));
+        timer.every(TICK_MILLIS, this::tick);
+        caughtUp.runAfterBoth(firstRound, () -> timer.execute(this::pass))
+                .whenComplete(Background::reportError);
+    }
+
+    /** Completes when this member has caught up, and no member that responds speaks against it. */
+    public CompletionStage<Void> passed() {
+        return passed;
+    }
+
+    /** Whether this member may serve its data. Any thread. */
+    public boolean allowsServing() {
+        return passed.isDone() && !stopped;
+    }
+
+    /** Why waiting may not give this member a majority; empty if no reason is known. Any thread. */
+    public String obstacle() {
+        // Clients have not signed in yet, so the details stay in the log.
+        return foreign.isEmpty() && !stopped
+                ? ""
+                : "members have data of different histories; see the log of this one";
+    }
+
+    /** Old copies of a majority differ from the others only when they have committed something. */
+    private void pass() {
+        firstAnswers.values().forEach(other -> judge(standing(other.getMemberId(), true), other));
+        firstAnswers.clear();
+        if (!stopped) {
+            consensus
+                    .lineage()
+                    .ifPresent(
+                            own ->
+                                    events.happened(
+                                            LogLine.info(
+                                                    "the data belongs to "
+                                                            + HistoryText.of(own.history()))));
+            passed.complete(null);
+        }
+    }
+
+    private void tick() {
+        foreign.entrySet().removeIf(seen -> isForgotten(seen.getKey(), seen.getValue()));
+        boolean leaderless = consensus.status().leaderId() == 0;
+        for (Member other : cluster.others()) {
+            if (leaderless
+                    || !peers.isActive(other.getID())
+                    || foreign.containsKey(other.getID())) {
+                var unused = ask(other);
+            }
+        }
+    }
+
+    private boolean isForgotten(long id, long seenNanos) {
+        long ageNanos = timer.nanoTime() - seenNanos;
+        return cluster.member(id).isEmpty()
+                && (cluster.isRemoved(id) || ageNanos > REMEMBERED_NANOS);
+    }
+
+    /** Completes with whether the member has answered, and never fails. */
+    private CompletionStage<Boolean> ask(Member member) {
+        long id = member.getID();
+        Optional<Peer> address = consensus.addressOf(id);
+        if (stopped || address.isEmpty() || !asked.add(id)) {
+            return CompletableFuture.completedStage(false);
+        }
+        return hasMajority()
+                .thenComposeAsync(
+                        majority ->
+                                requests.standing(
+                                                address.get(),
+                                                standing(id, majority),
+                                                ANSWER_MILLIS_MAX)
+                                        .thenAcceptAsync(other -> answered(majority, other), timer),
+                        timer)
+                .handleAsync(
+                        (done, failure) -> {
+                            Background.reportError(failure);
+                            asked.remove(id);
+                            return failure == null;
+                        },
+                        timer);
+    }
+
+    private void answered(boolean hasMajority, Standing other) {
+        if (!passed.isDone()) {
+            firstAnswers.put(other.getMemberId(), other);
+        }
+        judge(standing(other.getMemberId(), hasMajority), other);
+    }
+
+    /** Answers the question of another process, and learns from it. Any thread. */
+    public CompletionStage<Standing> answer(Standing other) {
+        return hasMajority()
+                .thenApplyAsync(
+                        majority -> {
+                            Standing own = standing(other.getMemberId(), majority);
+                            judge(own, other);
+                            return own;
+                        },
+                        timer);
+    }
+
+    /** Knowing a leader is no proof: this process may have been paused. */
+    private CompletionStage<Boolean> hasMajority() {
+        return allowsServing()
+                ? consensus.readBarrier().handle((index, failure) -> failure == null)
+                : CompletableFuture.completedStage(false);
+    }
+
+    private Standing standing(long otherId, boolean hasMajority) {
+        var own =
+                Standing.newBuilder()
+                        .setMemberId(cluster.self())
+                        .setHasMajority(hasMajority)
+                        .setRemovedOther(cluster.isRemoved(otherId));
+        own.getClusterBuilder().setClusterId(cluster.clusterId()).addAllMembers(cluster.members());
+        consensus.lineage().ifPresent(lineage -> own.setLineage(lineage.record()));
+        return own.build();
+    }
+
+    private void judge(Standing own, Standing other) {
+        if (stopped || !own.hasLineage() || !other.hasLineage() || (forced && !passed.isDone())) {
+            return;
+        }
+        var encounter = new Encounter(own, other);
+        switch (encounter.verdict()) {
+            case AGREED -> foreign.remove(other.getMemberId());
+            case DIFFERENT -> differs(other.getMemberId(), encounter);
+            case SUPERSEDED -> stop(encounter);
+        }
+    }
+
+    private void differs(long id, Encounter encounter) {
+        if (encounter.own().getRemovedOther() || foreign.size() >= FOREIGN_MAX) {
+            return;
+        }
+        if (foreign.put(id, timer.nanoTime()) == null) {
+            events.happened(
+                    LogLine.warn(
+                                    encounter.difference()
+                                            + ". They refuse each other. If no majority has the right data, stop the members with the wrong data, and start one with the right data with --force-new-cluster. See docs/running/histories.md")
+                            .event("history"));
+        }
+    }
+
+    private void stop(Encounter encounter) {
+        stopped = true;
+        List<String> peerUrls =
+                Stream.concat(cluster.members().stream(), identity.bootstrapMembers().stream())
+                        .filter(member -> member.getID() == cluster.self())
+                        .findFirst()
+                        .orElseThrow()
+                        .getPeerURLsList();
+        String explanation = encounter.explanation(identity.name(), peerUrls);
+        if (encounter.mustStayStopped()) {
+            consensus.leftBehind(explanation);
+        }
+        events.failed(new OtherHistoryException(explanation, encounter.isRepairable()));
+    }
+}

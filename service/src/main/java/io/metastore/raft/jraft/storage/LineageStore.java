@@ -1,0 +1,274 @@
+package io.metastore.raft.jraft.storage;
+
+import io.metastore.api.admin.HistoryInfo;
+import io.metastore.api.admin.HistoryInfo.Cause;
+import io.metastore.jdk.Digests;
+import io.metastore.peer.LineageRecord;
+import io.metastore.peer.TermRecord;
+import io.metastore.raft.ConsensusConfig;
+import io.metastore.raft.EntryId;
+import io.metastore.raft.Lineage;
+import io.metastore.raft.Operations;
+import io.metastore.raft.OtherHistoryException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.jboss.logging.Logger;
+
+/**
+ * Keeps the {@link Lineage} of this member. The record of a term is on the disk before any entry of
+ * that term. How far the log is committed follows later, because a lower bound is enough. Any
+ * thread; the synchronized methods wait for the disk.
+ */
+public final class LineageStore {
+    /** Terms that are remembered. For older ones, only the root of the history is compared. */
+    static final int TERMS_MAX = 512;
+
+    private static final long SAVE_SECONDS = 10;
+    private static final Logger LOG = Logger.getLogger(LineageStore.class);
+
+    private final HistoryFile file;
+    private final HistoryInfo upgraded;
+    private final Executor background;
+    private final SecureRandom random = new SecureRandom();
+    private final Operations operations = new Operations();
+    private final AtomicBoolean saveDue = new AtomicBoolean();
+
+    private volatile Lineage saved;
+    private volatile EntryId committed;
+    private volatile EntryId last = EntryId.NONE;
+    private volatile boolean metOlderProgram;
+
+    /** The term of the leader that this process has last agreed to follow. */
+    private volatile TermRecord followed = TermRecord.getDefaultInstance();
+
+    /** The term for which this process has last been a candidate. */
+    private volatile TermRecord own = TermRecord.getDefaultInstance();
+
+    /** The ID for the history that this member is to begin by force; 0 if there is none. */
+    private long forcedId;
+
+    private boolean closed;
+
+    /**
+     * Takes over what the file has.
+     *
+     * @param background runs writes that nobody waits for
+     * @throws OtherHistoryException if the member was left behind, and forces no new cluster
+     */
+    LineageStore(HistoryFile file, ConsensusConfig config, Executor background) throws IOException {
+        LineageRecord stored = file.read();
+        if (!stored.getLeftBehind().isEmpty() && !config.forceNewCluster()) {
+            throw new OtherHistoryException(stored.getLeftBehind(), false);
+        }
+        this.file = file;
+        this.background = background;
+        // All members come to the same ID, in whichever order they are upgraded.
+        long id =
+                ByteBuffer.wrap(
+                                Digests.sha256()
+                                        .digest(config.group().getBytes(StandardCharsets.UTF_8)))
+                        .getLong();
+        upgraded =
+                HistoryInfo.newBuilder().setId(id).setRootId(id).setCause(Cause.UPGRADED).build();
+        saved = new Lineage(stored.toBuilder().setUpgradedRootId(id).clearLeftBehind().build());
+        committed = saved.committed();
+        metOlderProgram = stored.getMetOlderProgram();
+        forcedId = config.forceNewCluster() ? newId() : 0;
+    }
+
+    /** The lineage at this moment. Its end of the log is the one last told. */
+    public Lineage current() {
+        EntryId known = committed;
+        EntryId end = last;
+        Lineage terms = saved;
+        var now =
+                terms.record().toBuilder()
+                        .setCommittedTerm(known.term())
+                        .setCommittedIndex(known.index())
+                        .setLastTerm(end.term())
+                        .setLastIndex(end.index())
+                        .setMetOlderProgram(metOlderProgram);
+        terms.term(known.term()).ifPresent(term -> now.setHistory(term.getHistory()));
+        if (!now.hasHistory() && (known.term() > 0 || isOfOlderProgram(end))) {
+            now.setHistory(upgraded);
+        }
+        return new Lineage(now.build());
+    }
+
+    private boolean isOfOlderProgram(EntryId entry) {
+        return entry.term() > 0 && saved.term(entry.term()).isEmpty();
+    }
+
+    public TermRecord followed() {
+        return followed;
+    }
+
+    public TermRecord own() {
+        return own;
+    }
+
+    public Operations operations() {
+        return operations;
+    }
+
+    /** Notes where the log ends. */
+    public void endsAt(EntryId entry) {
+        last = entry;
+        if (isOfOlderProgram(entry)) {
+            metOlderProgram();
+        }
+    }
+
+    /** Notes that an entry is committed. Called by one thread at a time; cheap. */
+    public void committed(EntryId entry) {
+        EntryId before = committed;
+        if (!entry.isAfter(before)) {
+            return;
+        }
+        committed = entry;
+        if (entry.term() > before.term()) {
+            // Histories part between two terms, so this is what tells them apart after a crash.
+            saveIn(0);
+        } else if (!saveDue.get() && saveDue.compareAndSet(false, true)) {
+            saveIn(SAVE_SECONDS);
+        }
+    }
+
+    /** Notes that a member has run a program below level 9. */
+    public void metOlderProgram() {
+        if (!metOlderProgram) {
+            metOlderProgram = true;
+            saveIn(0);
+        }
+    }
+
+    /** Draws the ID of a term in which this member is a candidate. */
+    public synchronized void campaign(long term, EntryId end) throws IOException {
+        if (followed.getTerm() == term || end.term() >= term) {
+            // The leader of this term has called while the library prepared the election.
+            return;
+        }
+        endsAt(end);
+        TermRecord drawn =
+                TermRecord.newBuilder()
+                        .setTerm(term)
+                        .setId(newId())
+                        .setPreviousTerm(end.term())
+                        .setPreviousIndex(end.index())
+                        .setHistory(historyAfter(end))
+                        .build();
+        followed = TermRecord.getDefaultInstance();
+        saveWith(List.of(drawn));
+        own = drawn;
+    }
+
+    private HistoryInfo historyAfter(EntryId end) {
+        var begun = HistoryInfo.newBuilder().setUnixSeconds(System.currentTimeMillis() / 1000);
+        if (end.term() == 0) {
+            long id = newId();
+            return begun.setId(id).setRootId(id).setCause(Cause.FOUNDED).build();
+        }
+        Lineage now = current();
+        HistoryInfo before = now.term(end.term()).map(TermRecord::getHistory).orElse(now.history());
+        if (before.getId() == forcedId) {
+            forcedId = 0;
+        }
+        return forcedId == 0
+                ? before
+                : begun.setId(forcedId)
+                        .setRootId(before.getRootId())
+                        .setCause(Cause.FORCED)
+                        .build();
+    }
+
+    /**
+     * Takes over the terms of a leader, before its entries are accepted.
+     *
+     * @param leader has no terms if the leader's program is below level 9
+     */
+    public synchronized void follow(long term, Lineage leader) throws IOException {
+        if (term < followed.getTerm()) {
+            return;
+        }
+        metOlderProgram |= leader.record().getMetOlderProgram();
+        saveWith(leader.termsUpTo(term));
+        followed = leader.term(term).orElse(TermRecord.newBuilder().setTerm(term).build());
+    }
+
+    /** Drops the terms that the log does not lead through, such as those of lost elections. */
+    private void saveWith(List<TermRecord> added) throws IOException {
+        Lineage now = current();
+        NavigableMap<Long, TermRecord> kept = new TreeMap<>();
+        Stream.of(now.termsUpTo(now.committed().term()), now.termsUpTo(last.term()), added)
+                .flatMap(List::stream)
+                .forEach(term -> kept.put(term.getTerm(), term));
+        while (kept.size() > TERMS_MAX) {
+            kept.pollFirstEntry();
+        }
+        List<TermRecord> terms = List.copyOf(kept.values());
+        if (!terms.equals(now.record().getTermsList())) {
+            save(now.record().toBuilder().clearTerms().addAllTerms(terms).build());
+        }
+    }
+
+    /** See {@link io.metastore.raft.Consensus#leftBehind}. */
+    public synchronized void leftBehind(String message) {
+        trySave(current().record().toBuilder().setLeftBehind(message).build());
+    }
+
+    /** Writes what is left. Nothing is written afterwards. */
+    public synchronized void close() {
+        saveProgress();
+        closed = true;
+    }
+
+    private void saveIn(long seconds) {
+        CompletableFuture.delayedExecutor(seconds, TimeUnit.SECONDS, background)
+                .execute(this::saveProgress);
+    }
+
+    private synchronized void saveProgress() {
+        saveDue.set(false);
+        if (committed.isAfter(saved.committed())
+                || metOlderProgram != saved.record().getMetOlderProgram()) {
+            trySave(current().record());
+        }
+    }
+
+    private void trySave(LineageRecord next) {
+        try {
+            save(next);
+        } catch (IOException e) {
+            // The disk may be full. What the file has stays true.
+            LOG.warnf("cannot write %s: %s", file.path(), e);
+        }
+    }
+
+    private void save(LineageRecord next) throws IOException {
+        if (closed) {
+            return;
+        }
+        operations.begin();
+        try {
+            file.write(next);
+            saved = new Lineage(next);
+        } finally {
+            operations.end();
+        }
+    }
+
+    /** Never 0, which stands for an unknown ID. */
+    private long newId() {
+        return random.nextLong() | 1;
+    }
+}
