@@ -131,7 +131,7 @@ class SnapshotRestoreTest {
                 .isZero();
         assertThat(tool.out()).contains("--data-dir %s --wal-dir %s ".formatted(data(), wal));
         assertThat(wal.toFile().list())
-                .containsExactlyInAnyOrder("cluster", "log", "snapshot", "vote");
+                .containsExactlyInAnyOrder("cluster", "history", "log", "snapshot", "vote");
         assertThat(List.of(data(), wal, wal.resolve("snapshot")))
                 .map(Modes::of)
                 .containsOnly("700");

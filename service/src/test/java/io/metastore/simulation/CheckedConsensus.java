@@ -4,8 +4,10 @@ import com.google.protobuf.ByteString;
 import io.metastore.raft.Activity;
 import io.metastore.raft.Consensus;
 import io.metastore.raft.ConsensusStatus;
+import io.metastore.raft.EntryId;
 import io.metastore.raft.GroupChange;
 import io.metastore.raft.GroupConfiguration;
+import io.metastore.raft.Lineage;
 import io.metastore.raft.LogDrop;
 import io.metastore.raft.NotLeaderException;
 import io.metastore.raft.Peer;
@@ -15,6 +17,7 @@ import io.metastore.raft.StateMachine;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
@@ -114,6 +117,22 @@ record CheckedConsensus(Consensus real, long self, Promises promises) implements
     }
 
     @Override
+    public Optional<Lineage> lineage() {
+        return real.lineage();
+    }
+
+    @Override
+    public Optional<Peer> addressOf(long memberId) {
+        return real.addressOf(memberId);
+    }
+
+    @Override
+    public CompletionStage<byte[]> callAsStranger(
+            Peer address, byte[] request, long timeoutMillis) {
+        return real.callAsStranger(address, request, timeoutMillis);
+    }
+
+    @Override
     public List<SnapshotTransfer> transfers() {
         return real.transfers();
     }
@@ -168,6 +187,11 @@ record CheckedConsensus(Consensus real, long self, Promises promises) implements
         @Override
         public void appended(byte[] entry) {
             machine.appended(entry);
+        }
+
+        @Override
+        public EntryId appliedAtStart() {
+            return machine.appliedAtStart();
         }
 
         @Override

@@ -2,8 +2,10 @@ package io.metastore.simulation;
 
 import io.metastore.simulation.Simulation.Plan;
 import io.metastore.simulation.Simulation.Result;
+import io.metastore.simulation.careless.CarelessLife;
 import io.metastore.simulation.jvm.Jvm;
 import io.metastore.simulation.jvm.Workaround;
+import io.metastore.simulation.process.Scheduler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -52,7 +54,13 @@ public final class RealLives {
 
     /** The seeds of the gate. Those with a comment have found a fault. */
     private static final long[] FIXED = {
-        3, 1, 6, 10, 17, 1008, 1029, // With a lease, the last one has a stale read.
+        3,
+        1,
+        6,
+        10,
+        17,
+        1008,
+        1029, // With a lease, the last one has a stale read.
         13, // A removed member runs on if it does not know the leader.
         249, // A voter with an empty log refuses each pre-vote.
         345, // An only voter that steps down while it adds a second one calls no election.
@@ -61,6 +69,10 @@ public final class RealLives {
         518127891, // Only the voter that is being removed has its removal in the log.
         1042, // A new leader confirms a read while two voters become one.
         1054,
+        2_000_000_000, // Disks are put back to two different moments.
+        2_000_000_001, // Members are restored from unequal backups.
+        2_000_000_002, // Lost members return after --force-new-cluster.
+        2_000_000_003, // The member that has founded the cluster alone loses its disk.
     };
 
     /** What the fixed seeds, or many others, must have gone through together. */
@@ -127,9 +139,14 @@ public final class RealLives {
                 Result result = live(seed);
                 requireSame(seed, result, Math.max(times - 1, seed == FIXED[0] ? 1 : 0));
                 result.counts().forEach((what, count) -> totals.merge(what, count, Long::sum));
+                String work =
+                        isCareless(seed)
+                                ? result.counts().get("writes") + " writes"
+                                : "%d entries, %d answers"
+                                        .formatted(result.entries(), result.answers());
                 System.out.printf(
-                        "seed %d: %d steps, %d entries, %d answers, digest %016x%n",
-                        seed, result.steps(), result.entries(), result.answers(), result.digest());
+                        "seed %d: %d steps, %s, digest %016x%n",
+                        seed, result.steps(), work, result.digest());
             } catch (SimulationFailure failure) {
                 report(seed, failure);
                 if (Workaround.out() != null) {
@@ -142,7 +159,7 @@ public final class RealLives {
         Acknowledged.require(
                 Workaround.out() == null, "no seed fails without %s", Workaround.out());
         Acknowledged.require(failures == 0, "%d of %d seeds fail", failures, seeds.length);
-        for (String what : EXERCISED) {
+        for (String what : isCareless(seeds[0]) ? CarelessLife.EXERCISED : EXERCISED) {
             Acknowledged.require(!enough || totals.containsKey(what), "no life had: %s", what);
         }
     }
@@ -169,10 +186,28 @@ public final class RealLives {
     private Result live(long seed) throws IOException {
         TimerTask limit = limit(seed);
         try (var hosts = new RealHosts(directory)) {
-            return Simulation.run(seed, planOf(seed), hosts, trace);
+            return isCareless(seed)
+                    ? liveCarelessly(seed)
+                    : Simulation.run(seed, planOf(seed), hosts, trace);
         } finally {
             limit.cancel();
         }
+    }
+
+    private static boolean isCareless(long seed) {
+        return seed >= CarelessLife.FIRST_SEED;
+    }
+
+    private Result liveCarelessly(long seed) throws IOException {
+        var scheduler = new Scheduler(seed);
+        scheduler.readNotes(trace);
+        try (var life = new CarelessLife(scheduler, directory)) {
+            life.live(seed);
+        } catch (AssertionError | RuntimeException e) {
+            String steps = String.join(System.lineSeparator(), scheduler.lastSteps());
+            throw new SimulationFailure("seed %d: %s%n%s".formatted(seed, e, steps), e);
+        }
+        return new Result(scheduler.digest(), scheduler.steps(), 0, 0, 0, scheduler.counts());
     }
 
     /**

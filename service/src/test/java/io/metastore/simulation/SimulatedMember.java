@@ -373,6 +373,10 @@ final class SimulatedMember {
         @Override
         public void happened(LogLine line) {
             Jvm.log(line.toString());
+            if (line.toString().contains("They refuse each other")) {
+                cluster.scheduler()
+                        .fail(new SimulationFailure("no disk was touched, but " + line, null));
+            }
         }
 
         @Override

@@ -267,7 +267,9 @@ public final class HistorySurvey {
                         .getPeerURLsList();
         String explanation = encounter.explanation(identity.name(), peerUrls);
         if (encounter.mustStayStopped()) {
-            consensus.leftBehind(explanation);
+            consensus.leftBehind(
+                    "found at an earlier start, so check the commands against \"metastore member list\": "
+                            + explanation);
         }
         events.failed(new OtherHistoryException(explanation, encounter.isRepairable()));
     }

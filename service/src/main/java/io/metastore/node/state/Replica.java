@@ -94,8 +94,7 @@ public final class Replica implements StateMachine {
      */
     private void requireContained(EntryId entry) {
         EntryId applied = stores.applied();
-        if (entry.term() > applied.term()
-                || (entry.index() == applied.index() && !entry.equals(applied))) {
+        if (!mayContain(applied, entry)) {
             throw new OtherHistoryException(
                     ("this member stops, because its state ends with entry %d of term %d, but its log has entry %d in term %d."
                                     + " Move the directory member/state aside, and start again: the member then builds its state from its log")
@@ -103,6 +102,12 @@ public final class Replica implements StateMachine {
                                     applied.index(), applied.term(), entry.index(), entry.term()),
                     true);
         }
+    }
+
+    private static boolean mayContain(EntryId last, EntryId entry) {
+        return entry.index() == last.index()
+                ? entry.term() == last.term()
+                : entry.term() <= last.term();
     }
 
     /** An entry that cannot be applied stops the member, and the log has to say which one it is. */

@@ -252,6 +252,12 @@ public final class SimulatedFiles implements AutoCloseable {
         }
     }
 
+    /** Leaves an empty directory, like a new disk. */
+    public void erase() throws IOException {
+        close();
+        Files.createDirectory(root);
+    }
+
     /** Deletes the directory. */
     @Override
     public void close() throws IOException {

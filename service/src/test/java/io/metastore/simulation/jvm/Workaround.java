@@ -1,5 +1,6 @@
 package io.metastore.simulation.jvm;
 
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -9,8 +10,8 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * A workaround of docs/developing/upstream.md that can be taken out, to see that the simulation
- * then fails. In its class, the calls of one method then return true or 1.
+ * A workaround of docs/developing/upstream.md, or another safeguard, that can be taken out, to see
+ * that the simulation then fails. In its class, the calls of one method then return true or 1.
  */
 public enum Workaround {
     VOTE_CHECKSUM("storage/Vote", "checksum"),
@@ -19,17 +20,30 @@ public enum Workaround {
     NO_READS_WHILE_SHRINKING("ReadingNode", "mayConfirmReads"),
     TEXT_OF_REFUSAL("Proposal", "equals"),
 
+    HISTORY_SURVEY(Map.of("node/history/HistorySurvey", "isEmpty")),
+    HISTORIES(
+            Map.of(
+                    "node/history/HistorySurvey",
+                    "isEmpty",
+                    "raft/jraft/network/HistoryGuard",
+                    "fits",
+                    "node/state/Replica",
+                    "mayContain")),
     /** This one is a setting. */
     READ_MODE_INDEX("", "");
 
     private static @Nullable Workaround out;
 
-    private final String type;
-    private final String call;
+    /** The methods by the classes that call them. */
+    @SuppressWarnings("ImmutableEnumChecker") // Map.of is immutable
+    private final Map<String, String> calls;
 
     Workaround(String type, String call) {
-        this.type = "io/metastore/raft/jraft/" + type;
-        this.call = call;
+        this(Map.of("raft/jraft/" + type, call));
+    }
+
+    Workaround(Map<String, String> calls) {
+        this.calls = calls;
     }
 
     /** The one that this JVM runs without; null if it has all. */
@@ -42,12 +56,13 @@ public enum Workaround {
     }
 
     static void rewrite(ClassNode loaded) {
-        if (out == null || !out.type.equals(loaded.name)) {
+        String call = out == null ? null : out.calls.get(loaded.name.replace("io/metastore/", ""));
+        if (call == null) {
             return;
         }
         for (MethodNode method : loaded.methods) {
             for (AbstractInsnNode instruction : method.instructions.toArray()) {
-                if (instruction instanceof MethodInsnNode found && found.name.equals(out.call)) {
+                if (instruction instanceof MethodInsnNode found && found.name.equals(call)) {
                     method.instructions.insert(found, new InsnNode(Opcodes.ICONST_1));
                     method.instructions.insert(found, new InsnNode(Opcodes.POP));
                 }

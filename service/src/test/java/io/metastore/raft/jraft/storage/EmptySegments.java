@@ -9,11 +9,16 @@ public final class EmptySegments {
     private EmptySegments() {}
 
     public static void create(Path root) throws IOException {
+        create(root, 1);
+    }
+
+    public static void create(Path root, long firstIndex) throws IOException {
         var directory = new DataDirectory(root);
         Path log = Files.createDirectories(directory.log());
         Files.write(directory.voteFile(), Vote.NONE.encode());
         try (var segments =
-                SegmentLog.create(log, 1, SegmentLog.SEGMENT_BYTES, SegmentLog.Sync.DATA)) {
+                SegmentLog.create(
+                        log, firstIndex, SegmentLog.SEGMENT_BYTES, SegmentLog.Sync.DATA)) {
             segments.publish();
         }
     }
