@@ -60,6 +60,7 @@ class CheckTest {
                 .containsExactly(
                         "cluster  good",
                         "vote     good",
+                        "history  good",
                         "snapshot good",
                         "state    good",
                         "log      good");
@@ -73,6 +74,7 @@ class CheckTest {
     @CsvSource({
         "member/cluster, cluster",
         "member/vote, vote",
+        "member/history, history",
         "member/log/CURRENT, log",
         "member/snapshot/snapshot_1/position, snapshot",
         "member/snapshot/snapshot_1/state/state.snapshot, snapshot",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.metastore.api.admin.HistoryInfo;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.member.Identity;
 import io.metastore.peer.ClusterResponse;
@@ -83,6 +84,14 @@ final class ClusterJoinTest {
                 0, cluster(ONE, TWO_UNSTARTED.toBuilder().addClientURLs("http://two:1").build()));
         assertThatThrownBy(() -> asking().requireNew(2))
                 .hasMessageContaining("2 has already been bootstrapped");
+    }
+
+    @Test
+    void an_empty_member_founds_nothing_beside_one_that_waits_with_data() {
+        var restored = HistoryInfo.newBuilder().setId(7).setCause(HistoryInfo.Cause.RESTORED);
+        answers.add(cluster(ONE, TWO_UNSTARTED).toBuilder().setWaitingHistory(restored).build());
+        assertThatThrownBy(() -> asking().requireNew(2))
+                .hasMessageContaining("restore this member from the same backup");
     }
 
     private Identity join() {

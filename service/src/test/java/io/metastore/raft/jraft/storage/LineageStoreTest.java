@@ -1,0 +1,164 @@
+package io.metastore.raft.jraft.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.metastore.api.admin.HistoryInfo.Cause;
+import io.metastore.raft.CorruptLogException;
+import io.metastore.raft.EntryId;
+import io.metastore.raft.Lineage;
+import io.metastore.raft.Lineage.Presence;
+import io.metastore.raft.OtherHistoryException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class LineageStoreTest {
+    @TempDir Path root;
+
+    private LineageStore open(String name) throws IOException {
+        return Lineages.open(Files.createDirectories(root.resolve(name)), false);
+    }
+
+    /** The first member wins a term, and all commit its entries up to an index. */
+    private static void lead(
+            long term, long lastIndex, LineageStore leader, LineageStore... followers)
+            throws IOException {
+        leader.campaign(term, leader.current().last());
+        leader.committed(new EntryId(term, lastIndex));
+        for (LineageStore follower : followers) {
+            follower.follow(term, leader.current());
+            follower.committed(new EntryId(term, lastIndex));
+        }
+    }
+
+    private static boolean diverged(LineageStore one, LineageStore other) {
+        boolean diverged = one.current().hasDivergedFrom(other.current());
+        assertThat(other.current().hasDivergedFrom(one.current())).isEqualTo(diverged);
+        return diverged;
+    }
+
+    @Test
+    void a_member_that_is_behind_or_empty_has_not_diverged() throws IOException {
+        LineageStore a = open("a");
+        LineageStore b = open("b");
+        lead(1, 10, a, b);
+        b.endsAt(new EntryId(1, 15));
+        lead(2, 20, a);
+        assertThat(diverged(a, b)).isFalse();
+        assertThat(diverged(a, open("empty"))).isFalse();
+        assertThat(a.current().wouldOverwrite(b.current())).isFalse();
+    }
+
+    @Test
+    void two_foundings_differ_at_equal_terms_and_indexes() throws IOException {
+        LineageStore a = open("a");
+        LineageStore b = open("b");
+        lead(1, 10, a);
+        lead(1, 10, b);
+        assertThat(a.current().history().getCause()).isEqualTo(Cause.FOUNDED);
+        assertThat(diverged(a, b)).isTrue();
+    }
+
+    @Test
+    void a_disk_that_was_put_back_branches_with_its_next_term() throws IOException {
+        LineageStore old = open("old");
+        LineageStore ahead = open("ahead");
+        lead(1, 10, old, ahead);
+        ahead.committed(new EntryId(1, 30));
+        assertThat(diverged(old, ahead)).isFalse();
+        lead(2, 70, old);
+        assertThat(diverged(old, ahead)).isTrue();
+        assertThat(old.current().wouldOverwrite(ahead.current())).isTrue();
+        long id = ahead.current().idOf(1);
+        assertThat(old.current().find(new EntryId(1, 10), id)).isEqualTo(Presence.PRESENT);
+        assertThat(old.current().find(new EntryId(1, 11), id)).isEqualTo(Presence.ABSENT);
+    }
+
+    @Test
+    void a_term_that_is_used_again_counts_before_it_is_committed() throws IOException {
+        LineageStore a = open("a");
+        LineageStore b = open("b");
+        lead(1, 10, a, b);
+        lead(2, 20, a);
+        b.campaign(2, new EntryId(1, 10));
+        assertThat(diverged(a, b)).as("a lost election").isFalse();
+        b.endsAt(new EntryId(2, 11));
+        assertThat(diverged(a, b)).isTrue();
+    }
+
+    @Test
+    void upgraded_members_agree_and_differ_from_a_new_cluster() throws IOException {
+        LineageStore a = open("a");
+        LineageStore b = open("b");
+        LineageStore fresh = open("fresh");
+        a.endsAt(new EntryId(7, 500));
+        b.endsAt(new EntryId(6, 400));
+        lead(8, 510, a);
+        lead(1, 5, fresh);
+        assertThat(a.current().history()).isEqualTo(b.current().history());
+        assertThat(diverged(a, b)).isFalse();
+        assertThat(diverged(b, fresh)).isTrue();
+        fresh.metOlderProgram();
+        assertThat(diverged(b, fresh)).as("it may have been a founder").isFalse();
+    }
+
+    @Test
+    void old_terms_are_forgotten_but_not_the_root() throws IOException {
+        LineageStore a = open("a");
+        LineageStore away = open("away");
+        LineageStore other = open("other");
+        lead(1, 1, a, away);
+        lead(1, 1, other);
+        var many = a.current().record().toBuilder();
+        int last = LineageStore.TERMS_MAX + 10;
+        for (int term = 2; term <= last; term++) {
+            many.addTermsBuilder()
+                    .setTerm(term)
+                    .setId(term)
+                    .setPreviousTerm(term - 1)
+                    .setPreviousIndex(term - 1)
+                    .setHistory(many.getHistory());
+        }
+        a.follow(last, new Lineage(many.build()));
+        a.committed(new EntryId(last, last));
+        assertThat(a.current().record().getTermsList()).hasSize(LineageStore.TERMS_MAX);
+        assertThat(diverged(a, away)).isFalse();
+        assertThat(diverged(a, other)).isTrue();
+    }
+
+    @Test
+    void a_member_that_was_left_behind_starts_only_by_force() throws IOException {
+        LineageStore a = open("a");
+        lead(1, 10, a);
+        a.leftBehind("the reason");
+        a.close();
+        assertThatThrownBy(() -> open("a"))
+                .isInstanceOf(OtherHistoryException.class)
+                .hasMessage("the reason");
+        LineageStore forced = Lineages.open(root.resolve("a"), true);
+        lead(3, 12, forced);
+        var begun = forced.current().history();
+        lead(4, 14, forced);
+        forced.close();
+        assertThat(begun.getCause()).isEqualTo(Cause.FORCED);
+        assertThat(begun.getRootId())
+                .isEqualTo(a.current().history().getId())
+                .isNotEqualTo(begun.getId());
+        assertThat(open("a").current().history()).isEqualTo(begun);
+    }
+
+    @Test
+    void a_file_that_was_cut_off_is_damage() throws IOException {
+        lead(1, 10, open("a"));
+        Path file = root.resolve("a/history");
+        byte[] whole = Files.readAllBytes(file);
+        for (int length = 0; length < whole.length; length++) {
+            Files.write(file, Arrays.copyOf(whole, length));
+            assertThatThrownBy(() -> open("a")).isInstanceOf(CorruptLogException.class);
+        }
+    }
+}
