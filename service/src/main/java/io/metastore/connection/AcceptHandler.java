@@ -1,5 +1,6 @@
 package io.metastore.connection;
 
+import io.metastore.jdk.Background;
 import io.metastore.tls.member.ClientTurns;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -8,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -128,8 +130,11 @@ final class AcceptHandler extends ChannelInboundHandlerAdapter {
         }
         listener.fireChannelRead(channel);
         clients.begun.add(channel);
-        // Runs after everything that the event loop already has to do.
-        channel.eventLoop().execute(() -> listener.executor().execute(this::started));
+        // A scheduled task runs after the event loop's next reads. With a plain one, it could take
+        // on dozens of connections first.
+        Runnable started = () -> listener.executor().execute(this::started);
+        var unused =
+                channel.eventLoop().schedule(Background.logged(started), 0, TimeUnit.NANOSECONDS);
     }
 
     /** Counts a connection for the client behind a proxy. Returns null if that has too many. */

@@ -293,7 +293,7 @@ public final class ClientPipeline extends ChannelInboundHandlerAdapter {
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         var config = channel.config();
-        config.setRecvByteBufAllocator(new TimedReads(System::nanoTime));
+        config.setRecvByteBufAllocator(new TimedReads(System::nanoTime, this::letOthersRead));
         config.setOption(ChannelOption.WRITE_SPIN_COUNT, WRITES_PER_TASK);
         config.setOption(ChannelOption.SO_KEEPALIVE, true);
         config.setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), PROBE_SECONDS);
@@ -311,6 +311,12 @@ public final class ClientPipeline extends ChannelInboundHandlerAdapter {
     public void handlerRemoved(ChannelHandlerContext context) {
         if (deadline != null && (installed || !channel.isOpen())) {
             deadline.cancel(false);
+        }
+    }
+
+    private void letOthersRead(long readNanos) {
+        if (guard != null) {
+            BusyConnections.current().add(guard.gate(), readNanos, channel.eventLoop());
         }
     }
 

@@ -14,6 +14,8 @@ final class ReadGate extends ChannelOutboundHandlerAdapter {
     enum Reason {
         /** The client has sent too much that belongs to no request. */
         OVERHEAD,
+        /** It waits among the {@link BusyConnections}. */
+        BUSY,
         /** The client has many calls open and does not read their responses. */
         UNREAD_RESPONSES
     }

@@ -2,6 +2,7 @@ package io.metastore.connection;
 
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelConfig;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -14,12 +15,20 @@ final class TimedReads extends AdaptiveRecvByteBufAllocator {
     private static final int PIECES_MAX = 32;
     private static final long TURN_NANOS = 2_000_000;
 
-    private final LongSupplier nanoTime;
+    /** In bytes, because a pause of the process can make any turn long. */
+    private static final int BUSY_BYTES_MIN = PIECE_BYTES_MAX;
 
-    TimedReads(LongSupplier nanoTime) {
+    private final LongSupplier nanoTime;
+    private final LongConsumer busy;
+
+    /**
+     * @param busy is told the nanoseconds of each turn in which the connection has read much
+     */
+    TimedReads(LongSupplier nanoTime, LongConsumer busy) {
         super(PIECE_BYTES_MIN, PIECE_BYTES_MIN, PIECE_BYTES_MAX);
         maxMessagesPerRead(PIECES_MAX);
         this.nanoTime = nanoTime;
+        this.busy = busy;
     }
 
     @Override
@@ -27,11 +36,27 @@ final class TimedReads extends AdaptiveRecvByteBufAllocator {
     public Handle newHandle() {
         return new DelegatingHandle(super.newHandle()) {
             private long startNanos;
+            private long bytes;
 
             @Override
             public void reset(ChannelConfig config) {
                 startNanos = nanoTime.getAsLong();
+                bytes = 0;
                 super.reset(config);
+            }
+
+            @Override
+            public void lastBytesRead(int pieceBytes) {
+                bytes += pieceBytes;
+                super.lastBytesRead(pieceBytes);
+            }
+
+            @Override
+            public void readComplete() {
+                super.readComplete();
+                if (bytes >= BUSY_BYTES_MIN) {
+                    busy.accept(nanoTime.getAsLong() - startNanos);
+                }
             }
 
             @Override

@@ -62,8 +62,9 @@ final class UploadQueue {
         /** Ends its turn, or its wait. May be called more than once. */
         @Override
         public void close() {
-            remove(this);
-            beginNext();
+            if (remove(this)) {
+                beginNext();
+            }
         }
     }
 
@@ -84,11 +85,15 @@ final class UploadQueue {
     Upload add(Client client, Line line, long bytes, Runnable begin) {
         // A client may announce any size.
         var upload = new Upload(client, line, Math.min(bytes, lineBytesMax(client)), begin);
+        boolean first;
         synchronized (this) {
             line.waiting.add(upload);
-            lines.add(line);
+            first = lines.add(line);
         }
-        beginNext();
+        // The search passes all lines, and looks only at the first request of each.
+        if (first) {
+            beginNext();
+        }
         return upload;
     }
 
@@ -131,12 +136,16 @@ final class UploadQueue {
                 && upload.line.runningBytes < lineBytesMax(client);
     }
 
-    private synchronized void remove(Upload upload) {
+    /** Returns whether it had a turn. */
+    private synchronized boolean remove(Upload upload) {
         if (upload.running) {
             setRunning(upload, false);
-        } else if (upload.line.waiting.remove(upload) && upload.line.waiting.isEmpty()) {
+            return true;
+        }
+        if (upload.line.waiting.remove(upload) && upload.line.waiting.isEmpty()) {
             lines.remove(upload.line);
         }
+        return false;
     }
 
     private void setRunning(Upload upload, boolean running) {
