@@ -11,20 +11,29 @@ import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.ReadView;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Evaluates read-only txns. They do not go through the log. */
 public final class TxnReads {
     private TxnReads() {}
 
-    /** Whether both branches consist of ranges only. A nested txn does not count as read-only. */
+    /** Whether both branches consist of nothing but ranges and nested txns that are read-only. */
     public static boolean isReadOnly(TxnRequest txn) {
-        return onlyRanges(txn.getSuccessList()) && onlyRanges(txn.getFailureList());
+        return onlyReads(txn.getSuccessList()) && onlyReads(txn.getFailureList());
+    }
+
+    /** The number of compares and operations, in both branches and at all depths. */
+    public static int size(TxnRequest txn) {
+        return txn.getCompareCount()
+                + Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
+                        .mapToInt(op -> op.hasRequestTxn() ? 1 + size(op.getRequestTxn()) : 1)
+                        .sum();
     }
 
     /**
      * Whether a read-only txn may read the local state: it has at least one range, and all of them
      * are serializable. A txn without operations is linearizable, so that its compares never use
-     * stale data.
+     * stale data. So is one with a nested txn, as in etcd.
      */
     public static boolean isSerializable(TxnRequest txn) {
         return txn.getSuccessCount() + txn.getFailureCount() > 0
@@ -47,8 +56,18 @@ public final class TxnReads {
         TxnResponse.Builder response =
                 TxnResponse.newBuilder().setHeader(header).setSucceeded(succeeded);
         for (RequestOp op : succeeded ? txn.getSuccessList() : txn.getFailureList()) {
-            checkRevision(view, op.getRequestRange());
-            response.addResponses(operation(view, ranges.apply(op.getRequestRange())));
+            if (op.hasRequestTxn()) {
+                response.addResponsesBuilder()
+                        .setResponseTxn(
+                                read(
+                                        view,
+                                        op.getRequestTxn(),
+                                        ResponseHeader.getDefaultInstance(),
+                                        ranges));
+            } else {
+                checkRevision(view, op.getRequestRange());
+                response.addResponses(operation(view, ranges.apply(op.getRequestRange())));
+            }
         }
         return response.build();
     }
@@ -75,9 +94,9 @@ public final class TxnReads {
         return ResponseHeader.newBuilder().setRevision(revision).build();
     }
 
-    private static boolean onlyRanges(List<RequestOp> ops) {
+    private static boolean onlyReads(List<RequestOp> ops) {
         for (RequestOp op : ops) {
-            if (!op.hasRequestRange()) {
+            if (op.hasRequestTxn() ? !isReadOnly(op.getRequestTxn()) : !op.hasRequestRange()) {
                 return false;
             }
         }

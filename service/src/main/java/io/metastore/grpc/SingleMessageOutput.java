@@ -36,17 +36,17 @@ final class SingleMessageOutput<T extends Message> implements ListingCall.Output
             LimitWarning.RESPONSE_SIZE.reached();
             throw EtcdError.ANSWER_TOO_LARGE.exception();
         }
-        send(head);
+        send(observer, head);
     }
 
     @Override
     public void add(ListingTail.Piece piece) {
-        send(Objects.requireNonNull(parts).keys(piece));
+        send(observer, Objects.requireNonNull(parts).keys(piece));
     }
 
     // gRPC's API has no parts of messages. It passes any object on, and our calls expect these.
     @SuppressWarnings("unchecked")
-    private void send(ResponsePart part) {
-        ((StreamObserver<Object>) (StreamObserver<?>) observer).onNext(part);
+    static void send(StreamObserver<?> observer, ResponsePart part) {
+        ((StreamObserver<Object>) observer).onNext(part);
     }
 }

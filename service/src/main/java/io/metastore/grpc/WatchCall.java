@@ -6,11 +6,14 @@ import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.WatchRequest;
 import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.grpc.Calls.CallClient;
+import io.metastore.message.ResponsePart;
+import io.metastore.message.ResponseParts;
 import io.metastore.message.VertxInternals;
 import io.metastore.node.access.WatchAccess;
 import io.metastore.watch.WatchHub;
 import io.metastore.watch.WatchSink;
 import io.metastore.watch.WatchStream;
+import java.util.List;
 
 /** A Watch call: receives the client's requests and sends the events of its stream. Event loop. */
 final class WatchCall implements StreamObserver<WatchRequest>, WatchSink {
@@ -85,6 +88,20 @@ final class WatchCall implements StreamObserver<WatchRequest>, WatchSink {
     public void send(WatchResponse response) {
         if (!ended) {
             observer.onNext(response);
+        }
+    }
+
+    @Override
+    public void sendHead(WatchResponse head, long eventBytes) {
+        if (!ended) {
+            SingleMessageOutput.send(observer, new ResponseParts().head(head, List.of(eventBytes)));
+        }
+    }
+
+    @Override
+    public void sendPart(WatchResponse events, boolean last) {
+        if (!ended) {
+            SingleMessageOutput.send(observer, new ResponsePart.Events(events, last));
         }
     }
 

@@ -66,7 +66,7 @@ public enum LimitWarning {
             "a watcher was refused because the long keys of watchers take too much memory; watch shorter keys or prefixes, or give the member more memory"),
     PREVIOUS_VALUES(
             "message-memory-bytes",
-            "a watcher was canceled because the previous values of one revision exceed a third of the limit, or 1 GiB; delete fewer keys at once, watch without previous values, or raise the limit"),
+            "a watcher was canceled because the previous values of one revision exceed 2 GiB, or one event a third of the limit; allow fragments, watch without previous values, or raise the limit"),
     EVENT_STREAMS(
             "max-event-streams",
             "an event stream was refused because too many are open; raise the limit"),

@@ -7,8 +7,10 @@ import io.metastore.api.etcdserverpb.TxnResponse;
 import io.metastore.node.kv.ListingTail;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Cuts the encoding of one response into {@link ResponsePart}s. Together they have the same bytes
@@ -18,27 +20,34 @@ import java.util.Queue;
  * header, first keys | gap | more, count
  * </pre>
  *
- * A txn has such a gap in each range, and the lengths of the fields around it include the gap. Used
- * by one thread.
+ * A txn has such a gap in each range, and the lengths of the fields around it include the gap. A
+ * watch response ends with the gap for its events. Used by one thread.
  */
 public final class ResponseParts {
     /** What is left of the head: the bytes before the first gap, and those behind each. */
     private final Queue<Encoded> segments = new ArrayDeque<>();
 
-    private final List<Encoded> openSegment = new ArrayList<>();
+    /** Consecutive bytes of the response; without content, a gap. */
+    private record Run(long bytes, @Nullable Encoded content) {
+        Run(Encoded content) {
+            this(content.size(), content);
+        }
+    }
 
     /** The first part; see {@link ResponsePart.Head} for the arguments. */
     public ResponsePart.Head head(Message message, List<Long> gapBytes) {
-        if (message instanceof TxnResponse txn) {
-            addTxn(txn, gapBytes);
-        } else {
-            addRange((RangeResponse) message, gapBytes.get(0));
+        List<Run> runs = runs(message, gapBytes.iterator());
+        List<Encoded> segment = new ArrayList<>();
+        for (Run run : runs) {
+            if (run.content() != null) {
+                segment.add(run.content());
+            } else if (run.bytes() > 0) {
+                segments.add(Encoded.join(segment));
+                segment.clear();
+            }
         }
-        endSegment();
-        long bytes =
-                segments.stream().mapToLong(Encoded::size).sum()
-                        + gapBytes.stream().mapToLong(Long::longValue).sum();
-        return new ResponsePart.Head(message, gapBytes, bytes, segments.remove());
+        segments.add(Encoded.join(segment));
+        return new ResponsePart.Head(message, gapBytes, bytes(runs), segments.remove());
     }
 
     /** The part for the next keys. */
@@ -48,30 +57,43 @@ public final class ResponseParts {
                 piece, piece.endsRange() ? Encoded.join(List.of(keys, segments.remove())) : keys);
     }
 
-    private void addTxn(TxnResponse txn, List<Long> gapBytes) {
-        openSegment.add(Encoded.of(txn.toBuilder().clearResponses().build()));
-        for (int i = 0; i < txn.getResponsesCount(); i++) {
-            RangeResponse range = txn.getResponses(i).getResponseRange();
-            long rangeBytes = range.getSerializedSize() + gapBytes.get(i);
-            Encoded start = Encoded.fieldStart(ResponseOp.RESPONSE_RANGE_FIELD_NUMBER, rangeBytes);
-            openSegment.add(
-                    Encoded.fieldStart(
-                            TxnResponse.RESPONSES_FIELD_NUMBER, start.size() + rangeBytes));
-            openSegment.add(start);
-            addRange(range, gapBytes.get(i));
+    private static List<Run> runs(Message message, Iterator<Long> gapBytes) {
+        if (message instanceof TxnResponse txn) {
+            return ofTxn(txn, gapBytes);
         }
+        var gap = new Run(gapBytes.next(), null);
+        if (message instanceof RangeResponse range) {
+            return List.of(
+                    new Run(Encoded.of(range.toBuilder().clearMore().clearCount().build())),
+                    gap,
+                    new Run(Encoded.of(range.toBuilder().clearHeader().clearKvs().build())));
+        }
+        return List.of(new Run(Encoded.of(message)), gap);
     }
 
-    private void addRange(RangeResponse range, long gapBytes) {
-        openSegment.add(Encoded.of(range.toBuilder().clearMore().clearCount().build()));
-        if (gapBytes > 0) {
-            endSegment();
+    private static List<Run> ofTxn(TxnResponse txn, Iterator<Long> gapBytes) {
+        List<Run> all = new ArrayList<>();
+        all.add(new Run(Encoded.of(txn.toBuilder().clearResponses().build())));
+        for (ResponseOp operation : txn.getResponsesList()) {
+            List<Run> inner =
+                    runs(
+                            operation.hasResponseTxn()
+                                    ? operation.getResponseTxn()
+                                    : operation.getResponseRange(),
+                            gapBytes);
+            long bytes = bytes(inner);
+            Encoded start = Encoded.fieldStart(operation.getResponseCase().getNumber(), bytes);
+            all.add(
+                    new Run(
+                            Encoded.fieldStart(
+                                    TxnResponse.RESPONSES_FIELD_NUMBER, start.size() + bytes)));
+            all.add(new Run(start));
+            all.addAll(inner);
         }
-        openSegment.add(Encoded.of(range.toBuilder().clearHeader().clearKvs().build()));
+        return all;
     }
 
-    private void endSegment() {
-        segments.add(Encoded.join(openSegment));
-        openSegment.clear();
+    private static long bytes(List<Run> runs) {
+        return runs.stream().mapToLong(Run::bytes).sum();
     }
 }

@@ -2,6 +2,7 @@ package io.metastore.mvcc;
 
 import io.metastore.api.mvccpb.Event;
 import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.mvcc.row.ChangeKind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,16 @@ public record Change(
     /** A change whose previous version was read if there is one. */
     public Change(Event.EventType type, KeyValue kv, @Nullable KeyValue prevKv) {
         this(type, kv, prevKv, false);
+    }
+
+    /** The change in a row of HISTORY, without its previous version. */
+    static Change stored(long revision, ChangeKind kind, KeyValue row) {
+        return kind == ChangeKind.PUT
+                ? new Change(Event.EventType.PUT, row, null)
+                : new Change(
+                        Event.EventType.DELETE,
+                        row.toBuilder().setModRevision(revision).build(),
+                        null);
     }
 
     /** The main revision of this change. */

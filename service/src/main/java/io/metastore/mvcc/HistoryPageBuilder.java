@@ -1,8 +1,6 @@
 package io.metastore.mvcc;
 
 import com.google.common.base.Suppliers;
-import io.metastore.api.EtcdError;
-import io.metastore.api.mvccpb.Event.EventType;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.engine.View;
 import io.metastore.mvcc.row.ChangeKind;
@@ -19,14 +17,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>One revision may delete all keys. If its previous versions alone are more than a page, it must
  * be the first revision of its page, and takes memory for them. So a reader that fails for lack of
- * memory has got everything before this revision.
+ * memory has got everything before this revision, and can go on with {@link RevisionEvents}.
  *
  * <p>Other threads may read the previous versions of the newest changes at once. The page does not
  * depend on whether they do.
  */
 final class HistoryPageBuilder {
-    /** A message has at most 2 GiB, also as JSON. */
-    private static final long PREVIOUS_BYTES_MAX = 1 << 30;
 
     private static final int AHEAD_MAX = 64;
 
@@ -88,9 +84,8 @@ final class HistoryPageBuilder {
             passedBytes += ROW_BYTES + stored.getValue().size();
             return true;
         }
-        boolean put = kind == ChangeKind.PUT;
-        KeyValue version = put ? stored : stored.toBuilder().setModRevision(revision).build();
-        Change change = new Change(put ? EventType.PUT : EventType.DELETE, version, null);
+        Change change = Change.stored(revision, kind, stored);
+        KeyValue version = change.kv();
         boolean wanted = request.prevKv() && previousVersions.wanted().test(change);
         Supplier<@Nullable KeyValue> previous =
                 wanted ? Suppliers.memoize(() -> previous(version, revision)) : () -> null;
@@ -151,11 +146,10 @@ final class HistoryPageBuilder {
         if (main > request.fromRevision()) {
             return false;
         }
-        if (previousBytes > PREVIOUS_BYTES_MAX) {
-            throw EtcdError.ANSWER_TOO_LARGE.exception();
-        }
-        previousVersions.room().take(previousBytes - takenBytes);
-        takenBytes = previousBytes;
+        // Small versions consist mostly of their objects, and each change has two.
+        long memoryBytes = previousBytes + 2L * AnswerRoom.VERSION_BYTES * changes.size();
+        previousVersions.room().take(memoryBytes - takenBytes);
+        takenBytes = memoryBytes;
         return true;
     }
 

@@ -43,8 +43,8 @@ public final class HistoryReader {
     /**
      * Like {@link #read(HistoryRequest)}, with only some previous versions and within a limit.
      *
-     * @throws EtcdException also what the room throws, or ANSWER_TOO_LARGE, if the previous
-     *     versions of the first revision do not fit
+     * @throws EtcdException also what the room throws if the previous versions of the first
+     *     revision do not fit
      */
     public HistoryPage read(HistoryRequest request, PreviousVersions previous) {
         try (ReadTxn txn = store.read()) {

@@ -224,7 +224,9 @@ public final class Tenant {
         var random = new SplittableRandom(environment.randomLongs().getAsLong());
         var replays = new WatchPages(messages(), environment.executors().replays());
         var memory = node.watchMemory.part(scope.shares, () -> Long.MAX_VALUE);
-        var history = stores.history(node.guard, environment.executors().readAhead());
+        var history =
+                stores.history(
+                        node.guard, environment.executors().readAhead(), environment.timer());
         var quota =
                 new WatchQuota(
                         node.watchers.part(

@@ -1,5 +1,6 @@
 package io.metastore.watch;
 
+import io.metastore.api.EtcdError;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.Change;
 import io.metastore.mvcc.HistoryPage;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,9 @@ record CatchUp(List<Member> members, long hubRevision) {
 
     /** What an event takes in the lists of a watcher. */
     private static final int LISTED_BYTES = 4;
+
+    /** Previous versions that take more are not read at once, but as a {@link LargeRevision}. */
+    private static final long PREVIOUS_BYTES_MAX = 8 << 20;
 
     CatchUp {
         members = List.copyOf(members);
@@ -63,7 +68,7 @@ record CatchUp(List<Member> members, long hubRevision) {
     /** Reads one page. An early one takes memory for its changes. Called by {@link PageReads}. */
     Result read(History history, WatchLimits limits, AnswerRoom room, boolean early) {
         RangeIndex<Member> all = index();
-        var previous = new PreviousVersions(change -> wantsPrevious(all, change), room);
+        var previous = new PreviousVersions(change -> wantsPrevious(all, change), limited(room));
         HistoryPage page = history.read(request(limits), previous);
         if (page.nextRevision() <= fromRevision() || page.nextRevision() > toRevision() + 1) {
             throw new IllegalStateException(
@@ -83,6 +88,16 @@ record CatchUp(List<Member> members, long hubRevision) {
         long bytes = held.stream().mapToLong(one -> one.event(true).getSerializedSize()).sum();
         room.take(bytes + (served.members.size() > 1 ? events * LISTED_BYTES : 0));
         return new Result(served, deliveries(page, index, limits), page.nextRevision());
+    }
+
+    private static AnswerRoom limited(AnswerRoom room) {
+        var taken = new AtomicLong();
+        return bytes -> {
+            if (taken.addAndGet(bytes) > PREVIOUS_BYTES_MAX) {
+                throw EtcdError.ANSWER_TOO_LARGE.exception();
+            }
+            room.take(bytes);
+        };
     }
 
     private RangeIndex<Member> index() {

@@ -1,5 +1,6 @@
 package io.metastore.watch;
 
+import io.metastore.mvcc.HeldState;
 import io.metastore.mvcc.HistoryFinder;
 import io.metastore.mvcc.HistoryPage;
 import io.metastore.mvcc.HistoryRequest;
@@ -22,6 +23,14 @@ public interface History {
      *     previous versions of the first revision do not fit into their room
      */
     HistoryPage read(HistoryRequest request, PreviousVersions previous);
+
+    /**
+     * Opens a state for a revision that {@link #read} has found too large. It does no work, so any
+     * thread may call it.
+     */
+    default HeldState hold() {
+        throw new IllegalStateException("this history has no large revisions");
+    }
 
     /** See {@link HistoryFinder#lookUp}. */
     Optional<HistorySpans> lookUp(HistoryFinder.Lookup lookup);

@@ -24,6 +24,9 @@ final class ReadQueue {
     /** The lane of {@link HistorySearch}. */
     static final int SEARCH_LANE = -1;
 
+    /** The lane of the pieces of {@link LargeRevision}s. */
+    static final int LARGE_LANE = -2;
+
     private final PageReads reads;
     private final NavigableMap<Integer, Queue<Runnable>> lanes = new TreeMap<>();
     private int lastLane;

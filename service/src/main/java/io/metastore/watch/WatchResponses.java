@@ -54,7 +54,8 @@ record WatchResponses(LongFunction<ResponseHeader> headers, int fragmentBytesMax
         return split ? fragments(whole) : List.of(whole);
     }
 
-    private List<WatchResponse> fragments(WatchResponse whole) {
+    /** Splits a response, which may itself be a fragment. */
+    List<WatchResponse> fragments(WatchResponse whole) {
         List<WatchResponse> fragments = new ArrayList<>();
         WatchResponse.Builder empty = whole.toBuilder().clearEvents().setFragment(true);
         int emptyBytes = empty.build().getSerializedSize();
@@ -70,7 +71,7 @@ record WatchResponses(LongFunction<ResponseHeader> headers, int fragmentBytesMax
             fragment.addEvents(event);
             bytes += eventBytes;
         }
-        fragments.add(fragment.setFragment(false).build());
+        fragments.add(fragment.setFragment(whole.getFragment()).build());
         return fragments;
     }
 

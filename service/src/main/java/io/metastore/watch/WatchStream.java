@@ -1,7 +1,6 @@
 package io.metastore.watch;
 
 import io.metastore.api.EtcdError;
-import io.metastore.api.EtcdException;
 import io.metastore.api.WatchCancelReason;
 import io.metastore.api.etcdserverpb.WatchCancelRequest;
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
@@ -10,11 +9,9 @@ import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.row.KeyRange;
 import io.metastore.watch.PageReads.Held;
 import java.util.List;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
-import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * one early, while the first is sent; if that fails, it reads again in due course. A page waits
  * until the outbox is empty, and follows everything that was in the inbox. A progress response
  * follows the deliveries that were taken together with its revision, so it never overtakes an
- * event.
+ * event. A {@link LargeRevision} takes the place of a page, and everything else waits behind it.
  */
 public final class WatchStream {
     /** How often the stream asks the hub before it lets other tasks of the event loop run. */
@@ -38,15 +35,15 @@ public final class WatchStream {
     /** Why a watcher was refused when there are as many as there may be. */
     public static final String TOO_MANY_WATCHERS = "mvcc: too many watchers";
 
-    /** Why a watcher is canceled at a revision whose previous values exceed the memory. */
+    /**
+     * Why a watcher is canceled at a revision whose previous values cannot even be sent in pieces.
+     */
     public static final String PREVIOUS_TOO_LARGE = "mvcc: previous values are too large";
 
     private static final String TOO_LARGE =
             PREVIOUS_TOO_LARGE
-                    + " at revision %d; watch from there without them, watch fewer keys, or raise"
+                    + " at revision %d; watch from there without them, allow fragments, or raise"
                     + " message-memory-bytes";
-
-    private static final Logger LOG = Logger.getLogger(WatchStream.class);
 
     private final WatchHub hub;
     private final WatchLimits limits;
@@ -63,6 +60,11 @@ public final class WatchStream {
 
     /** A page that waits until the client has received everything before it. */
     private @Nullable Held<CatchUp.Result> page;
+
+    /** A read whose first revision is too large for a page. It waits like one. */
+    private @Nullable CatchUp tooLarge;
+
+    private @Nullable LargeRevision large;
 
     /** True until the stream has checked which watchers may continue. Set by any thread. */
     private volatile boolean permissionsChanged;
@@ -152,6 +154,9 @@ public final class WatchStream {
             watchers.all().forEach(Watcher::markRemoved);
             hub.remove(this, watchers.all());
             outbox.clear();
+            if (large != null) {
+                large.close();
+            }
             if (page != null) {
                 page.release().run();
                 page = null;
@@ -267,7 +272,7 @@ public final class WatchStream {
     private void pump() {
         WatchTime time = hub.environment().time();
         long startNanos = time.nanoTime();
-        boolean fromHistory = page != null || outbox.hasPage();
+        boolean fromHistory = page != null || outbox.hasPage() || large != null;
         send();
         time.sent(startNanos, fromHistory);
     }
@@ -277,9 +282,18 @@ public final class WatchStream {
             if (closed) {
                 return;
             }
-            if (!outbox.flush()) {
+            if (large != null ? !large.proceed() : !outbox.flush()) {
                 hub.blocked(inbox);
                 return;
+            }
+            if (large != null) {
+                endLarge(large);
+                continue;
+            }
+            if (tooLarge != null) {
+                large = new LargeRevision(hub, tooLarge, responses, wiring.sink(), this::pumpAfter);
+                tooLarge = null;
+                continue;
             }
             PendingEvents taken = hub.take(inbox, progressDue, !reading);
             if (permissionsChanged) {
@@ -334,8 +348,12 @@ public final class WatchStream {
     private void append(Held<CatchUp.Result> read) {
         read.page().deliveries().forEach(this::append);
         outbox.whenSent(read.release());
-        CatchUp next = hub.advance(inbox, read.page());
         page = null;
+        advance(read.page());
+    }
+
+    private void advance(CatchUp.Result result) {
+        CatchUp next = hub.advance(inbox, result);
         reading = false;
         if (next != null) {
             read(next, true);
@@ -373,28 +391,53 @@ public final class WatchStream {
             pump();
             return;
         }
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        EtcdError error = cause instanceof EtcdException known ? known.error() : null;
+        EtcdError error = WatchFailures.errorOf(failure);
         long compactRevision = hub.environment().history().compactRevision();
         if (error == EtcdError.COMPACTED && compactRevision > catchUp.fromRevision()) {
             hub.compacted(compactRevision);
         } else if (error == EtcdError.ANSWER_TOO_LARGE) {
             onTooLarge(catchUp);
-        } else if (cause instanceof RejectedExecutionException || error == EtcdError.TENANT_GONE) {
-            fail(EtcdError.STOPPED);
         } else if (error != EtcdError.TOO_MANY_REQUESTS) {
-            fail(error == null || error == EtcdError.COMPACTED ? EtcdError.CORRUPT : error);
-            LOG.error("a watcher cannot read the history", cause);
+            fail(WatchFailures.ending(failure));
         }
         pump();
     }
 
-    /** Only a watcher whose own events are too large is canceled. */
+    /**
+     * Watchers that have shared the read try one by one, because the events of some may be small.
+     */
     private void onTooLarge(CatchUp catchUp) {
         if (catchUp.members().size() > 1) {
             read(catchUp.first(), false);
+        } else {
+            reading = true;
+            tooLarge = catchUp;
+        }
+    }
+
+    private void endLarge(LargeRevision ended) {
+        ended.close();
+        large = null;
+        reading = false;
+        CatchUp request = ended.request();
+        Throwable failure = ended.failure();
+        if (failure == null) {
+            advance(new CatchUp.Result(request, List.of(), request.fromRevision() + 1));
             return;
         }
+        EtcdError error = WatchFailures.errorOf(failure);
+        if (error == EtcdError.ANSWER_TOO_LARGE) {
+            cancelTooLarge(request);
+        } else if (error != EtcdError.COMPACTED) {
+            fail(WatchFailures.ending(failure));
+        } else if (ended.hasSent()) {
+            // Nothing can follow half a response. The client resumes, and learns of the compaction
+            // then.
+            fail(EtcdError.STOPPED);
+        }
+    }
+
+    private void cancelTooLarge(CatchUp catchUp) {
         Watcher watcher = catchUp.members().get(0).watcher();
         if (!watcher.removed()) {
             // Its earlier events have left the inbox before the read began.
@@ -412,6 +455,14 @@ public final class WatchStream {
             close();
             wiring.sink().fail(error);
         }
+    }
+
+    private void pumpAfter(Runnable task) {
+        later(
+                () -> {
+                    task.run();
+                    pump();
+                });
     }
 
     private void later(Runnable task) {

@@ -1,5 +1,6 @@
 package io.metastore.app;
 
+import java.security.Key;
 import io.metastore.connection.ConnectionLimits;
 import io.metastore.peer.PeerListener;
 import io.metastore.settings.Setting;
@@ -37,11 +38,14 @@ final class LimitsPage {
 
             ## Large reads and writes
 
-            All data within the quota can be read in one Range, or in one Txn that has only ranges, up to 2 GiB as in etcd. That includes the JSON gateway. RangeStream
+            All data within the quota can be read in one Range, or in one Txn that only reads, up to 2 GiB as in etcd. That includes the JSON gateway and plain HTTP. RangeStream
             has no such limit. The member reads a large response in pieces of about 512 KiB, as fast as its client takes them. Many lists take turns.
 
             - A compaction does not disturb a response that is being sent. But if its client takes nothing for 30 to 60 s, or the [earlier states](#memory) of the
               memory engine take too much, the member stops protecting it. If its revision is then compacted, the call ends with an error.
+            - A watcher gets the previous values of a large revision, such as the deletion of a prefix, in the same way. The other watchers of its stream wait meanwhile.
+              If it does not allow fragments, the member reads the values twice, and the JSON gateway sends the one line in several chunks.
+            - A nested Txn with more compares and operations than three times `max-txn-ops` counts as a write, even if it only reads.
             - A range that is sorted by anything but the key has pieces of a sixteenth of `message-memory-bytes`, and passes over all its keys for each. As in etcd, RangeStream takes no sort order.
             - A request above 64 KiB waits at its client while that client's other large requests take an eighth of `message-memory-bytes`, or
               16 MiB; one connection gets half of that. `metastore_client_waiting_uploads` counts those that wait. Over HTTP/1.1, a request can only wait if it has a `Content-Length`.
@@ -83,7 +87,7 @@ final class LimitsPage {
             Size of a request|max-request-bytes|grpc_server_handled_total|`etcdserver: request is too large`
             Operations in a transaction|max-txn-ops|grpc_server_handled_total|`etcdserver: too many operations in txn request`
             Memory for requests and responses in progress|message-memory-bytes|metastore_message_memory_refusals_total|A response waits for its turn, and gets `etcdserver: too many requests` only if no other has had one for 7 s. A request above 16 KiB gets that error if the memory is full, or if those of its client take half of it; each that waits takes 64 KiB.
-            The response to a write, to a nested Txn, or to a transaction over [plain HTTP](../using/rest.md): a third of this memory|message-memory-bytes|metastore_limit_reached_total|`etcdserver: request is too large`, and nothing is written. Read the keys with a separate request.
+            The response to a write, or to a transaction with an [`Idempotency-Key`](../using/rest.md#repeat-requests): a third of this memory|message-memory-bytes|metastore_limit_reached_total|`etcdserver: request is too large`, and nothing is written. Read the keys with a separate request.
             The keys that a `limit` selects from a range that is not sorted by key, with 160 bytes more for each: about twice this memory. Values count if it is sorted by them|message-memory-bytes|metastore_limit_reached_total|`grpc: trying to send message larger than max`. Without the `limit`, the range succeeds.
             Values that one write keeps with `ignore_value`: a quarter of this memory. In a tenant, as much for the values that it compares, or twice the tenant's size if that is more|message-memory-bytes|grpc_server_handled_total|`this write keeps, compares or deletes more bytes than one write may`
             Keys that one write deletes with RocksDB. Each takes three times its size, and 270 bytes, of this memory|message-memory-bytes|grpc_server_handled_total|`this write keeps, compares or deletes more bytes than one write may`
@@ -99,7 +103,7 @@ final class LimitsPage {
             Watchers, for all clients and tenants together; a tenant always gets its first|max-watchers|metastore_watcher_refusals_total|The watcher is canceled with `mvcc: too many watchers`, and the log names the limit.
             Watchers on one stream|max-watchers-per-stream|metastore_watcher_refusals_total|The watcher is canceled with `mvcc: too many watchers`, and the log names the limit.
             Events on one stream that the client has not read|watch-buffer-bytes|etcd_debugging_mvcc_slow_watcher_total|The stream continues from the history and loses nothing.
-            Previous values of one revision for a watcher: a third of this memory, and at most 1 GiB|message-memory-bytes|metastore_watcher_refusals_total|The watcher gets all earlier events. Then it is canceled with `mvcc: previous values are too large` and the revision, and the log names the remedies.
+            One event with its previous value: about a third of this memory. Without fragments, those of one revision: 2 GiB|message-memory-bytes|metastore_watcher_refusals_total|The watcher gets all earlier events. Then it is canceled with `mvcc: previous values are too large` and the revision, and the log names the remedies.
             Event streams over HTTP|max-event-streams|metastore_http_requests_in_progress|429 with the code `TOO_MANY_REQUESTS`; an `EventSource` is told to [try again](../using/rest.md#events)
             Leases in the tenant `default`, by their number|max-leases|metastore_lease_refusals_total|The grant is rejected with `too many requests`.
             Keys that end with their lease in one revision. Each takes five times its size, and 500 bytes, of this memory|message-memory-bytes|metastore_leases|They are deleted in several revisions. The lease cannot be renewed meanwhile.

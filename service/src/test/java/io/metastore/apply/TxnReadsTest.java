@@ -27,13 +27,13 @@ final class TxnReadsTest {
     private final ApplyFixture fixture = new ApplyFixture();
 
     @Test
-    void only_ranges_of_the_first_level_make_a_txn_read_only() {
+    void only_ranges_at_all_depths_make_a_txn_read_only() {
         assertThat(TxnReads.isReadOnly(TxnRequest.getDefaultInstance())).isTrue();
         assertThat(TxnReads.isReadOnly(success(op(range("a", ""))).build())).isTrue();
         assertThat(TxnReads.isReadOnly(success(op(put("a"))).build())).isFalse();
         assertThat(TxnReads.isReadOnly(success().addFailure(op(put("a"))).build())).isFalse();
-        assertThat(TxnReads.isReadOnly(success(op(success(op(range("a", ""))))).build()))
-                .as("a nested txn goes through the log")
+        assertThat(TxnReads.isReadOnly(success(op(success(op(range("a", ""))))).build())).isTrue();
+        assertThat(TxnReads.isReadOnly(success(op(success().addFailure(op(put("a"))))).build()))
                 .isFalse();
     }
 

@@ -14,6 +14,8 @@ final class FakeSink implements WatchSink {
     private final List<WatchResponse> responses = new ArrayList<>();
     private long credit = Long.MAX_VALUE;
     private @Nullable EtcdError error;
+    private WatchResponse.@Nullable Builder begun;
+    private long missingBytes;
 
     @Override
     public boolean isReady() {
@@ -22,10 +24,34 @@ final class FakeSink implements WatchSink {
 
     @Override
     public void send(WatchResponse response) {
+        assertThat(begun == null).as("sent outside of a response in parts").isTrue();
+        takeCredit();
+        responses.add(response);
+    }
+
+    @Override
+    public void sendHead(WatchResponse head, long eventBytes) {
+        takeCredit();
+        begun = head.toBuilder();
+        missingBytes = eventBytes;
+    }
+
+    @Override
+    public void sendPart(WatchResponse events, boolean last) {
+        takeCredit();
+        begun.mergeFrom(events);
+        missingBytes -= events.getSerializedSize();
+        assertThat(missingBytes == 0).isEqualTo(last);
+        if (last) {
+            responses.add(begun.build());
+            begun = null;
+        }
+    }
+
+    private void takeCredit() {
         assertThat(credit).as("sent while not ready").isPositive();
         assertThat(error).as("sent after the end").isNull();
         credit--;
-        responses.add(response);
     }
 
     @Override

@@ -6,16 +6,21 @@ import static io.metastore.watch.WatchFixture.watch;
 import static io.metastore.watch.WatchFixture.watchRange;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.api.EtcdError;
+import io.metastore.api.etcdserverpb.WatchCancelRequest;
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.api.etcdserverpb.WatchCreateRequest.FilterType;
 import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.api.mvccpb.Event;
 import io.metastore.log.LimitWarning;
+import io.metastore.mvcc.HeldState;
 import io.metastore.mvcc.StoreFixture;
 import io.metastore.node.kv.AmpleMemory;
 import io.metastore.node.kv.MessageMemory;
 import io.metastore.node.kv.WatchPages;
+import io.metastore.node.state.HeldSnapshot;
 import io.metastore.turns.Budget;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
@@ -27,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class LargeRevisionTest {
     private static final int KEYS = 20;
     private static final int VALUE_BYTES = 1_000_000;
-    private static final long ENOUGH_BYTES = 64 << 20;
+    private static final long ENOUGH_BYTES = 8 << 20;
 
     /** Revision 2 puts the keys, 3 puts a small one among them, 4 deletes all, 5 puts another. */
     private static final long DELETION = 4;
@@ -37,6 +42,7 @@ final class LargeRevisionTest {
     private final ManualExecutor threads = new ManualExecutor();
     private final AtomicLong nanos = new AtomicLong();
     private final long warnings = LimitWarning.PREVIOUS_VALUES.times();
+    private final List<HeldSnapshot> held = new ArrayList<>();
     private MessageMemory memory;
     private WatchStream stream;
 
@@ -54,7 +60,7 @@ final class LargeRevisionTest {
         memory = new MessageMemory(memoryBytes, 1, 1, nanos::get);
         var environment =
                 new WatchEnvironment(
-                        new StoredHistory(data.store),
+                        new StoredHistory(data.store, held),
                         WatchFixture::header,
                         new WatchPages(memory, threads),
                         new Random(1),
@@ -126,22 +132,72 @@ final class LargeRevisionTest {
         assertWhole();
     }
 
-    @Test
-    void values_that_a_client_does_not_read_take_memory_until_it_leaves() {
+    /** Stops in the middle of the deletion. */
+    private void stopWithin(boolean fragments) {
         start(ENOUGH_BYTES);
-        sink.setCredit(3);
-
-        create(1, large().setFragment(true));
+        sink.setCredit(5);
+        create(1, large().setFragment(fragments));
         settle();
-        assertThat(memory.usedBytes()).isGreaterThan((long) KEYS * VALUE_BYTES);
-        stream.close();
+    }
 
+    private void readOn() {
+        sink.setCredit(Long.MAX_VALUE);
+        stream.onReady();
+        settle();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_client_that_stops_holds_no_memory_and_is_not_overtaken_by_a_compaction(
+            boolean fragments) {
+        stopWithin(fragments);
+        assertThat(memory.usedBytes()).isZero();
+
+        data.compact(DELETION + 1);
+        readOn();
+
+        assertWhole();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void other_responses_wait_until_the_revision_is_complete(boolean fragments) {
+        stopWithin(fragments);
+
+        stream.cancel(WatchCancelRequest.newBuilder().setWatchId(1).build());
+        create(2, large().setFragment(fragments));
+        readOn();
+
+        assertWhole();
+        assertThat(events(2).equals(events(1))).isTrue();
+        assertThat(sink.responses()).map(WatchResponse::getWatchId).isSorted();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void the_stream_ends_if_the_rest_is_compacted_after_its_state_was_released(boolean fragments) {
+        stopWithin(fragments);
+
+        held.forEach(HeldState::close);
+        data.compact(DELETION);
+        readOn();
+
+        assertThat(sink.error()).isEqualTo(EtcdError.STOPPED);
         assertThat(memory.usedBytes()).isZero();
     }
 
     @Test
-    void only_the_watcher_whose_values_can_never_fit_is_canceled_after_its_earlier_events() {
-        start(ENOUGH_BYTES / 2);
+    void a_client_that_leaves_releases_the_state() {
+        stopWithin(false);
+
+        stream.close();
+
+        assertThat(held).singleElement().matches(HeldSnapshot::isClosed);
+    }
+
+    @Test
+    void only_the_watcher_with_an_event_that_can_never_fit_is_canceled_after_its_earlier_events() {
+        start(2 * VALUE_BYTES);
         sink.setCredit(0);
         create(2, watchRange("large/", "large0"));
         create(1, large());

@@ -1,15 +1,23 @@
 package io.metastore.watch;
 
+import io.metastore.mvcc.HeldState;
 import io.metastore.mvcc.HistoryFinder;
 import io.metastore.mvcc.HistoryPage;
 import io.metastore.mvcc.HistoryRequest;
 import io.metastore.mvcc.HistorySpans;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.mvcc.PreviousVersions;
+import io.metastore.node.state.HeldSnapshot;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** The history of a real store. */
-record StoredHistory(MvccStore store) implements History {
+record StoredHistory(MvccStore store, List<HeldSnapshot> held) implements History {
+    StoredHistory(MvccStore store) {
+        this(store, new ArrayList<>());
+    }
+
     @Override
     public HistoryPage read(HistoryRequest request, PreviousVersions previous) {
         return store.history().read(request, previous);
@@ -28,5 +36,12 @@ record StoredHistory(MvccStore store) implements History {
     @Override
     public long compactRevision() {
         return store.compactRevision();
+    }
+
+    @Override
+    public HeldState hold() {
+        var snapshot = new HeldSnapshot(store);
+        held.add(snapshot);
+        return snapshot;
     }
 }

@@ -13,12 +13,17 @@ import com.google.protobuf.ByteString;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
+import io.grpc.stub.ClientCalls;
 import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.RangeRequest.SortOrder;
 import io.metastore.api.etcdserverpb.RangeRequest.SortTarget;
 import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.api.etcdserverpb.TxnRequest;
+import io.metastore.api.etcdserverpb.WatchCreateRequest;
+import io.metastore.api.etcdserverpb.WatchGrpc;
+import io.metastore.api.etcdserverpb.WatchRequest;
+import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.api.tenant.TenantLimits;
 import io.metastore.tests.client.Await;
@@ -35,13 +40,16 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.function.DoublePredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -81,6 +89,7 @@ final class SmallMemberIT {
         try (Client tenant = member.connect("acme")) {
             fillAtOnce(tenant);
             assertThatBothCallsReadAll(tenant);
+            assertThatWatchersGetAll(tenant, deleteAll(tenant));
         }
         tenants.remove("acme");
         awaitMetric("etcd_mvcc_db_total_size_in_use_in_bytes", bytes -> bytes < 10 << 20);
@@ -92,6 +101,10 @@ final class SmallMemberIT {
         assertThatHttpReadsAll();
         assertThatStoppedClientsHarmNobody(client);
         assertThatTheLogExplainsARefusal(client);
+        assertThatTxnsReadAll(client);
+        long deletion = deleteAll(client);
+        assertThatWatchersGetAll(client, deletion);
+        assertThatHttpWatchersGetAll(deletion);
         putAtOnceOverHttp();
         awaitMetric("metastore_message_memory_bytes", bytes -> bytes == 0);
         assertThat(member.log().sinceMark()).doesNotContain("ERROR", "OutOfMemoryError");
@@ -185,6 +198,96 @@ final class SmallMemberIT {
         assertThat(json(at("/kv?prefix=k&limit=1000&order=descending")).has("continue")).isTrue();
     }
 
+    private void assertThatTxnsReadAll(Client client) throws Exception {
+        var nested = TxnRequest.newBuilder();
+        nested.addSuccessBuilder().getRequestTxnBuilder().addSuccess(op(ALL));
+        assertAll(
+                client.kv()
+                        .txn(nested.build())
+                        .getResponses(0)
+                        .getResponseTxn()
+                        .getResponses(0)
+                        .getResponseRange()
+                        .getKvsList(),
+                false);
+
+        String reads = "[{'op':'get','prefix':'k'},{'op':'get','key':'other'}]";
+        for (JsonNode results :
+                List.of(
+                        json(post("/api/v1/txn", "{'success':" + reads + "}"))
+                                .at("/data/responses"),
+                        json(post("/api/v1/batch", "{'operations':" + reads + "}"))
+                                .at("/data/results"))) {
+            assertValues(results.get(0).findValuesAsText("value"));
+            assertThat(results.at("/1/items/0/key").asText()).isEqualTo("other");
+        }
+    }
+
+    private static long deleteAll(Client client) {
+        return client.kv().deleteRange(Requests.deletePrefix("k")).getHeader().getRevision();
+    }
+
+    /** One stream has a watcher with fragments and one without. */
+    private static void assertThatWatchersGetAll(Client client, long deletion) throws Exception {
+        var call =
+                ClientCalls.blockingBidiStreamingCall(
+                        client.channel(),
+                        WatchGrpc.getWatchMethod(),
+                        CallOptions.DEFAULT.withDeadlineAfter(PATIENCE));
+        for (boolean fragments : List.of(false, true)) {
+            var watcher =
+                    WatchCreateRequest.newBuilder()
+                            .setKey(ALL.getKey())
+                            .setRangeEnd(ALL.getRangeEnd())
+                            .setStartRevision(deletion)
+                            .setPrevKv(true)
+                            .setFragment(fragments);
+            call.write(WatchRequest.newBuilder().setCreateRequest(watcher).build());
+            assertThat(call.read().getCreated()).isTrue();
+            List<KeyValue> previous = new ArrayList<>();
+            WatchResponse response;
+            do {
+                response = call.read();
+                response.getEventsList().forEach(event -> previous.add(event.getPrevKv()));
+            } while (fragments && response.getFragment());
+            assertAll(previous, false);
+        }
+        call.cancel("done", null);
+    }
+
+    private void assertThatHttpWatchersGetAll(long deletion) throws Exception {
+        String create =
+                "{'create_request':{'key':'aw==','range_end':'bA==','prev_kv':true,'start_revision':%d}}"
+                        .formatted(deletion);
+        try (Stream<String> lines = lines(post("/v3/watch", create))) {
+            JsonNode response =
+                    new ObjectMapper().readTree(lines.skip(1).findFirst().orElseThrow());
+            assertValues(
+                    response.at("/result/events").findValuesAsText("value").stream()
+                            .map(
+                                    value ->
+                                            new String(
+                                                    Base64.getDecoder().decode(value),
+                                                    StandardCharsets.UTF_8))
+                            .toList());
+        }
+
+        try (Stream<String> lines =
+                lines(
+                        at("/api/v1/watch?prefix=k&prevKv=true")
+                                .header("Last-Event-ID", Long.toString(deletion - 1)))) {
+            List<String> values = new ArrayList<>();
+            var data = lines.filter(line -> line.startsWith("data: ")).iterator();
+            while (values.size() < KEYS) {
+                values.addAll(
+                        new ObjectMapper()
+                                .readTree(data.next().substring("data: ".length()))
+                                .findValuesAsText("value"));
+            }
+            assertValues(values);
+        }
+    }
+
     /** They ask for 5 GB together, on one connection, which needs more than 100 streams. */
     private void assertThatStoppedClientsHarmNobody(Client client) {
         try (Client stopped = member.connect()) {
@@ -240,6 +343,24 @@ final class SmallMemberIT {
 
     private HttpRequest.Builder at(String path) {
         return HttpRequest.newBuilder(URI.create(member.clientUrl() + path)).timeout(PATIENCE);
+    }
+
+    private static void assertValues(List<String> values) {
+        assertThat(values.equals(IntStream.range(0, KEYS).mapToObj(SmallMemberIT::value).toList()))
+                .as("all values, of which %d have come", values.size())
+                .isTrue();
+    }
+
+    /**
+     * @param body JSON with single quotes
+     */
+    private HttpRequest.Builder post(String path, String body) {
+        return at(path).header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')));
+    }
+
+    private Stream<String> lines(HttpRequest.Builder request) throws Exception {
+        return http.send(request.build(), HttpResponse.BodyHandlers.ofLines()).body();
     }
 
     private JsonNode json(HttpRequest.Builder request) throws Exception {

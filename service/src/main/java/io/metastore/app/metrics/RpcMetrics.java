@@ -162,10 +162,11 @@ public final class RpcMetrics implements ServerInterceptor, Prioritized {
 
         @Override
         public void sendMessage(S message) {
-            if (message instanceof ResponsePart.Head) {
+            if (message instanceof ResponsePart.Head
+                    && getMethodDescriptor().getType().serverSendsOneMessage()) {
                 headNanos = trace.answered(timing.nanoTime().getAsLong() - startNanos);
             }
-            if (!(message instanceof ResponsePart.Keys)) {
+            if (message instanceof ResponsePart.Head || !(message instanceof ResponsePart)) {
                 counted.sent();
             }
             sentBytes.add(

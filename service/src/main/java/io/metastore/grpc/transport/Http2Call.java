@@ -172,7 +172,7 @@ final class Http2Call<Q, A> extends ServerCall<Q, A> implements RequestMessages.
             return;
         }
         waits = true;
-        if (message instanceof ResponsePart.Head) {
+        if (message instanceof ResponsePart.Head && drain == null) {
             listenForRoom();
         }
         if (message instanceof ResponsePart part) {

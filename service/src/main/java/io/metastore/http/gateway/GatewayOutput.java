@@ -10,7 +10,7 @@ interface GatewayOutput {
 
     /** Takes the next part of a single large response, while it {@link #isReady}. */
     default void part(ResponsePart part) {
-        throw new IllegalStateException("only a unary response has parts");
+        throw new IllegalStateException("this output takes no response in parts");
     }
 
     /** Announces a response for {@link #message}. Its memory counts from now on. Any thread. */

@@ -1,16 +1,18 @@
 package io.metastore.http.gateway;
 
+import com.google.common.base.Splitter;
 import com.google.protobuf.Message;
 import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.api.etcdserverpb.TxnResponse;
-import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.api.etcdserverpb.WatchResponse;
+import io.metastore.api.mvccpb.Event;
+import io.metastore.message.GapMarks;
 import io.metastore.message.ResponsePart;
 import io.metastore.node.kv.ListingTail;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -18,40 +20,40 @@ import java.util.stream.Collectors;
  * The head is printed with a mark in each gap, and cut there. Used by one thread at a time.
  */
 final class PartsJson {
-    /**
-     * No key has this version, and keys and values are in base64, so its text occurs nowhere else.
-     */
-    private static final KeyValue MARK = KeyValue.newBuilder().setVersion(-1).build();
-
-    private static final Pattern MARK_TEXT =
-            Pattern.compile(MessageJson.print(MARK), Pattern.LITERAL);
+    private static final Event EVENT_MARK = Event.newBuilder().setKv(GapMarks.MARK).build();
 
     /** What is left of the head: the text before the first gap, and that behind each. */
     private final Queue<String> segments = new ArrayDeque<>();
 
     Buffer print(ResponsePart part) {
         if (part instanceof ResponsePart.Head head) {
-            segments.addAll(List.of(MARK_TEXT.split(MessageJson.print(marked(head)), -1)));
+            Message mark = head.message() instanceof WatchResponse ? EVENT_MARK : GapMarks.MARK;
+            // Keys and values are in base64, so the text of the mark occurs nowhere else.
+            segments.addAll(
+                    Splitter.on(MessageJson.print(mark))
+                            .splitToList(MessageJson.print(marked(head))));
             return Buffer.buffer(segments.remove());
         }
+        if (part instanceof ResponsePart.Events events) {
+            return print(events.events().getEventsList(), events.last());
+        }
         ListingTail.Piece piece = ((ResponsePart.Keys) part).piece();
-        String end = piece.endsRange() ? segments.remove() : ",";
+        return print(piece.keys().getKvsList(), piece.endsRange());
+    }
+
+    private Buffer print(List<? extends Message> items, boolean endsGap) {
+        String end = endsGap ? segments.remove() : ",";
         return Buffer.buffer(
-                piece.keys().getKvsList().stream()
-                        .map(MessageJson::print)
-                        .collect(Collectors.joining(",", "", end)));
+                items.stream().map(MessageJson::print).collect(Collectors.joining(",", "", end)));
     }
 
     private static Message marked(ResponsePart.Head head) {
         if (head.message() instanceof RangeResponse range) {
-            return range.toBuilder().addKvs(MARK).build();
+            return range.toBuilder().addKvs(GapMarks.MARK).build();
         }
-        TxnResponse.Builder txn = ((TxnResponse) head.message()).toBuilder();
-        for (int i = 0; i < txn.getResponsesCount(); i++) {
-            if (head.gapBytes().get(i) > 0) {
-                txn.getResponsesBuilder(i).getResponseRangeBuilder().addKvs(MARK);
-            }
+        if (head.message() instanceof WatchResponse watch) {
+            return watch.toBuilder().addEvents(EVENT_MARK).build();
         }
-        return txn.build();
+        return GapMarks.marked((TxnResponse) head.message(), head.gapBytes());
     }
 }

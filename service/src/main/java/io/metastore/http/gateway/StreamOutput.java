@@ -3,6 +3,8 @@ package io.metastore.http.gateway;
 import com.google.protobuf.Message;
 import io.grpc.Status;
 import io.metastore.message.MessageWork;
+import io.metastore.message.ResponsePart;
+import io.metastore.message.VertxInternals;
 import io.metastore.node.kv.MessageMemory.Reservation;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
@@ -11,7 +13,10 @@ import io.vertx.core.http.HttpServerResponse;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the responses of a streaming call as lines of JSON: {@code {"result":…}}, and after a
@@ -33,6 +38,9 @@ final class StreamOutput implements GatewayOutput {
 
     private Runnable onReady = () -> {};
     private boolean converting;
+
+    /** Of the response in parts that has begun; null between two responses. */
+    private @Nullable PartsJson parts;
 
     /**
      * @param held holds large responses until they have been handed over
@@ -71,18 +79,33 @@ final class StreamOutput implements GatewayOutput {
         if (converting) {
             waiting.add(() -> message(message));
         } else if (UnaryOutput.isLarge(message)) {
-            convert(message);
+            convert(message.getSerializedSize(), () -> line(MessageJson.printPieces(message)));
         } else {
             begin(Status.OK);
             response.write(BEGINNING + MessageJson.print(message) + END);
         }
     }
 
-    private void convert(Message message) {
+    @Override
+    public void part(ResponsePart part) {
+        boolean first = parts == null;
+        boolean last = part instanceof ResponsePart.Events events && events.last();
+        PartsJson json = Objects.requireNonNullElseGet(parts, PartsJson::new);
+        parts = last ? null : json;
+        int bytes = part.encoded().size();
+        count(bytes);
+        convert(
+                bytes,
+                () ->
+                        Buffer.buffer(first ? BEGINNING : "")
+                                .appendBuffer(json.print(part))
+                                .appendString(last ? END : ""));
+    }
+
+    private void convert(int bytes, Callable<Buffer> text) {
         converting = true;
-        int bytes = message.getSerializedSize();
         // The message is counted already.
-        work.call(request, 0, () -> line(MessageJson.printPieces(message)))
+        work.call(request, 0, text)
                 .onSuccess(line -> converted(line, bytes))
                 .onFailure(
                         failure -> {
@@ -120,6 +143,9 @@ final class StreamOutput implements GatewayOutput {
     public void end(Status status) {
         if (converting) {
             waiting.add(() -> end(status));
+        } else if (parts != null) {
+            // No line of an error can follow half a line.
+            VertxInternals.cutOff(request);
         } else if (status.isOk()) {
             response.end();
         } else {

@@ -22,6 +22,7 @@ import io.metastore.node.runtime.CorruptionGuard;
 import io.metastore.node.runtime.Failures;
 import io.metastore.node.runtime.NodeStats;
 import io.metastore.node.runtime.TaskScheduler;
+import io.metastore.node.state.HeldSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -201,7 +202,11 @@ public final class KvReader {
 
     private long pieceBytes(TxnRequest txn) {
         return Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
-                .mapToLong(operation -> pieceBytes(operation.getRequestRange()))
+                .mapToLong(
+                        operation ->
+                                operation.hasRequestTxn()
+                                        ? pieceBytes(operation.getRequestTxn())
+                                        : pieceBytes(operation.getRequestRange()))
                 .max()
                 .orElse(pieceBytes());
     }

@@ -110,7 +110,7 @@ public final class KvService {
 
     private CompletionStage<Listing<TxnResponse>> txn(
             TxnRequest request, Extent extent, Caller caller) {
-        if (!TxnReads.isReadOnly(request)) {
+        if (!isRead(request)) {
             return write(request, () -> writer.txn(request, caller), caller)
                     .thenApply(Listing::whole);
         }
@@ -119,6 +119,14 @@ public final class KvService {
         return checked(() -> TxnChecks.txn(request, limits().txnOpsMax()))
                 .thenCompose(valid -> upToDate(request, TxnReads.isSerializable(request), caller))
                 .thenCompose(point -> caller.reading(request, check -> check.txn(request), read));
+    }
+
+    /**
+     * Nesting allows far more operations than the three lists of one txn. So many would keep a
+     * worker for long, so they go through the log, where the limits of writes bound them.
+     */
+    private boolean isRead(TxnRequest request) {
+        return TxnReads.isReadOnly(request) && TxnReads.size(request) <= 3L * limits().txnOpsMax();
     }
 
     /** Carries out a txn that its client may have sent before. */

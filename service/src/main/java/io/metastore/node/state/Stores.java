@@ -15,6 +15,7 @@ import io.metastore.member.MemberStore;
 import io.metastore.metrics.Meters;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.node.runtime.CorruptionGuard;
+import io.metastore.node.runtime.TaskScheduler;
 import io.metastore.raft.EntryId;
 import io.metastore.standby.StandbyStore;
 import io.metastore.tenant.TenantStore;
@@ -79,8 +80,8 @@ public record Stores(StateStorage storage, Engine engine, StateStores state) {
     }
 
     /** The history of keys, for watchers. */
-    public History history(CorruptionGuard guard, Executor readers) {
-        return new StoreHistory(keys(), guard, new ReadAhead(engine, readers));
+    public History history(CorruptionGuard guard, Executor readers, TaskScheduler timer) {
+        return new StoreHistory(keys(), guard, new ReadAhead(engine, readers), timer);
     }
 
     public void measure(Meters meters) {

@@ -5,6 +5,7 @@ import io.metastore.rest.json.JsonContent;
 import io.metastore.rest.json.JsonText;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerResponse;
 import java.io.IOException;
 import java.util.Map;
 
@@ -34,7 +35,7 @@ public record JsonReply(
 
     @Override
     public void send(Exchange exchange) {
-        exchange.work(sizeBytes, () -> JsonText.of(json -> write(json, exchange)))
+        exchange.work(sizeBytes, () -> text(exchange))
                 .whenComplete(
                         (text, failure) -> {
                             if (failure == null) {
@@ -47,12 +48,22 @@ public record JsonReply(
 
     private void send(Exchange exchange, Buffer text) {
         if (exchange.isOpen()) {
-            var response = exchange.begin(status, revision);
-            headers.forEach(response::putHeader);
-            response.putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
-                    .putHeader(HttpHeaders.CACHE_CONTROL, "no-cache");
+            begin(exchange);
             exchange.end(text);
         }
+    }
+
+    /** The document, for a caller that sends it itself. Any thread. */
+    public Buffer text(Exchange exchange) {
+        return JsonText.of(json -> write(json, exchange));
+    }
+
+    /** Sets the status and the headers. */
+    public HttpServerResponse begin(Exchange exchange) {
+        var response = exchange.begin(status, revision);
+        headers.forEach(response::putHeader);
+        return response.putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
+                .putHeader(HttpHeaders.CACHE_CONTROL, "no-cache");
     }
 
     private void write(JsonGenerator json, Exchange exchange) throws IOException {

@@ -5,4 +5,7 @@ package io.metastore.rest.exchange;
 public interface Reply {
     /** Sends the answer, or begins to. Event loop. */
     void send(Exchange exchange);
+
+    /** Called instead of {@link #send} if the client has left. */
+    default void discard() {}
 }

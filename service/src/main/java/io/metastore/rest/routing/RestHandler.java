@@ -172,6 +172,8 @@ public final class RestHandler implements Handler<RoutingContext> {
                 Failed.of(exchange, failure).send(exchange);
             } else if (reply != null && exchange.isOpen()) {
                 reply.send(exchange);
+            } else if (reply != null) {
+                reply.discard();
             }
         } catch (RuntimeException e) {
             Failed.of(exchange, e).send(exchange);

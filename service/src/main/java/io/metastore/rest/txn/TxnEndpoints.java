@@ -5,6 +5,7 @@ import io.metastore.api.etcdserverpb.TxnResponse;
 import io.metastore.input.JsonInput;
 import io.metastore.input.TxnInput;
 import io.metastore.node.kv.KvService;
+import io.metastore.node.kv.ListingTail;
 import io.metastore.node.kv.RepeatableWrites;
 import io.metastore.node.kv.RepeatableWrites.Answer;
 import io.metastore.rest.exchange.Call;
@@ -14,6 +15,7 @@ import io.metastore.rest.exchange.Reply;
 import io.metastore.rest.json.EntryJson;
 import io.metastore.rest.json.JsonContent;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Batches and txns. Event loop. */
@@ -33,18 +35,36 @@ public final class TxnEndpoints {
                 .thenApply(Batch::read)
                 .thenCompose(
                         batch ->
-                                writes.txn(batch.txn(), call)
-                                        .thenApply(answer -> reply(batch, answer, entries)));
+                                run(batch, call)
+                                        .thenApply(result -> reply(batch, result, entries)));
     }
 
-    private static Reply reply(Batch batch, Answer answer, EntryJson entries) {
+    private CompletionStage<Writes.Result> run(Batch batch, Call call) {
+        return writes.listingTxn(batch.txn(), call)
+                .thenCompose(
+                        result -> {
+                            ListingTail tail = result.tail();
+                            if (tail == null || result.answer().response().getSucceeded()) {
+                                return CompletableFuture.completedFuture(result);
+                            }
+                            // A refusal needs the keys of all conditions. The batch only reads, so
+                            // it can run again.
+                            tail.close();
+                            return writes.txn(batch.txn(), call)
+                                    .thenApply(whole -> new Writes.Result(whole, null));
+                        });
+    }
+
+    private static Reply reply(Batch batch, Writes.Result result, EntryJson entries) {
+        Answer answer = result.answer();
         TxnResponse response = answer.response();
         if (!response.getSucceeded()) {
             return new Failed(
                     answer.repeated() ? Batch.REFUSED_BEFORE : batch.refusal(response, entries));
         }
         return document(
-                answer,
+                result,
+                entries,
                 JsonContent.object(
                         json ->
                                 new TxnJson(entries)
@@ -56,14 +76,13 @@ public final class TxnEndpoints {
         EntryJson entries = new EntryJson(call.parameters().encoding(), true);
         return call.json()
                 .thenApply(TxnEndpoints::txn)
-                .thenCompose(txn -> writes.txn(txn, call))
-                .thenApply(
-                        answer ->
-                                document(
-                                        answer,
-                                        json ->
-                                                new TxnJson(entries)
-                                                        .write(json, answer.response())));
+                .thenCompose(txn -> writes.listingTxn(txn, call))
+                .thenApply(result -> reply(result, entries));
+    }
+
+    private static Reply reply(Writes.Result result, EntryJson entries) {
+        TxnResponse response = result.answer().response();
+        return document(result, entries, json -> new TxnJson(entries).write(json, response));
     }
 
     private static TxnRequest txn(JsonInput input) {
@@ -72,13 +91,17 @@ public final class TxnEndpoints {
         return txn;
     }
 
-    private static Reply document(Answer answer, JsonContent content) {
-        return new JsonReply(
-                OK,
-                answer.response().getHeader().getRevision(),
-                answer.response().getSerializedSize(),
-                content,
-                headers(answer));
+    private static Reply document(Writes.Result result, EntryJson entries, JsonContent content) {
+        Answer answer = result.answer();
+        var head =
+                new JsonReply(
+                        OK,
+                        answer.response().getHeader().getRevision(),
+                        answer.response().getSerializedSize(),
+                        content,
+                        headers(answer));
+        ListingTail tail = result.tail();
+        return tail == null ? head : new ListingReply(head, tail, entries);
     }
 
     private static Map<String, String> headers(Answer answer) {

@@ -7,12 +7,16 @@ import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.api.etcdserverpb.ResponseOp;
 import io.metastore.api.etcdserverpb.TxnResponse;
 import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.message.GapMarks;
 import io.metastore.rest.json.EntryJson;
 import java.io.IOException;
 import java.util.List;
 
 /** Writes the responses of a txn. */
 record TxnJson(EntryJson entries) {
+    /** Stands for {@link GapMarks#MARK}. JSON escapes this character everywhere else. */
+    static final String GAP = "\0";
+
     /** Writes whether the compares were true, and the response to each operation. */
     void write(JsonGenerator json, TxnResponse response) throws IOException {
         json.writeStartObject();
@@ -70,7 +74,11 @@ record TxnJson(EntryJson entries) {
     private void entries(JsonGenerator json, String name, List<KeyValue> list) throws IOException {
         json.writeArrayFieldStart(name);
         for (KeyValue entry : list) {
-            entries.write(json, entry);
+            if (entry.equals(GapMarks.MARK)) {
+                json.writeRawValue(GAP);
+            } else {
+                entries.write(json, entry);
+            }
         }
         json.writeEndArray();
     }

@@ -1,7 +1,11 @@
 package io.metastore.rest.txn;
 
 import io.metastore.api.etcdserverpb.TxnRequest;
+import io.metastore.api.etcdserverpb.TxnResponse;
+import io.metastore.message.GapMarks;
 import io.metastore.node.kv.KvService;
+import io.metastore.node.kv.Listing;
+import io.metastore.node.kv.ListingTail;
 import io.metastore.node.kv.RepeatableWrites;
 import io.metastore.node.kv.RepeatableWrites.Answer;
 import io.metastore.node.kv.RequestId;
@@ -11,11 +15,36 @@ import io.metastore.rest.exchange.Call;
 import io.metastore.rest.problem.ProblemCode;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** Carries out txns. Those with an Idempotency-Key can be sent again and happen once. */
 record Writes(KvService kv, RepeatableWrites repeatable) {
     /** Keys of this interface never meet the request ids of others. */
     private static final String CLIENT = "http";
+
+    /**
+     * What a txn has returned.
+     *
+     * @param tail the keys that belong at the {@link GapMarks} of the answer; null if it has all.
+     *     The receiver must close it
+     */
+    record Result(Answer answer, @Nullable ListingTail tail) {}
+
+    /**
+     * Like {@link #txn}, but one that only reads and has no Idempotency-Key may return any amount.
+     */
+    CompletionStage<Result> listingTxn(TxnRequest txn, Call call) {
+        return call.idempotencyKey() == null
+                ? kv.listingTxn(txn, call.caller()).thenApply(Writes::marked)
+                : txn(txn, call).thenApply(answer -> new Result(answer, null));
+    }
+
+    private static Result marked(Listing<TxnResponse> listing) {
+        ListingTail tail = listing.tail();
+        TxnResponse head =
+                tail == null ? listing.head() : GapMarks.marked(listing.head(), tail.gapBytes());
+        return new Result(Answer.of(head), tail);
+    }
 
     CompletionStage<Answer> txn(TxnRequest txn, Call call) {
         String key = call.idempotencyKey();

@@ -39,6 +39,14 @@ final class ResponseInPartsTest {
             whole.addResponsesBuilder().setResponseRange(range(keys));
             head.addResponsesBuilder()
                     .setResponseRange(cut(range(keys), Math.min(keys, keysInHead)));
+            whole.addResponsesBuilder()
+                    .getResponseTxnBuilder()
+                    .addResponsesBuilder()
+                    .setResponseRange(range(keys));
+            head.addResponsesBuilder()
+                    .getResponseTxnBuilder()
+                    .addResponsesBuilder()
+                    .setResponseRange(cut(range(keys), Math.min(keys, keysInHead)));
         }
 
         assertSame(whole.build(), head.build());

@@ -1,5 +1,6 @@
-package io.metastore.node.kv;
+package io.metastore.node.state;
 
+import io.metastore.mvcc.HeldState;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.mvcc.ReadTxn;
 import io.metastore.node.runtime.TaskScheduler;
@@ -17,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * <p>One thread at a time reads, and any may close it. The engine is never called under the lock,
  * because it calls {@link #release} under its own.
  */
-final class HeldSnapshot implements AutoCloseable {
-    static final long IDLE_MILLIS = 30_000;
+public final class HeldSnapshot implements HeldState {
+    public static final long IDLE_MILLIS = 30_000;
 
     private final MvccStore store;
 
@@ -29,11 +30,12 @@ final class HeldSnapshot implements AutoCloseable {
     private boolean closed;
     private volatile boolean wasRead;
 
-    HeldSnapshot(MvccStore store) {
+    public HeldSnapshot(MvccStore store) {
         this.store = store;
     }
 
-    <T> T read(Function<ReadTxn, T> reader) {
+    @Override
+    public <T> T read(Function<ReadTxn, T> reader) {
         wasRead = true;
         ReadTxn held = unpark(false);
         ReadTxn txn = held != null ? held : store.readSlowly(this::release);
@@ -47,7 +49,7 @@ final class HeldSnapshot implements AutoCloseable {
     }
 
     /** Looks for reads until it is closed. */
-    void releaseWhenIdle(TaskScheduler timer) {
+    public void releaseWhenIdle(TaskScheduler timer) {
         wasRead = false;
         timer.after(
                 IDLE_MILLIS,
@@ -61,7 +63,7 @@ final class HeldSnapshot implements AutoCloseable {
                 });
     }
 
-    synchronized boolean isClosed() {
+    public synchronized boolean isClosed() {
         return closed;
     }
 
