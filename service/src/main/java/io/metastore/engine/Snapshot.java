@@ -1,5 +1,7 @@
 package io.metastore.engine;
 
+import org.jspecify.annotations.Nullable;
+
 /** A stable view of the state after one commit. It never changes. Any thread may use it. */
 public interface Snapshot extends View, AutoCloseable {
     /** The applied index of the state. */
@@ -15,4 +17,14 @@ public interface Snapshot extends View, AutoCloseable {
 
     @Override
     void close();
+
+    /** Like {@link #getMetadata}, in the twin of LATEST. */
+    default byte @Nullable [] getTwinMetadata(byte[] key) {
+        return get(Keyspace.TENANT_LATEST, key);
+    }
+
+    /** Like {@link #scanMetadata}, in the twin of LATEST. */
+    default Cursor scanTwinMetadata(byte[] from, byte[] to, Direction direction) {
+        return scan(Keyspace.TENANT_LATEST, from, to, direction);
+    }
 }

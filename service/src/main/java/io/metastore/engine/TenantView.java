@@ -33,7 +33,7 @@ public class TenantView implements View {
         return prefixed(number, key);
     }
 
-    private byte[] end(byte @Nullable [] to) {
+    final byte[] end(byte @Nullable [] to) {
         return to == null ? prefixed(number + 1, new byte[0]) : stored(to);
     }
 
@@ -54,7 +54,7 @@ public class TenantView implements View {
     }
 
     /** Takes the number off the keys. */
-    private final class Rows implements Cursor {
+    final class Rows implements Cursor {
         private final Cursor rows;
         private byte @Nullable [] key;
 

@@ -26,6 +26,19 @@ final class BulkWrites implements AutoCloseable {
         } catch (RocksDBException e) {
             throw database.failed("write", e);
         }
+        writeIfFull();
+    }
+
+    void delete(ColumnFamilyHandle family, byte[] key) {
+        try {
+            batch.delete(family, key);
+        } catch (RocksDBException e) {
+            throw database.failed("write", e);
+        }
+        writeIfFull();
+    }
+
+    private void writeIfFull() {
         if (batch.getDataSize() >= BATCH_BYTES) {
             write();
         }

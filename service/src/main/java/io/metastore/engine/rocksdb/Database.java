@@ -30,9 +30,9 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
 /**
- * One open database: a column family per keyspace, the default one for {@link CommitMetadata}, and
- * one for the metadata of the rows in LATEST, which is written with them. Its native memory is
- * released when it and all its snapshots and cursors are closed.
+ * One open database: a column family per keyspace, the default one for {@link CommitMetadata} and
+ * {@link TwinMetadata}, and one for the metadata of the rows in LATEST, which is written with them.
+ * Its native memory is released when it and all its snapshots and cursors are closed.
  *
  * <p>A memory engine mirrors META, which every request reads. Its batches and snapshots correspond
  * to those of the database.

@@ -84,9 +84,11 @@ final class DatabaseMaintenance {
     static boolean releaseTenant(
             Database database, int tenant, Predicate<ColumnFamilyHandle> fits) {
         List<ColumnFamilyHandle> twins =
-                Stream.of(Keyspace.values())
-                        .filter(Keyspace::isTwin)
-                        .map(database::family)
+                Stream.concat(
+                                Stream.of(Keyspace.values())
+                                        .filter(Keyspace::isTwin)
+                                        .map(database::family),
+                                Stream.of(database.ownFamily()))
                         .toList();
         boolean complete = true;
         for (ColumnFamilyHandle twin : twins) {

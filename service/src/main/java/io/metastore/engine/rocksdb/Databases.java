@@ -122,6 +122,7 @@ final class Databases {
         Database database = Database.open(directory, options, create, open::leave);
         try {
             LayoutUpgrade.run(database, metadata);
+            TwinMetadata.bringUpToDate(database, metadata);
             return database;
         } catch (RuntimeException e) {
             database.close();

@@ -124,7 +124,7 @@ final class FamilyOptions implements AutoCloseable {
         return metadata;
     }
 
-    /** Options for the family with the {@link CommitMetadata}. */
+    /** Options for the family with the {@link CommitMetadata} and the {@link TwinMetadata}. */
     ColumnFamilyOptions own() {
         return others;
     }

@@ -103,6 +103,10 @@ public final class RocksDbInspection implements View, AutoCloseable {
                 throw wrongMetadata(stored.key());
             }
         }
+        byte[] ofTenant = TwinMetadata.findWrong(database, metadata);
+        if (ofTenant != null) {
+            throw wrongMetadata(ofTenant);
+        }
     }
 
     private static EngineException wrongMetadata(byte[] key) {

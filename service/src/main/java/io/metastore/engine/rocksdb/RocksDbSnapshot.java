@@ -81,6 +81,36 @@ final class RocksDbSnapshot implements Snapshot {
         return open(database.metadataFamily(), new Bounds(from, to, direction, skipsMax));
     }
 
+    @Override
+    public byte @Nullable [] getTwinMetadata(byte[] key) {
+        if (!TwinMetadata.covers(Keyspace.TENANT_LATEST, key)) {
+            return Snapshot.super.getTwinMetadata(key);
+        }
+        enter();
+        try {
+            return database.get(database.ownFamily(), options, key);
+        } finally {
+            uses.leave();
+        }
+    }
+
+    @Override
+    public Cursor scanTwinMetadata(byte[] from, byte[] to, Direction direction) {
+        if (!TwinMetadata.covers(Keyspace.TENANT_LATEST, to)) {
+            return Snapshot.super.scanTwinMetadata(from, to, direction);
+        }
+        enter();
+        return open(database.ownFamily(), new Bounds(from, to, direction, skipsMax));
+    }
+
+    /** The metadata have the same keys as their rows, and are read faster. */
+    private ColumnFamilyHandle familyOfKeys(Keyspace keyspace, byte @Nullable [] to) {
+        if (keyspace == Keyspace.LATEST) {
+            return database.metadataFamily();
+        }
+        return TwinMetadata.covers(keyspace, to) ? database.ownFamily() : database.family(keyspace);
+    }
+
     private Cursor open(ColumnFamilyHandle family, Bounds bounds) {
         return DatabaseCursor.open(database, family, snapshot, bounds, uses::leave);
     }
@@ -100,9 +130,7 @@ final class RocksDbSnapshot implements Snapshot {
                 uses.leave();
             }
         }
-        // The metadata have the same keys and are read faster.
-        ColumnFamilyHandle family =
-                keyspace == Keyspace.LATEST ? database.metadataFamily() : database.family(keyspace);
+        ColumnFamilyHandle family = familyOfKeys(keyspace, to);
         long rows = 0;
         try (Cursor cursor = open(family, bounds)) {
             while (rows < max && cursor.next()) {

@@ -73,6 +73,8 @@ final class RocksDbWriteBatch implements WriteBatch {
             if (keyspace == Keyspace.LATEST) {
                 countLatest(exists(key) ? 0 : 1);
                 writes.put(database.metadataFamily(), key, engine.metadata().of(value));
+            } else if (TwinMetadata.covers(keyspace, key)) {
+                writes.put(database.ownFamily(), key, engine.metadata().of(value));
             }
         } catch (RocksDBException e) {
             throw database.failed("write", e);
@@ -94,6 +96,8 @@ final class RocksDbWriteBatch implements WriteBatch {
             if (keyspace == Keyspace.LATEST) {
                 countLatest(exists(key) ? -1 : 0);
                 writes.delete(database.metadataFamily(), key);
+            } else if (TwinMetadata.covers(keyspace, key)) {
+                writes.delete(database.ownFamily(), key);
             }
         } catch (RocksDBException e) {
             throw database.failed("write", e);
@@ -202,6 +206,9 @@ final class RocksDbWriteBatch implements WriteBatch {
         open = false;
         try {
             writes.put(database.ownFamily(), CommitMetadata.KEY, commitMetadata.encode());
+            if (database.has(Keyspace.TENANT_LATEST)) {
+                writes.put(database.ownFamily(), TwinMetadata.STAMP_KEY, commitMetadata.encode());
+            }
             database.rocks().write(options, writes);
         } catch (RocksDBException e) {
             throw database.failed("write", e);

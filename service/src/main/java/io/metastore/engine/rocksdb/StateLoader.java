@@ -27,6 +27,7 @@ final class StateLoader implements SnapshotSource.RowReceiver, AutoCloseable {
         CommitMetadata own =
                 new CommitMetadata(source.appliedIndex(), source.appliedTerm(), latestRows);
         writes.put(database.ownFamily(), CommitMetadata.KEY, own.encode());
+        writes.put(database.ownFamily(), TwinMetadata.STAMP_KEY, own.encode());
         writes.write();
     }
 
@@ -41,6 +42,8 @@ final class StateLoader implements SnapshotSource.RowReceiver, AutoCloseable {
         if (keyspace == Keyspace.LATEST) {
             latestRows++;
             writes.put(database.metadataFamily(), key, metadata.of(value));
+        } else if (TwinMetadata.covers(keyspace, key)) {
+            writes.put(database.ownFamily(), key, metadata.of(value));
         }
     }
 
