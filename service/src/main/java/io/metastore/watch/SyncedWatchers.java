@@ -105,7 +105,7 @@ final class SyncedWatchers {
     /** Adds a new watcher. It is unsynced if it starts in the past. */
     void add(Watcher watcher) {
         stats.addWatchers(1);
-        quota.count(watcher.spec().range(), 1);
+        quota.count(watcher, 1);
         memory.add(WatcherSpec.keyBytes(watcher.spec().range()));
         watcher.inbox().countProgress(watcher.spec().progressNotify() ? 1 : 0);
         countPrevKv(watcher, 1);
@@ -134,7 +134,7 @@ final class SyncedWatchers {
             return;
         }
         stats.addWatchers(-1);
-        quota.count(watcher.spec().range(), -1);
+        quota.count(watcher, -1);
         quiet.remove(watcher);
         setSpans(watcher, null);
         memory.add(-WatcherSpec.keyBytes(watcher.spec().range()));

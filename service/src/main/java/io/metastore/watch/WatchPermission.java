@@ -19,4 +19,9 @@ public interface WatchPermission {
 
     /** Learns which events the client is about to receive. */
     default void shown(List<Event> events) {}
+
+    /** Whether the client is the administrator of the cluster, in a tenant besides "default". */
+    default boolean isAdministrator() {
+        return false;
+    }
 }

@@ -106,7 +106,7 @@ public final class WatchStream {
         }
         String refusal = permission.refusal(WatcherSpec.rangeOf(request));
         if (refusal == null) {
-            refusal = refusal(request);
+            refusal = refusal(request, permission);
         }
         if (!refusal.isEmpty()) {
             outbox.addAnswer(responses.refused(refusal, hub.revision()));
@@ -214,7 +214,7 @@ public final class WatchStream {
         later(() -> fail(error));
     }
 
-    private String refusal(WatchCreateRequest request) {
+    private String refusal(WatchCreateRequest request, WatchPermission permission) {
         if (request.getStartRevision() < 0) {
             return WatchCancelReason.NEGATIVE_REVISION;
         }
@@ -225,7 +225,11 @@ public final class WatchStream {
             return WatchCancelReason.DUPLICATE_ID;
         }
         WatchQuota quota = hub.environment().quota();
-        if (!quota.admits(rangeOf(request), watchers.size(), hub.limits().watchersPerStreamMax())) {
+        if (!quota.admits(
+                rangeOf(request),
+                permission,
+                watchers.size(),
+                hub.limits().watchersPerStreamMax())) {
             hub.stats().refused();
             return TOO_MANY_WATCHERS;
         }

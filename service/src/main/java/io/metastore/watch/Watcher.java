@@ -64,6 +64,10 @@ final class Watcher {
         permission.shown(events);
     }
 
+    boolean isOfAdministrator() {
+        return permission.isAdministrator();
+    }
+
     Inbox inbox() {
         return inbox;
     }

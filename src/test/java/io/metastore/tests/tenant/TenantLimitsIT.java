@@ -187,6 +187,19 @@ final class TenantLimitsIT {
     }
 
     @Test
+    void the_administrator_watches_a_tenant_that_is_at_its_limits() {
+        Client client = add("full", TenantLimits.newBuilder().setWatchers(1).setConnections(1));
+        try (WatchStream own = client.watch();
+                WatchStream agent = cluster.member(0).client().inTenant("full").watch()) {
+            for (WatchStream stream : List.of(agent, own, agent)) {
+                assertThat(stream.create(watchPrefix("k").build()).getCanceled()).isFalse();
+            }
+
+            assertThat(own.create(watchPrefix("k").build()).getCanceled()).isTrue();
+        }
+    }
+
+    @Test
     void a_connection_too_many_is_refused_until_another_ends() {
         Client first = add("crowd", TenantLimits.newBuilder().setConnections(1));
         Client second = connect(cluster.member(0), "crowd");

@@ -95,6 +95,11 @@ public final class WatchAccess {
         }
 
         @Override
+        public boolean isAdministrator() {
+            return caller.hasEntered();
+        }
+
+        @Override
         public void shown(List<Event> events) {
             if (!events.isEmpty() && caller.isMeasured()) {
                 caller.count(Activity.ofEvents(events));
