@@ -221,6 +221,19 @@ final class SmallMemberIT {
             assertValues(results.get(0).findValuesAsText("value"));
             assertThat(results.at("/1/items/0/key").asText()).isEqualTo("other");
         }
+
+        // The last condition is beyond the first piece of the response.
+        List<String> conditions = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            long revision = i < 3 ? client.kv().range(get(key(i))).getKvs(0).getModRevision() : 0;
+            conditions.add("{'op':'get','key':'%s','ifRevision':%d}".formatted(key(i), revision));
+        }
+        var refusal =
+                http.send(
+                        post("/api/v1/batch", "{'operations':" + conditions + "}").build(),
+                        HttpResponse.BodyHandlers.ofString());
+        assertThat(new ObjectMapper().readTree(refusal.body()).path("operation").asInt())
+                .isEqualTo(3);
     }
 
     private static long deleteAll(Client client) {

@@ -9,6 +9,7 @@ import static io.metastore.tests.client.Requests.timeToLive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import com.google.protobuf.ByteString;
 import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.admin.FinishUpgradeRequest;
@@ -23,6 +24,7 @@ import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.tests.client.Await;
 import io.metastore.tests.client.Client;
 import io.metastore.tests.client.Dump;
+import io.metastore.tests.client.Requests;
 import io.metastore.tests.client.Tenants;
 import io.metastore.tests.cluster.Cluster;
 import io.metastore.tests.cluster.Launcher;
@@ -309,6 +311,15 @@ final class MixedVersionsIT {
     private void assertThatItHasEachStepInTheTenant(Member member) {
         try (Client client = member.connect(TENANT_OF_RELEASE)) {
             List<KeyValue> keys = Dump.keys(client, client.revision());
+            var onlyKeys =
+                    Requests.get("\0").toBuilder()
+                            .setRangeEnd(ByteString.copyFromUtf8("\0"))
+                            .setKeysOnly(true);
+            assertThat(client.kv().range(onlyKeys.build()).getKvsList())
+                    .isEqualTo(
+                            keys.stream()
+                                    .map(key -> key.toBuilder().clearValue().build())
+                                    .toList());
             assertThat(keys)
                     .extracting(key -> key.getKey().toStringUtf8())
                     .containsExactlyInAnyOrderElementsOf(leases.keySet());
