@@ -14,6 +14,8 @@ public final class GapMarks {
     private GapMarks() {}
 
     /**
+     * The head of a txn with a mark in each gap.
+     *
      * @param gapBytes for each range, also those of nested txns, the size of the keys that it lacks
      */
     public static TxnResponse marked(TxnResponse head, List<Long> gapBytes) {

@@ -18,7 +18,7 @@ import io.metastore.mvcc.StoreFixture;
 import io.metastore.node.kv.AmpleMemory;
 import io.metastore.node.kv.MessageMemory;
 import io.metastore.node.kv.WatchPages;
-import io.metastore.node.state.HeldSnapshot;
+import io.metastore.node.runtime.HeldSnapshot;
 import io.metastore.turns.Budget;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.metastore.mvcc.HistoryRequest;
 import io.metastore.mvcc.HistorySpans;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.mvcc.PreviousVersions;
-import io.metastore.node.state.HeldSnapshot;
+import io.metastore.node.runtime.HeldSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

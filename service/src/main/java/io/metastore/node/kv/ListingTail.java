@@ -4,7 +4,7 @@ import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.mvcc.RangePiece;
 import io.metastore.mvcc.RangeRest;
 import io.metastore.node.access.Caller;
-import io.metastore.node.state.HeldSnapshot;
+import io.metastore.node.runtime.HeldSnapshot;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -9,14 +9,16 @@ import io.metastore.mvcc.MvccStore;
 import io.metastore.mvcc.PreviousVersions;
 import io.metastore.mvcc.ReadTxn;
 import io.metastore.node.runtime.CorruptionGuard;
+import io.metastore.node.runtime.HeldSnapshot;
 import io.metastore.node.runtime.TaskScheduler;
 import io.metastore.watch.History;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The history of the store, for watchers. Any thread. */
 record StoreHistory(
-        MvccStore store, CorruptionGuard guard, ReadAhead readAhead, TaskScheduler timer)
+        MvccStore store, CorruptionGuard guard, ReadAhead readAhead, @Nullable TaskScheduler timer)
         implements History {
     @Override
     public HistoryPage read(HistoryRequest request, PreviousVersions previous) {
@@ -41,7 +43,9 @@ record StoreHistory(
     @Override
     public HeldState hold() {
         var snapshot = new HeldSnapshot(store);
-        snapshot.releaseWhenIdle(timer);
+        if (timer != null) {
+            snapshot.releaseWhenIdle(timer);
+        }
         return new HeldState() {
             @Override
             public <T> T read(Function<ReadTxn, T> reader) {

@@ -21,6 +21,7 @@ import io.metastore.standby.StandbyStore;
 import io.metastore.tenant.TenantStore;
 import io.metastore.watch.History;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The replicated state of one tenant: one store for each kind of data, all over one engine.
@@ -80,7 +81,12 @@ public record Stores(StateStorage storage, Engine engine, StateStores state) {
     }
 
     /** The history of keys, for watchers. */
-    public History history(CorruptionGuard guard, Executor readers, TaskScheduler timer) {
+    public History history(CorruptionGuard guard, Executor readers) {
+        return history(guard, readers, null);
+    }
+
+    /** The same with a timer, which releases the snapshot of a watcher that has stopped reading. */
+    public History history(CorruptionGuard guard, Executor readers, @Nullable TaskScheduler timer) {
         return new StoreHistory(keys(), guard, new ReadAhead(engine, readers), timer);
     }
 

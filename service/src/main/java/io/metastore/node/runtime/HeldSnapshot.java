@@ -1,9 +1,8 @@
-package io.metastore.node.state;
+package io.metastore.node.runtime;
 
 import io.metastore.mvcc.HeldState;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.mvcc.ReadTxn;
-import io.metastore.node.runtime.TaskScheduler;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
