@@ -30,19 +30,34 @@ record Encounter(Standing own, Standing other) {
     }
 
     Verdict verdict() {
-        if (own.getCluster().getClusterId() != other.getCluster().getClusterId()) {
+        if (!hasSameClusterId() && !lists(own, other) && !lists(other, own)) {
+            // An address has been given to another cluster.
             return Verdict.AGREED;
         }
         // After an ordinary removal, a member is still needed until the leader lets it go.
-        if (other.getRemovedOther() && prevails(other, own)) {
+        if (hasSameClusterId() && other.getRemovedOther() && prevails(other, own)) {
             return Verdict.SUPERSEDED;
         }
         if (!lineage(own).hasDivergedFrom(lineage(other))) {
             return Verdict.AGREED;
         }
-        return other.getHasMajority() && yieldsToMajority()
-                ? Verdict.SUPERSEDED
-                : Verdict.DIFFERENT;
+        boolean yields = hasSameClusterId() ? yieldsToMajority() : yieldsToOtherCluster();
+        return (other.getHasMajority() && yields) ? Verdict.SUPERSEDED : Verdict.DIFFERENT;
+    }
+
+    private boolean hasSameClusterId() {
+        return own.getCluster().getClusterId() == other.getCluster().getClusterId();
+    }
+
+    /**
+     * A member that is restored with other peers keeps its ID, in a cluster with a new one. That
+     * may be a recovery or a mistake, so it never stops a cluster that already serves.
+     */
+    private boolean yieldsToOtherCluster() {
+        if (own.getHasMajority()) {
+            return !lists(own, other);
+        }
+        return lists(other, own) || prevails(other, own);
     }
 
     /**
@@ -92,7 +107,7 @@ record Encounter(Standing own, Standing other) {
      * Whether this member could serve again after a restart, as long as the other one is silent.
      */
     boolean mustStayStopped() {
-        return own.getHasMajority() || !listEachOther();
+        return own.getHasMajority() || (hasSameClusterId() ? !listEachOther() : !lists(own, other));
     }
 
     private boolean listEachOther() {

@@ -69,8 +69,17 @@ final class EncounterTest {
         Standing own = member(1, FIRST, 1, 2, 3).build();
         var other = member(2, RESTORED, 1, 2, 3);
         assertThat(new Encounter(own, other.build()).verdict()).isEqualTo(Verdict.DIFFERENT);
-        other.setHasMajority(true).getClusterBuilder().setClusterId(9);
-        assertThat(new Encounter(own, other.build()).verdict()).isEqualTo(Verdict.AGREED);
+        var stranger = member(12, RESTORED, 12).setHasMajority(true);
+        stranger.getClusterBuilder().setClusterId(9);
+        assertThat(new Encounter(own, stranger.build()).verdict()).isEqualTo(Verdict.AGREED);
+    }
+
+    @Test
+    void a_member_that_was_restored_alone_stops_those_that_return_but_none_that_serve() {
+        var alone = member(1, RESTORED, 1).setHasMajority(true);
+        alone.getClusterBuilder().setClusterId(9);
+        assertThat(wins(alone, member(2, FIRST, 1, 2, 3)).mustStayStopped()).isFalse();
+        wins(member(2, FIRST, 1, 2, 3).setHasMajority(true), alone);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.metastore.simulation.careless;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.level.Level;
+import io.metastore.member.Identity;
 import io.metastore.node.Tenant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -76,12 +77,21 @@ final class Model {
                 (one, facts) ->
                         ready.forEach(
                                 (other, its) -> {
-                                    if (calls(one, other)) {
+                                    if (calls(one, other) && isRelated(one, other)) {
                                         assertThat(its)
                                                 .as("%s and %s are ready, and differ", one, other)
                                                 .isEqualTo(facts);
                                     }
                                 }));
+    }
+
+    /**
+     * With other IDs for both the cluster and the member, an address may just have been used again.
+     */
+    private static boolean isRelated(Machine caller, Machine called) {
+        Identity identity = called.node().identity();
+        return identity.clusterId() == caller.node().identity().clusterId()
+                || members(caller).containsValue(identity.memberId());
     }
 
     private void requireNothingLost(Machine machine, Set<String> facts) {

@@ -48,14 +48,24 @@ metastore check shows the history of its data directory.""")
     }
 
     private static int run(Invocation call) {
-        return EndpointCommands.show(
-                call,
-                "history",
-                member ->
-                        member.stub(AdminGrpc::newBlockingStub)
-                                .history(HistoryRequest.getDefaultInstance())
-                                .getHistory(),
-                LAYOUT);
+        if (!call.isTool()) {
+            return EndpointCommands.show(
+                    call,
+                    "history",
+                    member -> ask(member.stub(AdminGrpc::newBlockingStub)),
+                    LAYOUT);
+        }
+        var tool = new ToolCall(call);
+        return EndpointTool.show(
+                tool,
+                all -> LAYOUT,
+                (endpoint, channel) ->
+                        new Report<>(
+                                endpoint, ask(tool.limited(AdminGrpc.newBlockingStub(channel)))));
+    }
+
+    private static HistoryInfo ask(AdminGrpc.AdminBlockingStub member) {
+        return member.history(HistoryRequest.getDefaultInstance()).getHistory();
     }
 
     private static String id(Report<HistoryInfo> report) {

@@ -133,7 +133,7 @@ final class EndpointTool {
     }
 
     /** Returns the exit code, which is a failure if any member did not respond. */
-    private static <T> int show(
+    static <T> int show(
             ToolCall call,
             Function<List<T>, Layout<T>> layout,
             BiFunction<String, Channel, T> question) {
