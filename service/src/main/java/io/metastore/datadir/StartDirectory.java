@@ -94,6 +94,19 @@ public final class StartDirectory {
                 : Optional.empty();
     }
 
+    /**
+     * Whether a directory has the data or the log of MetaStore or etcd, or is closed to this user.
+     */
+    public static boolean mayHoldData(Path directory) {
+        try {
+            return isMember(directory)
+                    || isMember(directory.resolve(MEMBER))
+                    || EtcdFiles.holdsSegments(directory);
+        } catch (DataDirectoryException closed) {
+            return true;
+        }
+    }
+
     /** Whether a member writes to this name in its data directory or in that of its log. */
     public static boolean isWritten(String name) {
         return name.equals(MEMBER) || OF_MEMBERS.contains(name) || BESIDE_DATA.contains(name);

@@ -25,6 +25,7 @@ public final class SettingsResolver {
     private final List<String> warnings = new ArrayList<>();
     private @Nullable Path configFile;
     private @Nullable Path overrideFile;
+    private @Nullable IgnoredSettings ignored;
 
     private SettingsResolver(boolean reloading) {
         this.reloading = reloading;
@@ -42,7 +43,12 @@ public final class SettingsResolver {
             List<String> arguments,
             Map<String, String> environment,
             Map<String, String> properties) {
-        return new SettingsResolver(false).resolve(arguments, environment, properties, null);
+        var resolver = new SettingsResolver(false);
+        ServerSettings settings = resolver.resolve(arguments, environment, properties, null);
+        if (resolver.ignored != null) {
+            resolver.ignored.refuseEmptyStart(settings.node().member());
+        }
+        return settings;
     }
 
     /**
@@ -116,6 +122,11 @@ public final class SettingsResolver {
                 throw new SettingException("%s has no settings".formatted(configFile));
             }
             warnings.addAll(content.warnings());
+            List<GivenSetting> others = new ArrayList<>(flags.settings().values());
+            others.addAll(uncheckedProperties(properties));
+            others.addAll(Variables.unchecked(environment));
+            ignored = new IgnoredSettings(configFile, content, others);
+            ignored.warning().ifPresent(warnings::add);
             return new LinkedHashMap<>(content.settings());
         }
         Map<String, GivenSetting> merged = new LinkedHashMap<>();
@@ -149,15 +160,25 @@ public final class SettingsResolver {
     }
 
     private static SettingSource properties(Map<String, String> properties) {
-        Map<String, GivenSetting> given = new LinkedHashMap<>();
+        Map<String, GivenSetting> checked = new LinkedHashMap<>();
+        for (GivenSetting given : uncheckedProperties(properties)) {
+            checked.put(
+                    given.setting().name(),
+                    GivenSetting.of(given.setting(), given.value(), given.origin()));
+        }
+        return new SettingSource(checked, List.of());
+    }
+
+    private static List<GivenSetting> uncheckedProperties(Map<String, String> properties) {
+        List<GivenSetting> given = new ArrayList<>();
         for (Setting setting : SettingsTable.all()) {
             String value = properties.get(setting.property());
             if (value != null) {
-                String origin = "system property " + setting.property();
-                given.put(setting.name(), GivenSetting.of(setting, value, origin));
+                given.add(
+                        new GivenSetting(setting, value, "system property " + setting.property()));
             }
         }
-        return new SettingSource(given, List.of());
+        return given;
     }
 
     private void judge(GivenSetting given) {

@@ -5,6 +5,7 @@ import io.metastore.settings.SettingException;
 import io.metastore.settings.SettingsTable;
 import io.metastore.text.NearestName;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,25 @@ final class Variables {
                             }
                         });
         return new SettingSource(given, warnings);
+    }
+
+    /** The variables of both kinds that name a setting, with their values as they are written. */
+    static List<GivenSetting> unchecked(Map<String, String> environment) {
+        Map<String, Setting> settings = new HashMap<>(byVariable(OWN_PREFIX, setting -> true));
+        settings.putAll(byVariable(ETCD_PREFIX, setting -> !setting.own()));
+        Map<String, String> variables = relevant(environment, OWN_PREFIX);
+        variables.putAll(relevant(environment, ETCD_PREFIX));
+        List<GivenSetting> given = new ArrayList<>();
+        variables.forEach(
+                (variable, value) -> {
+                    Setting setting = settings.get(variable);
+                    if (setting != null) {
+                        given.add(
+                                new GivenSetting(
+                                        setting, value, "environment variable " + variable));
+                    }
+                });
+        return given;
     }
 
     private static GivenSetting of(Setting setting, String variable, String value) {
