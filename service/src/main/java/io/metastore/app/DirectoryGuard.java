@@ -6,7 +6,6 @@ import io.metastore.datadir.Conversion;
 import io.metastore.datadir.DirectorySuccession;
 import io.metastore.datadir.PrivateDirectories;
 import io.metastore.datadir.StartDirectory;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,8 +51,7 @@ public final class DirectoryGuard {
         if (!name.equals("default")) {
             options.addAll(List.of("--name", name));
         }
-        String cluster =
-                members.stream().map(DirectoryGuard::text).collect(Collectors.joining(","));
+        String cluster = InitialMember.join(members);
         if (!cluster.equals(name + "=http://localhost:2380")) {
             options.addAll(List.of("--initial-cluster", cluster));
         }
@@ -65,12 +63,5 @@ public final class DirectoryGuard {
             options.addAll(List.of("--storage", storage));
         }
         return options;
-    }
-
-    private static String text(InitialMember member) {
-        return member.peerUrls().stream()
-                .map(URI::toString)
-                .map(url -> member.name() + "=" + url)
-                .collect(Collectors.joining(","));
     }
 }

@@ -59,6 +59,8 @@ public final class RestoredDirectory {
 
     private boolean abandoned;
 
+    private @Nullable ReplacedData replaced;
+
     /**
      * Prepares to create a directory.
      *
@@ -73,6 +75,11 @@ public final class RestoredDirectory {
         this.wal = absolute(wal == null ? directory.resolve(MEMBER) : wal);
         this.identity = member.identity();
         this.checkpoint = checkpoint;
+    }
+
+    /** Lets the directories have other files, and the data of a member, which is kept. */
+    public synchronized void replace(ReplacedData old) {
+        replaced = old;
     }
 
     /** Provides the backup. */
@@ -101,9 +108,26 @@ public final class RestoredDirectory {
         UnpackedLibrary.loadRocksDb();
         requireEmpty("data directory", directory);
         Content content = (fresh, member) -> build(fresh, member, source, options, disableAuth);
-        return wal.equals(absolute(directory.resolve(MEMBER)))
-                ? createTogether(content)
-                : createApart(content);
+        try {
+            unlessAbandoned(this::setAside);
+            return wal.equals(absolute(directory.resolve(MEMBER)))
+                    ? createTogether(content)
+                    : createApart(content);
+        } finally {
+            putBack();
+        }
+    }
+
+    private synchronized void setAside() throws IOException {
+        if (replaced != null) {
+            replaced.setAside();
+        }
+    }
+
+    private synchronized void putBack() throws IOException {
+        if (replaced != null) {
+            replaced.putBack();
+        }
     }
 
     /**
@@ -115,6 +139,7 @@ public final class RestoredDirectory {
         for (int tries = 1; ; tries++) {
             try {
                 deleteCreated();
+                putBack();
                 return;
             } catch (IOException | UncheckedIOException e) {
                 // The restore still creates and deletes files.
@@ -215,12 +240,17 @@ public final class RestoredDirectory {
         for (Path path : created) {
             DirectoryTree.delete(path);
         }
+        if (replaced != null) {
+            // The old files return to these places.
+            created.removeIf(path -> !path.toString().endsWith(FRESH));
+        }
     }
 
     private void requireEmpty(String what, Path path) {
-        if (!isEmpty(absolute(path))) {
+        if (replaced == null && !isEmpty(absolute(path))) {
             throw new DataDirectoryException(
-                    "%s %s is not empty; name one that does not exist yet".formatted(what, path));
+                    "%s %s is not empty; name one that does not exist yet, or stop its member and add --set-aside, which keeps the old data"
+                            .formatted(what, path));
         }
     }
 

@@ -4,6 +4,7 @@ import io.metastore.alarm.AlarmRows;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.api.tenant.TenantPlace;
+import io.metastore.backup.FullTenant;
 import io.metastore.command.TenantRecord;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
@@ -24,6 +25,7 @@ import java.util.function.IntFunction;
  * @param tenants how many there are besides "default", which the other figures are about
  * @param awaiting the names of those that have no data
  * @param leaving the names of those that another cluster may have taken over
+ * @param full those that take no writes
  */
 public record RestoredState(
         long revision,
@@ -32,7 +34,8 @@ public record RestoredState(
         List<AlarmType> alarms,
         int tenants,
         List<String> awaiting,
-        List<String> leaving) {
+        List<String> leaving,
+        List<FullTenant> full) {
     public RestoredState {
         alarms = List.copyOf(alarms);
     }
@@ -51,7 +54,8 @@ public record RestoredState(
                 tenants.stream()
                         .filter(tenant -> tenant.getPlace() == TenantPlace.LEAVING)
                         .map(TenantRecord::getName)
-                        .toList());
+                        .toList(),
+                FullTenant.in(engine));
     }
 
     static List<String> awaiting(Engine engine) {

@@ -1,13 +1,18 @@
 package io.metastore.cli;
 
 import io.metastore.app.sources.ServerSettings;
+import io.metastore.backup.BackupWriter;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolContext;
+import io.metastore.engine.Engine;
+import io.metastore.engine.Snapshot;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,6 +93,14 @@ final class ToolRun {
             throw new UncheckedIOException(e);
         }
         return file;
+    }
+
+    /** Writes the snapshot of a state. */
+    static void save(Engine engine, Path file) throws IOException {
+        try (Snapshot state = engine.snapshot();
+                OutputStream out = Files.newOutputStream(file)) {
+            out.write(BackupWriter.of(state).writeDatabase(Channels.newChannel(out)));
+        }
     }
 
     /** What etcdutl says of it. */

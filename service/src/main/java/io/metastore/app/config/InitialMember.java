@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * One member that a new cluster starts with.
@@ -41,6 +42,13 @@ public record InitialMember(String name, List<URI> peerUrls) {
         List<InitialMember> members = new ArrayList<>();
         urlsByName.forEach((name, urls) -> members.add(new InitialMember(name, urls)));
         return members;
+    }
+
+    /** The text that {@link #parse} reads. */
+    public static String join(List<InitialMember> members) {
+        return members.stream()
+                .flatMap(member -> member.peerUrls().stream().map(url -> member.name() + "=" + url))
+                .collect(Collectors.joining(","));
     }
 
     private static URI url(String text) {

@@ -5,10 +5,8 @@ import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.datadir.NewMember;
-import io.metastore.datadir.ShellWord;
 import io.metastore.settings.UrlList;
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,11 +16,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Options that describe the new cluster and member, with the flags of etcdutl and the server. */
 final class RestoredMemberOptions {
-    private static final String NEXT_LINE = " \\\n    ";
+
     private static final String PEER_URL = "http://localhost:2380";
 
     static final List<Flag> FLAGS =
             List.of(
+                    MemberFile.FLAG,
                     Flag.text("name", "default", "Name of this member."),
                     Flag.text(
                             "initial-cluster",
@@ -78,27 +77,6 @@ final class RestoredMemberOptions {
                 .filter(other -> !other.equals(name))
                 .sorted()
                 .collect(Collectors.joining(", "));
-    }
-
-    /** The command that starts this member, wrapped into several lines. */
-    String serverCommand(NewMember member, Path directory, @Nullable Path wal, String storage) {
-        String urls = String.join(",", member.peerUrls().get(name));
-        String cluster =
-                initialCluster == null ? "" : NEXT_LINE + "--initial-cluster " + initialCluster;
-        String other =
-                token.equals("etcd-cluster")
-                        ? ""
-                        : " --initial-cluster-token " + ShellWord.quote(token);
-        String log = wal == null ? "" : " --wal-dir " + ShellWord.quote(wal.toString());
-        String data = ShellWord.quote(directory.toString());
-        // The member derives where it listens; listen-peer-urls takes no host names.
-        return "  %s server --name %s --data-dir %s%s --storage %s"
-                        .formatted(ShellWord.program(), ShellWord.quote(name), data, log, storage)
-                + NEXT_LINE
-                + "--initial-advertise-peer-urls "
-                + urls
-                + cluster
-                + other;
     }
 
     private List<String> advertised(String unlessGiven) {

@@ -1,6 +1,6 @@
 package io.metastore.cli.tool.restore;
 
-import io.metastore.api.etcdserverpb.AlarmType;
+import io.metastore.backup.FullTenant;
 import io.metastore.backup.RestoreOptions;
 import io.metastore.backup.StateSource;
 import io.metastore.cli.command.Command;
@@ -23,17 +23,20 @@ import io.metastore.cli.tool.snapshot.MistakenFile;
 import io.metastore.cli.tool.snapshot.SnapshotPlace;
 import io.metastore.cli.tool.snapshot.SnapshotSource;
 import io.metastore.datadir.NewMember;
+import io.metastore.datadir.ReplacedData;
 import io.metastore.datadir.RestoredDirectory;
 import io.metastore.datadir.RestoredState;
-import io.metastore.datadir.ShellWord;
 import io.metastore.migration.EtcdDirectory;
 import io.metastore.migration.EtcdFiles;
+import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,10 +60,11 @@ public final class SnapshotRestoreCommand {
     private @Nullable Path sourceWalDirectory;
     private @Nullable EtcdDirectory etcd;
     private @Nullable ContinuousRestore continuous;
+    private @Nullable ReplacedData replaced;
 
     private SnapshotRestoreCommand(Invocation call) {
         context = call.context();
-        flags = call.arguments();
+        flags = MemberFile.complete(call.arguments(), context.console());
         member = new RestoredMemberOptions(flags);
         location = new LocationOptions(flags);
         point = new PointOptions(flags);
@@ -78,7 +82,7 @@ public final class SnapshotRestoreCommand {
                 .explained(
 """
 The source is a snapshot of MetaStore or of etcd 3.4 to 3.7, the location of a continuous backup, or the data directory of any stopped member of etcd 3.5 to 3.7, even one that was killed. It is not changed. A snapshot at s3://bucket/key is first downloaded to the parent of the new data directory.
-Run this command once for each new member, with the same source, --initial-cluster and token, but a different --name. The new cluster gets its own ID, so members of the old cluster cannot join it by mistake.
+Run this command once for each new member, with the same source, --initial-cluster and token, but a different --name, or with each member's own --config-file. The new cluster gets its own ID, so members of the old cluster cannot join it by mistake.
 From a continuous backup (see backup run), it restores any time or revision, with all tenants. It then raises the revision by default, above that of all timelines.""")
                 .with(
                         Flag.text(
@@ -90,6 +94,9 @@ From a continuous backup (see backup run), it restores any time or revision, wit
                         Flag.text(
                                 "source-wal-dir",
                                 "The etcd member's --wal-dir, if it had one. Only for restoring from a data directory."),
+                        Flag.bool(
+                                "set-aside",
+                                "If the stopped member still has data, move that to replaced-TIME in its directory. It returns if the restore fails."),
                         Flag.bool(
                                 "skip-hash-check",
                                 "Do not verify the SHA-256 checksum. Needed for a database file copied from the data directory of a stopped etcd member, which has no checksum."),
@@ -120,6 +127,8 @@ From a continuous backup (see backup run), it restores any time or revision, wit
                 .examples(
                         "# One member:",
                         "snapshot restore backup.db --data-dir new",
+                        "# In place of the data of a stopped member, with its own settings:",
+                        "snapshot restore backup.db --config-file /etc/metastore/metastore.yaml --set-aside",
                         "# From the data directory of a stopped etcd member:",
                         "snapshot restore /var/lib/etcd --data-dir /var/lib/metastore",
                         "# From a continuous backup, as it was just before a time:",
@@ -143,36 +152,66 @@ From a continuous backup (see backup run), it restores any time or revision, wit
             throw new ToolUsageException(
                     "--source-wal-dir requires an etcd data directory as the source");
         }
-        RestoredState restored;
+        if (flags.isOn("set-aside")) {
+            requireSourceApart(target);
+        }
         try {
-            restored =
-                    point.areGiven()
-                                    || flags.isGiven("without-data")
-                                    || (location.hasKey() && Files.isDirectory(Path.of(place)))
-                                    || MistakenFile.isLocation(Path.of(place))
-                            ? fromLocation(created, target)
-                            : fromSnapshot(created, target, options);
+            var owner = new DirectoryOwner(target, logOf(target));
+            RestoredState restored = fromSource(created, target, options);
+            Optional<String> user = hasFile() ? owner.handOver(setAside()) : Optional.empty();
+            if (Form.of(flags) == Form.json) {
+                printJson(created, target, restored);
+            } else {
+                print(created, target, restored);
+                context.console()
+                        .print(new StartAdvice(flags, created, target, walDirectory).text(user));
+            }
+            RestoreWarnings.of(restored, continuous == null)
+                    .forEach(warning -> context.console().error("warning: " + warning));
+            return ExitCode.OK;
+        } catch (IOException e) {
+            throw new ToolFailure(
+                    "cannot give %s to the user of the member: %s".formatted(target, Reasons.of(e)),
+                    e);
+        }
+    }
+
+    private boolean hasFile() {
+        return flags.isGiven(MemberFile.FLAG.name());
+    }
+
+    private Path logOf(Path target) {
+        return walDirectory == null ? target.resolve("member") : walDirectory;
+    }
+
+    private List<Path> setAside() {
+        return replaced == null ? List.of() : replaced.places();
+    }
+
+    private void requireSourceApart(Path target) {
+        Path source = Path.of(place).toAbsolutePath().normalize();
+        Path data = target.toAbsolutePath().normalize();
+        if (source.equals(data) || source.startsWith(data.resolve("member"))) {
+            throw new ToolUsageException(
+                    "--set-aside would move the source %s; choose another data directory"
+                            .formatted(place));
+        }
+    }
+
+    private RestoredState fromSource(NewMember created, Path target, RestoreOptions options) {
+        try {
+            return point.areGiven()
+                            || flags.isGiven("without-data")
+                            || (location.hasKey() && Files.isDirectory(Path.of(place)))
+                            || MistakenFile.isLocation(Path.of(place))
+                    ? fromLocation(created, target)
+                    : fromSnapshot(created, target, options);
         } catch (ToolFailure | ToolUsageException e) {
             if (continuous != null || !location.explains(place, e)) {
                 throw e;
             }
-            restored = fromLocation(created, target);
+            return fromLocation(created, target);
         }
-        print(created, target, restored);
-        warnOfAlarms(restored.alarms());
-        for (String name : restored.leaving()) {
-            context.console()
-                    .error(
-                            "warning: %1$s was saved in the last step of a move, and serves nobody until metastore tenant move %1$s finishes or aborts that"
-                                    .formatted(name));
-        }
-        if (continuous == null && !restored.awaiting().isEmpty()) {
-            context.console()
-                    .error(
-                            "warning: these tenants had no data when the snapshot was saved, and serve nobody until metastore tenant restore or a follower gives them some: "
-                                    + String.join(", ", restored.awaiting()));
-        }
-        return ExitCode.OK;
     }
 
     private RestoredState fromSnapshot(NewMember created, Path target, RestoreOptions options) {
@@ -202,11 +241,13 @@ From a continuous backup (see backup run), it restores any time or revision, wit
     }
 
     private RestoredDirectory fresh(NewMember created, Path target) {
-        return new RestoredDirectory(
-                target,
-                walDirectory,
-                created,
-                Storage.valueOf(flags.text("storage")) == Storage.rocksdb);
+        boolean checkpoint = Storage.valueOf(flags.text("storage")) == Storage.rocksdb;
+        var directory = new RestoredDirectory(target, walDirectory, created, checkpoint);
+        if (flags.isOn("set-aside")) {
+            replaced = new ReplacedData(target, logOf(target), Instant.now());
+            directory.replace(replaced);
+        }
+        return directory;
     }
 
     /**
@@ -214,7 +255,7 @@ From a continuous backup (see backup run), it restores any time or revision, wit
      * directory that lacks one.
      */
     private void assignWalDirectory(SnapshotPlace snapshot) {
-        if (walDirectory == null || sourceWalDirectory != null) {
+        if (walDirectory == null || sourceWalDirectory != null || hasFile()) {
             return;
         }
         if (snapshot instanceof FilePlace named
@@ -259,46 +300,36 @@ From a continuous backup (see backup run), it restores any time or revision, wit
         return new RestoreOptions(flags.isOn("skip-hash-check"), bumpRevision);
     }
 
-    private void warnOfAlarms(List<AlarmType> alarms) {
-        for (AlarmType alarm : alarms) {
-            context.console()
-                    .error(
-                            "warning: the backup has the alarm %s, so the new cluster refuses writes; %s, run: %s alarm disarm"
-                                    .formatted(
-                                            alarm,
-                                            alarm == AlarmType.NOSPACE
-                                                    ? "once it runs with enough --quota-backend-bytes"
-                                                    : "once it runs and you trust its data",
-                                            ShellWord.program()));
+    private void printJson(NewMember created, Path target, RestoredState restored) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("dataDir", target.toString());
+        if (walDirectory != null) {
+            fields.put("walDir", walDirectory.toString());
         }
+        fields.put("clusterId", Long.toHexString(created.clusterId()));
+        fields.put("memberId", Long.toHexString(created.memberId()));
+        fields.put("revision", restored.revision());
+        fields.put("compactRevision", restored.compactRevision());
+        fields.put("totalKey", restored.keys());
+        if (restored.tenants() > 0) {
+            fields.put("tenants", restored.tenants());
+            fields.put("awaitingData", restored.awaiting());
+            fields.put("full", restored.full().stream().map(FullTenant::name).toList());
+        }
+        if (etcd != null) {
+            fields.put("etcdIndex", etcd.position().index());
+            fields.put("etcdTerm", etcd.position().term());
+        }
+        if (continuous != null) {
+            continuous.describe(fields);
+        }
+        if (!setAside().isEmpty()) {
+            fields.put("setAside", setAside().stream().map(Path::toString).toList());
+        }
+        context.console().print(JsonText.line(fields));
     }
 
     private void print(NewMember created, Path target, RestoredState restored) {
-        if (Form.of(flags) == Form.json) {
-            Map<String, Object> fields = new LinkedHashMap<>();
-            fields.put("dataDir", target.toString());
-            if (walDirectory != null) {
-                fields.put("walDir", walDirectory.toString());
-            }
-            fields.put("clusterId", Long.toHexString(created.clusterId()));
-            fields.put("memberId", Long.toHexString(created.memberId()));
-            fields.put("revision", restored.revision());
-            fields.put("compactRevision", restored.compactRevision());
-            fields.put("totalKey", restored.keys());
-            if (restored.tenants() > 0) {
-                fields.put("tenants", restored.tenants());
-                fields.put("awaitingData", restored.awaiting());
-            }
-            if (etcd != null) {
-                fields.put("etcdIndex", etcd.position().index());
-                fields.put("etcdTerm", etcd.position().term());
-            }
-            if (continuous != null) {
-                continuous.describe(fields);
-            }
-            context.console().print(JsonText.line(fields));
-            return;
-        }
         context.console()
                 .print(
                         "Restored %d keys at revision %d to %s (member %s of cluster %s).%n"
@@ -329,8 +360,12 @@ From a continuous backup (see backup run), it restores any time or revision, wit
                                             etcd == null ? "file" : "directory",
                                             member.others(created)));
         }
-        String next = member.serverCommand(created, target, walDirectory, flags.text("storage"));
-        context.console().print("Next:%n%s%n".formatted(next));
+        for (Path old : setAside()) {
+            context.console()
+                    .print(
+                            "The old data is in %s; delete it when the cluster works.%n"
+                                    .formatted(old));
+        }
     }
 
     /**

@@ -1,0 +1,41 @@
+package io.metastore.cli.tool.restore;
+
+import io.metastore.api.etcdserverpb.AlarmType;
+import io.metastore.datadir.RestoredState;
+import io.metastore.datadir.ShellWord;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What keeps a restored cluster or its tenants from serving, each with its remedy. */
+final class RestoreWarnings {
+    private RestoreWarnings() {}
+
+    /**
+     * @param ofSnapshot false for a continuous backup, which tells itself why tenants have no data
+     */
+    static List<String> of(RestoredState restored, boolean ofSnapshot) {
+        List<String> warnings = new ArrayList<>();
+        restored.alarms().forEach(alarm -> warnings.add(ofAlarm(alarm)));
+        restored.full().forEach(tenant -> warnings.add(tenant.warning()));
+        for (String name : restored.leaving()) {
+            warnings.add(
+                    "%1$s was saved in the last step of a move, and serves nobody until metastore tenant move %1$s finishes or aborts that"
+                            .formatted(name));
+        }
+        if (ofSnapshot && !restored.awaiting().isEmpty()) {
+            warnings.add(
+                    "these tenants had no data when the snapshot was saved, and serve nobody until metastore tenant restore or a follower gives them some: "
+                            + String.join(", ", restored.awaiting()));
+        }
+        return warnings;
+    }
+
+    private static String ofAlarm(AlarmType alarm) {
+        String condition =
+                alarm == AlarmType.NOSPACE
+                        ? "once it runs with enough --quota-backend-bytes"
+                        : "once it runs and you trust its data";
+        return "the backup has the alarm %s, so the new cluster refuses writes; %s, run: %s alarm disarm"
+                .formatted(alarm, condition, ShellWord.program());
+    }
+}
