@@ -14,11 +14,14 @@ import io.metastore.api.admin.VersionResponse;
 import io.metastore.api.etcdserverpb.AuthenticateRequest;
 import io.metastore.api.tenant.AddTenantRequest;
 import io.metastore.api.tenant.TenantInfo;
+import io.metastore.backup.TenantLoader;
 import io.metastore.cli.command.ToolRunner;
 import io.metastore.cli.flags.Interaction;
 import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolContext;
+import io.metastore.engine.Engine;
+import io.metastore.engine.memory.MemoryEngine;
 import io.metastore.grpc.SoloServer;
 import io.metastore.node.Node;
 import io.metastore.node.SoloMember;
@@ -334,6 +337,104 @@ class TenantToolsTest {
                         "{\"dryRun\":false,\"steps\":[{\"tenant\":\"listed\",\"line\":1,\"action\":\"add\"");
         assertThat(run("show listed -w json").out())
                 .contains("\"awaitsData\":false", "\"byHostOnly\":true");
+    }
+
+    /** Writes a new authority to NAME.crt, and returns it as a list in YAML. */
+    private static String authority(String name) throws Exception {
+        Path file = write(name + ".crt", Draft.authority(name).bySelf());
+        return "[\"" + Files.readString(file).replace("\n", "\\n") + "\"]";
+    }
+
+    private static void succeed(String... lines) {
+        for (String line : lines) {
+            Run run = run(line);
+            assertThat(run.exitCode()).as(run.err()).isZero();
+        }
+    }
+
+    private static Run apply(String... items) {
+        return run("apply -f -", "items: [" + String.join(",\n", items) + "]");
+    }
+
+    private static void assertApplied(String... items) {
+        Run first = apply(items);
+        assertThat(first.exitCode()).as(first.err()).isZero();
+        assertThat(first.err()).doesNotContain(".invalid");
+        assertThat(apply(items).out()).endsWith("Nothing differs.\n");
+    }
+
+    @Test
+    void a_restored_tenant_takes_no_clients_of_another() throws Exception {
+        write("reused.crt", Draft.authority("reused").bySelf());
+        succeed("add former --authority @reused.crt");
+        try (Engine engine = new MemoryEngine()) {
+            new TenantLoader(engine).add(tenant("former").record(), rows -> {});
+            ToolRun.save(engine, files.resolve("all.db"));
+        }
+        succeed(
+                "remove former --yes",
+                "add successor --authority @reused.crt --host successor.test");
+
+        Run restore = run("restore former @all.db");
+
+        assertThat(restore.err()).contains("successor has the same one", "--from-tenant former");
+        assertThat(tenant("former")).isNull();
+        succeed("remove successor --yes");
+    }
+
+    @Test
+    void a_listed_tenant_with_data_takes_no_clients_of_another() throws Exception {
+        String shared = authority("prod");
+        succeed("add prod --authority @prod.crt --host prod.test");
+
+        assertThat(apply("{name: prod-old, keys: 5, authorities: %s}".formatted(shared)).err())
+                .contains("the tenant prod has the same one");
+        assertApplied(
+                "{name: prod-2, keys: 5, hosts: [prod-2.test], authorities: %s}".formatted(shared));
+
+        assertThat(tenant("prod-old")).isNull();
+        assertThat(tenant("prod-2").record().getByHostOnly()).isTrue();
+        succeed("remove prod --yes", "remove prod-2 --yes");
+    }
+
+    @Test
+    void apply_passes_host_names_around_and_keeps_them_if_one_change_is_rejected()
+            throws Exception {
+        write("ring.crt", Draft.authority("ring").bySelf());
+        succeed(
+                "add ring-a --authority @ring.crt --host a.ring",
+                "add ring-b --authority @ring.crt --host b.ring",
+                "add ring-c --open --host c.ring");
+        String first = "{name: ring-a, hosts: [b.ring], byHostOnly: false}";
+        String second = "{name: ring-b, hosts: [c.ring], byHostOnly: true}";
+
+        for (String wrong : List.of("hosts: [a.ring, localhost]", "hosts: [a.ring], open: false")) {
+            Run rejected = apply(first, second, "{name: ring-c, %s}".formatted(wrong));
+            assertThat(rejected.err())
+                    .contains("ring-c in line 3: hosts: ", "of ring-c, which could not");
+            assertThat(List.of("ring-a", "ring-b", "ring-c"))
+                    .flatMap(name -> tenant(name).record().getHostsList())
+                    .containsExactly("a.ring", "b.ring", "c.ring");
+        }
+
+        assertApplied(first, second, "{name: ring-c, hosts: [a.ring]}");
+        assertApplied("{name: ring-b, byHostOnly: false}", "{name: ring-a, byHostOnly: true}");
+        succeed("remove ring-a --yes", "remove ring-b --yes", "remove ring-c --yes");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', ''", "left.test, ''", "left.test, right.test"})
+    void apply_swaps_authorities(String leftHost, String rightHost) throws Exception {
+        String one = authority("one");
+        String other = authority("other");
+        String item = "{name: %s, hosts: [%s], authorities: %s, byHostOnly: false}";
+        assertApplied(
+                item.formatted("left", leftHost, one), item.formatted("right", rightHost, other));
+
+        assertApplied(
+                item.formatted("left", leftHost, other), item.formatted("right", rightHost, one));
+
+        succeed("remove left --yes", "remove right --yes");
     }
 
     @Test

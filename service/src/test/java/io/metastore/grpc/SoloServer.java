@@ -64,14 +64,12 @@ public final class SoloServer implements AutoCloseable {
         this(member, services(member.node()));
     }
 
-    /** Serves nothing but the calls that manage tenants, and those that tell the level. */
+    /** Also serves the calls that manage tenants. */
     public static SoloServer ofTenants(SoloMember member, TenantService tenants) {
-        var calls = new Calls(member.node().tenant());
-        return new SoloServer(
-                member,
-                List.of(
-                        new ServiceTables(calls, member.node().tenant()).tenants(tenants),
-                        new AdminGrpcService(calls, member.node(), member.node().tenant())));
+        Tenant tenant = member.node().tenant();
+        List<BindableService> services = services(member.node());
+        services.add(new ServiceTables(new Calls(tenant), tenant).tenants(tenants));
+        return new SoloServer(member, services);
     }
 
     private SoloServer(SoloMember member, List<BindableService> services) {

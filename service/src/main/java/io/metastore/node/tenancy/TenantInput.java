@@ -103,7 +103,9 @@ record TenantInput(TenantTrust trust) {
         TenantSettings copied = request.getSettings().toBuilder().setCopied(true).build();
         TenantChange.Builder change = change(newName(request.getName()), copied);
         for (TenantAuthority authority : change.getValues().getAuthoritiesList()) {
-            requireApart(List.of(TenantAuthorities.certificate(authority)), request.getName());
+            requireApart(
+                    List.of(TenantAuthorities.certificate(authority)),
+                    other -> !other.equals(request.getName()));
         }
         for (String host : change.getValues().getHostsList()) {
             if (trust.lacksName(host)) {
@@ -144,10 +146,7 @@ record TenantInput(TenantTrust trust) {
         return hosts;
     }
 
-    /**
-     * An authority that the tenant has already, or that is copied, may have expired or be in a
-     * chain.
-     */
+    /** An authority that the tenant has already may have expired or be in a chain. */
     private List<TenantAuthority> authorities(
             String name, TenantSettings settings, boolean copied) {
         TenantRecord present = trust.named(name);
@@ -157,12 +156,8 @@ record TenantInput(TenantTrust trust) {
             certificates.forEach(this::requireUsable);
             for (X509Certificate certificate : lowest(certificates)) {
                 TenantAuthority authority = TenantAuthorities.of(certificate);
-                if (!copied
-                        && (present == null || !present.getAuthoritiesList().contains(authority))) {
-                    boolean renews =
-                            present != null
-                                    && TenantRules.keys(present).contains(authority.getKeyDigest());
-                    requireNew(chainOf(certificate, certificates), name, renews);
+                if (present == null || !present.getAuthoritiesList().contains(authority)) {
+                    requireNew(chainOf(certificate, certificates), name, copied);
                 }
                 authorities.add(authority);
             }
@@ -226,17 +221,25 @@ record TenantInput(TenantTrust trust) {
         }
     }
 
-    private void requireNew(List<X509Certificate> chain, String name, boolean renewed) {
-        if (trust.hasExpired(chain.get(0))) {
+    /** A copied authority may have expired. A follower may also copy a chain among standbys. */
+    private void requireNew(List<X509Certificate> chain, String name, boolean copied) {
+        if (!copied && trust.hasExpired(chain.get(0))) {
             throw invalid(chain.get(0), "has expired");
         }
+        TenantRecord present = trust.named(name);
+        boolean renewed =
+                present != null
+                        && TenantRules.keys(present)
+                                .contains(TenantAuthorities.keyDigest(chain.get(0)));
+        boolean followed = copied && present != null;
         if (!renewed) {
-            requireApart(chain, name);
+            requireApart(
+                    chain, other -> !other.equals(name) && (!followed || trust.isPrimary(other)));
         }
     }
 
-    private void requireApart(List<X509Certificate> chain, String name) {
-        Optional<String> other = trust.inChainWith(chain, name);
+    private void requireApart(List<X509Certificate> chain, Predicate<String> others) {
+        Optional<String> other = trust.inChainWith(chain, others);
         if (other.isPresent()) {
             throw invalid(
                     chain.get(0),

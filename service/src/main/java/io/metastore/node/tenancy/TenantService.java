@@ -86,7 +86,6 @@ public final class TenantService {
                 input.change(TenantInput.newName(request.getName()), request.getSettings())
                         .setAction(Action.ADD)
                         .setAwaitsData(request.getAwaitsData())
-                        .setCopied(isCopied(request.getSettings()))
                         .setQuotasBytesMax(quotasBytesMax(request.getOvercommit()))
                         .setTenantsMax(parts.settings().values().count("max-tenants"));
         TenantLimits given = change.getValues().getLimits();
@@ -98,8 +97,14 @@ public final class TenantService {
                         hash -> propose(change.setRootPassword(hash), caller), caller.executor());
     }
 
-    private boolean isCopied(TenantSettings settings) {
-        return settings.getCopied() && node.isAtLeast(Level.LEDGER);
+    /**
+     * Whether a change may skip the rule that tenants keep their clients. Among standbys, their
+     * primary has decided who gets them.
+     */
+    private boolean isCopied(TenantSettings settings, TenantRecord values) {
+        return settings.getCopied()
+                && node.isAtLeast(Level.LEDGER)
+                && !trust.sharesWithPrimary(values);
     }
 
     private CompletionStage<String> hash(String password, Caller caller) {
@@ -131,7 +136,7 @@ public final class TenantService {
                     "quota: the tenant already takes %s, so %s would stop its writes; compact it first"
                             .formatted(ByteSize.text(size), ByteSize.text(quota)));
         }
-        change.setAction(Action.SET).setCopied(isCopied(request.getSettings()));
+        change.setAction(Action.SET).setCopied(isCopied(request.getSettings(), change.getValues()));
         return propose(change.setQuotasBytesMax(quotasBytesMax(request.getOvercommit())), caller);
     }
 

@@ -1,12 +1,15 @@
 package io.metastore.node.tenancy;
 
 import com.google.protobuf.ByteString;
+import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.command.TenantAuthority;
 import io.metastore.command.TenantRecord;
 import io.metastore.node.Node;
+import io.metastore.node.Tenant;
 import io.metastore.tenant.Register;
 import io.metastore.tenant.TenantAuthorities;
 import io.metastore.tenant.TenantChoice;
+import io.metastore.tenant.TenantRules;
 import io.metastore.tls.AuthorityIndex;
 import io.metastore.tls.CertificateNames;
 import io.metastore.tls.Expiry;
@@ -23,6 +26,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -129,6 +133,27 @@ public final class TenantTrust {
         return known().register().named(name);
     }
 
+    /** Whether a tenant serves its own clients, and is neither a standby nor waits for its data. */
+    boolean isPrimary(String name) {
+        Tenant tenant = node.tenants().present().named(name);
+        return tenant != null
+                && tenant.standby().status().now().getState().getMode() == Mode.PRIMARY;
+    }
+
+    /**
+     * Whether another tenant that is a primary has one of the present or new authorities of a
+     * tenant.
+     */
+    boolean sharesWithPrimary(TenantRecord changed) {
+        Register register = known().register();
+        return Stream.concat(
+                        Stream.of(changed), Stream.ofNullable(register.named(changed.getName())))
+                .flatMap(tenant -> TenantRules.keys(tenant).stream())
+                .flatMap(key -> register.withAuthority(key).stream())
+                .map(TenantRecord::getName)
+                .anyMatch(other -> !other.equals(changed.getName()) && isPrimary(other));
+    }
+
     /**
      * Whether a client that asks for this name, in small letters, means the cluster and no tenant.
      */
@@ -197,8 +222,9 @@ public final class TenantTrust {
      * Another tenant whose authority is above or below a new one.
      *
      * @param chain the new authority, and those that its file has above it
+     * @param counts which tenants to consider, by their names
      */
-    Optional<String> inChainWith(List<X509Certificate> chain, String tenant) {
+    Optional<String> inChainWith(List<X509Certificate> chain, Predicate<String> counts) {
         Known now = known();
         var lowest = new AuthorityIndex(chain.subList(0, 1));
         Stream<X509Certificate> above =
@@ -209,7 +235,7 @@ public final class TenantTrust {
                 intermediates(now).filter(other -> !lowest.above(other).isEmpty());
         return Stream.concat(above, below)
                 .flatMap(other -> owners(now, other))
-                .filter(name -> !name.equals(tenant))
+                .filter(counts)
                 .findFirst();
     }
 

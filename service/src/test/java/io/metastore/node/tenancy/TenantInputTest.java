@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.api.TenantLimit;
 import io.metastore.api.tenant.AddTenantRequest;
+import io.metastore.api.tenant.SetTenantRequest;
 import io.metastore.api.tenant.TenantSettings;
 import io.metastore.command.TenantRecord;
 import io.metastore.node.SoloMember;
@@ -223,8 +224,8 @@ class TenantInputTest {
         Identity parent = Draft.authority("parent").bySelf();
         Identity child = Draft.authority("child").by(parent);
         Identity sibling = Draft.authority("sibling").by(parent);
-        add("child", false, pem(child));
-        add("parent", true, pem(parent));
+        follow("child", pem(child));
+        follow("parent", pem(parent));
 
         assertThat(trust.chains())
                 .singleElement()
@@ -237,6 +238,31 @@ class TenantInputTest {
         assertThat(all.nearestTo(padded)).containsExactly(child.certificate());
         assertThat(all.nearestTo(new Draft("app", List.of()).by(sibling).chain()))
                 .containsExactly(parent.certificate());
+    }
+
+    @Test
+    void copied_settings_take_no_clients_from_a_tenant_that_serves() throws Exception {
+        Identity live = Draft.authority("live").bySelf();
+        String below = pem(Draft.authority("below-live").by(live));
+        add("live", false, pem(live));
+
+        assertThatThrownBy(() -> add("restored", true, below)).hasMessageContaining("in a chain");
+        assertThatThrownBy(() -> follow("followed", below)).hasMessageContaining("in a chain");
+        follow("twin", pem(live));
+        assertThat(trust.named("twin").getByHostOnly()).isTrue();
+    }
+
+    /** Adds a tenant and copies its settings, as a follower does. */
+    private static void follow(String name, String pem) {
+        var tenants = new TenantService(member.node(), trust);
+        Caller caller = Caller.ofMember(Runnable::run);
+        var adding =
+                AddTenantRequest.newBuilder().setName(name).setAwaitsData(true).setOvercommit(true);
+        tenants.add(adding.build(), caller).toCompletableFuture().join();
+        var setting = SetTenantRequest.newBuilder().setName(name);
+        setting.getSettingsBuilder().setCopied(true).getAuthoritiesBuilder().addValues(pem);
+        setting.getSettingsBuilder().getHostsBuilder().addValues(name + ".test");
+        tenants.set(setting.build(), caller).toCompletableFuture().join();
     }
 
     private static void add(String name, boolean copied, String pem) {

@@ -6,7 +6,9 @@ import io.metastore.api.TenantPhase;
 import io.metastore.api.admin.AdminGrpc;
 import io.metastore.api.admin.VersionRequest;
 import io.metastore.api.tenant.ListTenantsRequest;
+import io.metastore.api.tenant.SetTenantRequest;
 import io.metastore.api.tenant.TenantInfo;
+import io.metastore.api.tenant.TenantResponse;
 import io.metastore.api.tenant.TenantSettings;
 import io.metastore.api.tenant.TenantsGrpc;
 import io.metastore.api.tenant.TenantsGrpc.TenantsBlockingStub;
@@ -38,9 +40,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Makes the tenants of a cluster as a file lists them. One thread. */
-final class ApplyCommand {
+final class ApplyCommand implements StepOrder.Sender {
     /** From this level on, a tenant can wait for its data. An older member would add it empty. */
     private static final int AWAITING_LEVEL = 8;
 
@@ -60,6 +63,7 @@ final class ApplyCommand {
     private final List<String> unlisted = new ArrayList<>();
 
     private final Map<String, String> errors = new LinkedHashMap<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
 
     private ApplyCommand(Invocation call, ConnectionOptions options, ClusterConnection cluster) {
         this.call = call;
@@ -164,7 +168,8 @@ final class ApplyCommand {
             }
         }
         steps.removeIf(step -> step.action() == Action.change && step.changes().isEmpty());
-        steps.sort(Comparator.comparing(ApplyStep::action));
+        // Of two new tenants with one authority, only one with a host name can be the second.
+        steps.sort(Comparator.comparing(ApplyStep::action).thenComparing(ApplyStep::endsWithHosts));
         if (flags.isOn("dry-run")) {
             foresee(listed, before);
         }
@@ -180,12 +185,11 @@ final class ApplyCommand {
         }
         for (ListedTenant tenant : listed) {
             TenantInfo found = present.getOrDefault(tenant.name(), TenantInfo.getDefaultInstance());
-            TenantSettings wanted = tenant.settings();
-            TenantSettings merged = found.getSettings().toBuilder().mergeFrom(wanted).build();
+            TenantSettings merged = Claims.ofChange(found.getSettings(), tenant.settings()).after();
             boolean signsIn = found.getAuthEnabled() || found.getAwaitsData() || tenant.hasData();
             boolean locked =
                     !signsIn && !merged.getOpen() && merged.getAuthorities().getValuesCount() == 0;
-            for (String host : (wanted.hasHosts() ? wanted : merged).getHosts().getValuesList()) {
+            for (String host : merged.getHosts().getValuesList()) {
                 String owner = owners.putIfAbsent(host, tenant.name());
                 if (locked || (owner != null && !owner.equals(tenant.name()))) {
                     String reason =
@@ -227,22 +231,42 @@ final class ApplyCommand {
         }
     }
 
-    /**
-     * A step may need a quota or a host name that a later one sets free, so those that are rejected
-     * get further turns.
-     */
     private void takeSteps() {
-        List<ApplyStep> due = new ArrayList<>(steps);
-        Set<String> warnings = new LinkedHashSet<>();
-        for (boolean advanced = true; advanced; ) {
-            advanced = due.removeIf(step -> take(step, warnings));
-        }
+        new StepOrder(steps, this).run();
         warnings.forEach(warning -> call.console().error("warning: " + warning));
     }
 
-    private boolean take(ApplyStep step, Set<String> warnings) {
+    @Override
+    public boolean take(ApplyStep step) {
+        return send(step, step.request(), true);
+    }
+
+    @Override
+    public boolean set(ApplyStep step, TenantSettings settings) {
+        var request =
+                SetTenantRequest.newBuilder()
+                        .setName(step.tenant())
+                        .setSettings(settings)
+                        .setOvercommit(flags.isOn("overcommit"))
+                        .build();
+        return send(step, stub -> stub.setTenant(request), settings.equals(step.claims().after()));
+    }
+
+    @Override
+    public void fail(ApplyStep step, String reason) {
+        String place = step.tenant() + (step.line() > 0 ? " in line " + step.line() : "");
+        errors.put(step.tenant(), place + ": " + reason);
+    }
+
+    private boolean send(
+            ApplyStep step,
+            Function<TenantsBlockingStub, TenantResponse> request,
+            boolean showsWarnings) {
         try {
-            warnings.addAll(step.request().apply(stub()).getWarningsList());
+            TenantResponse response = request.apply(stub());
+            if (showsWarnings) {
+                warnings.addAll(response.getWarningsList());
+            }
             errors.remove(step.tenant());
             return true;
         } catch (StatusRuntimeException e) {
@@ -252,8 +276,7 @@ final class ApplyCommand {
                                 .formatted(step.tenant(), cluster.failure(e).getMessage()),
                         e);
             }
-            String place = step.tenant() + (step.line() > 0 ? " in line " + step.line() : "");
-            errors.put(step.tenant(), place + ": " + e.getStatus().getDescription());
+            fail(step, String.valueOf(e.getStatus().getDescription()));
             return false;
         }
     }

@@ -13,9 +13,7 @@ import io.metastore.api.tenant.TenantSettings;
 import io.metastore.api.tenant.TenantsGrpc.TenantsBlockingStub;
 import io.metastore.api.tenant.Texts;
 import io.metastore.jdk.Digests;
-import io.metastore.tls.AuthorityIndex;
 import io.metastore.tls.PemFile;
-import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -36,6 +34,7 @@ record ApplyStep(
         int line,
         Action action,
         List<Change> changes,
+        @JsonIgnore Claims claims,
         @JsonIgnore Function<TenantsBlockingStub, TenantResponse> request) {
     private static final TenantSettings DEFAULTS =
             TenantSettings.newBuilder()
@@ -70,6 +69,7 @@ record ApplyStep(
                 0,
                 Action.remove,
                 List.of(new Change("data", TenantText.size(tenant), "none")),
+                new Claims(tenant.getSettings(), DEFAULTS),
                 stub -> stub.removeTenant(request.build()));
     }
 
@@ -85,12 +85,11 @@ record ApplyStep(
                 listed.line(),
                 Action.change,
                 changes(present.getSettings(), listed.settings()),
+                Claims.ofChange(present.getSettings(), listed.settings()),
                 stub -> stub.setTenant(request.build()));
     }
 
-    /**
-     * A tenant that awaits its data has existed, so that its authorities are taken as they were.
-     */
+    /** A tenant that awaits its data has existed, so its authorities may have expired. */
     static ApplyStep adding(ListedTenant listed, boolean awaitsData, boolean overcommit) {
         var request =
                 AddTenantRequest.newBuilder()
@@ -103,7 +102,13 @@ record ApplyStep(
                 listed.line(),
                 awaitsData ? Action.await : Action.add,
                 changes(DEFAULTS, listed.settings()),
+                new Claims(DEFAULTS, listed.settings()),
                 stub -> stub.addTenant(request.build()));
+    }
+
+    /** Whether the tenant has host names after the step. */
+    boolean endsWithHosts() {
+        return claims.after().getHosts().getValuesCount() > 0;
     }
 
     private static List<Change> changes(TenantSettings present, TenantSettings wanted) {
@@ -144,14 +149,9 @@ record ApplyStep(
         return fields;
     }
 
-    /** Each with a digest. Of a chain, the cluster keeps only the lowest. */
+    /** Each with a digest. */
     private static List<String> authorities(String pem) {
-        var all = PemFile.parse(Path.of("the text"), pem.getBytes(UTF_8)).certificates();
-        var index = new AuthorityIndex(all);
-        return all.stream()
-                .filter(one -> all.stream().noneMatch(lower -> index.above(lower).contains(one)))
-                .map(ApplyStep::nameOf)
-                .toList();
+        return Claims.authoritiesIn(pem).stream().map(ApplyStep::nameOf).toList();
     }
 
     private static String nameOf(X509Certificate authority) {

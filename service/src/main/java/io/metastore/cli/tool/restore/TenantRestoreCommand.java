@@ -17,6 +17,7 @@ import io.metastore.api.tenant.TenantResponse;
 import io.metastore.api.tenant.TenantSettings;
 import io.metastore.backup.BackupReader;
 import io.metastore.backup.BaseSteps;
+import io.metastore.backup.FullTenant;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
@@ -57,6 +58,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +68,9 @@ import org.jspecify.annotations.Nullable;
 public final class TenantRestoreCommand {
     /** A change of the leader causes a few. */
     private static final int FAILURES_MAX = 20;
+
+    /** A rejection begins with the flag of its setting. */
+    private static final Pattern REJECTED_ACCESS = Pattern.compile("^--(host|authority): ");
 
     private final Invocation call;
     private final Arguments flags;
@@ -158,6 +163,9 @@ public final class TenantRestoreCommand {
                         "authentication is off in the backup, and so in the tenant; see metastore tenant show "
                                 + name);
             }
+            if (now.getSizeBytes() >= quota) {
+                restored.addWarnings(new FullTenant(name, now.getSizeBytes(), quota).warning());
+            }
             return TenantCommands.print(
                     call,
                     restored.build(),
@@ -187,7 +195,7 @@ public final class TenantRestoreCommand {
         var request =
                 AddTenantRequest.newBuilder().setName(name).setSettings(given.setCopied(true));
         request.setAwaitsData(true).setOvercommit(true);
-        var added = TenantCommands.add(call, request.build());
+        TenantResponse added = add(request.build());
         if (!settings.hasLimits()) {
             call.console()
                     .error(
@@ -195,6 +203,20 @@ public final class TenantRestoreCommand {
         }
         added.getWarningsList().forEach(warning -> call.console().error("warning: " + warning));
         return added.getTenant();
+    }
+
+    private TenantResponse add(AddTenantRequest request) {
+        try {
+            return TenantCommands.add(call, request);
+        } catch (ToolFailure e) {
+            if (!REJECTED_ACCESS.matcher(String.valueOf(e.getMessage())).find()) {
+                throw e;
+            }
+            throw new ToolFailure(
+                    "nothing was restored, because %1$s cannot have the settings of the backup: %2$s. To get its data without host names and authorities, restore it under another name, with --from-tenant %1$s"
+                            .formatted(name, e.getMessage()),
+                    e);
+        }
     }
 
     private BaseSteps open(Path room) {
