@@ -238,6 +238,7 @@ public final class Node implements AutoCloseable {
         histories.measure(meters);
         repair().measure(meters);
         services.top().measure(meters);
+        services.backupReports().measure(meters);
         services.upgrades().measure(meters);
         tenants.measure(meters);
         tenant.measure(tenants.sums.including(meters));

@@ -3,6 +3,7 @@ package io.metastore.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.metastore.api.admin.BackupReport;
 import io.metastore.api.etcdserverpb.AlarmRequest;
 import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.api.etcdserverpb.DeleteRangeRequest;
@@ -186,6 +187,20 @@ class NodeMetricsTest {
                 .containsEntry("etcd_mvcc_put_total", "counter")
                 .containsEntry("etcd_disk_backend_commit_duration_seconds", "histogram")
                 .containsEntry("etcd_debugging_mvcc_keys_total", "gauge");
+    }
+
+    @Test
+    void a_member_tells_whether_an_agent_reports_a_backup() {
+        String ready = "metastore_reported_backup_ready";
+        String time = "metastore_reported_backup_timestamp_seconds";
+        assertThat(scrape.samples()).containsEntry(ready, 0.0).containsEntry(time, 0.0);
+
+        var report = BackupReport.newBuilder().setReady(true).setNewestUnixSeconds(1234);
+        node.services().backupReports().keep(report.build(), false);
+        assertThat(scrape.samples()).containsEntry(ready, 1.0).containsEntry(time, 1234.0);
+
+        node.services().backupReports().keep(report.setReady(false).build(), false);
+        assertThat(scrape.samples()).containsEntry(ready, 0.0).containsEntry(time, 1234.0);
     }
 
     private void propose(Command command) {

@@ -5,6 +5,7 @@ import io.metastore.api.admin.BackupReport;
 import io.metastore.api.admin.ReportBackupResponse;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.api.etcdserverpb.StatusRequest;
+import io.metastore.metrics.Meters;
 import io.metastore.node.access.Caller;
 import io.metastore.node.membership.ClusterView;
 import io.metastore.node.membership.PeerRequestSender;
@@ -20,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * What the agents of continuous backups have reported. Each member keeps what it was told, in
@@ -56,6 +58,25 @@ public final class BackupReports {
         this.nanoTime = nanoTime;
     }
 
+    /** An agent reports to one member, so the highest figure among the members counts. */
+    public void measure(Meters meters) {
+        meters.flag(
+                "metastore_reported_backup_ready",
+                "Whether an agent has told this member within a minute that its backup is up to date.",
+                () -> recent().anyMatch(BackupReport::getReady));
+        meters.gauge(
+                "metastore_reported_backup_timestamp_seconds",
+                "The newest time that can be restored, as agents have told this member within a day; otherwise 0.",
+                this::newestUnixSeconds);
+    }
+
+    private long newestUnixSeconds() {
+        return own().getReportsList().stream()
+                .mapToLong(one -> one.getReport().getNewestUnixSeconds())
+                .max()
+                .orElse(0);
+    }
+
     /** Keeps a report, and passes on those that it has of other tenants. */
     public CompletionStage<ReportBackupResponse> report(
             BackupReport report, Caller caller, BiConsumer<String, BackupReport> tenants) {
@@ -89,10 +110,13 @@ public final class BackupReports {
 
     /** Whether the administrator's agent has told this member lately that its backup is ready. */
     public boolean isReady() {
+        return recent().anyMatch(report -> report.getReady() && report.getOfAdministrator());
+    }
+
+    private Stream<BackupReport> recent() {
         return own().getReportsList().stream()
                 .filter(one -> one.getAgeMillis() <= STALE.toMillis())
-                .anyMatch(
-                        one -> one.getReport().getReady() && one.getReport().getOfAdministrator());
+                .map(ReceivedReport::getReport);
     }
 
     public synchronized void keep(BackupReport given, boolean ofAdministrator) {
