@@ -105,7 +105,7 @@ final class MemberIdentity {
                 return cluster.join(MemberIdentity::pause);
             }
             Identity flags = NodeSettingsMapping.identity(config, members);
-            cluster.requireNew(flags.memberId());
+            cluster.requireNew(flags.clusterId(), flags.memberId());
             return flags;
         }
     }

@@ -73,6 +73,8 @@ public final class RealLives {
         2_000_000_001, // Members are restored from unequal backups.
         2_000_000_002, // Lost members return after --force-new-cluster.
         2_000_000_003, // The member that has founded the cluster alone loses its disk.
+        2_000_000_004,
+        2_000_000_005,
     };
 
     /** What the fixed seeds, or many others, must have gone through together. */

@@ -20,6 +20,12 @@ record Encounter(Standing own, Standing other) {
             Comparator.<Lineage>comparingLong(log -> log.committed().term())
                     .thenComparingLong(log -> log.idOf(log.committed().term()));
 
+    /** Within one second, a forced cluster follows a restored one. */
+    private static final Comparator<HistoryInfo> BY_BEGINNING =
+            Comparator.comparingLong(HistoryInfo::getUnixSeconds)
+                    .thenComparingInt(HistoryInfo::getCauseValue)
+                    .thenComparingLong(HistoryInfo::getId);
+
     enum Verdict {
         /** Nothing shows that their data differs. */
         AGREED,
@@ -41,6 +47,9 @@ record Encounter(Standing own, Standing other) {
         if (!lineage(own).hasDivergedFrom(lineage(other))) {
             return Verdict.AGREED;
         }
+        if (hasFoundedAloneAgain()) {
+            return Verdict.SUPERSEDED;
+        }
         boolean yields = hasSameClusterId() ? yieldsToMajority() : yieldsToOtherCluster();
         return (other.getHasMajority() && yields) ? Verdict.SUPERSEDED : Verdict.DIFFERENT;
     }
@@ -49,15 +58,25 @@ record Encounter(Standing own, Standing other) {
         return own.getCluster().getClusterId() == other.getCluster().getClusterId();
     }
 
+    /** The first member of a cluster that has grown does that when it has lost its disk. */
+    private boolean hasFoundedAloneAgain() {
+        return hasSameClusterId()
+                && history(own).getCause() == Cause.FOUNDED
+                && own.getHasMajority()
+                && own.getCluster().getMembersCount() == 1
+                && lists(other, own)
+                && lineage(own).hasOtherRootThan(lineage(other))
+                && isYounger(history(own), history(other));
+    }
+
     /**
-     * A member that is restored with other peers keeps its ID, in a cluster with a new one. That
-     * may be a recovery or a mistake, so it never stops a cluster that already serves.
+     * A member that is restored or founded with other peers keeps its ID, in a cluster with a new
+     * one. Only the member lists connect the two, so this one waits until its list is current.
      */
     private boolean yieldsToOtherCluster() {
-        if (own.getHasMajority()) {
-            return !lists(own, other);
-        }
-        return lists(other, own) || prevails(other, own);
+        return own.getHasMajority()
+                && !prevails(own, other)
+                && (prevails(other, own) || isYounger(history(own), history(other)));
     }
 
     /**
@@ -93,10 +112,17 @@ record Encounter(Standing own, Standing other) {
         if (!isChoice(chosen) || chosen.getId() == rival.getId()) {
             return false;
         }
-        if (chosen.getRootId() == rival.getRootId() && chosen.getCause() != rival.getCause()) {
-            return chosen.getCause() == Cause.FORCED;
+        boolean servedMeanwhile =
+                second.getServingSince() > 0 && second.getServingSince() <= chosen.getUnixSeconds();
+        if (chosen.getCause() == Cause.RESTORED && servedMeanwhile && !lists(first, second)) {
+            // The cluster was not lost, so the restore of one member was no choice against it.
+            return false;
         }
-        return !isChoice(rival) || chosen.getUnixSeconds() > rival.getUnixSeconds();
+        return !isChoice(rival) || isYounger(chosen, rival);
+    }
+
+    private static boolean isYounger(HistoryInfo one, HistoryInfo other) {
+        return BY_BEGINNING.compare(one, other) > 0;
     }
 
     private static boolean isChoice(HistoryInfo history) {
@@ -107,7 +133,7 @@ record Encounter(Standing own, Standing other) {
      * Whether this member could serve again after a restart, as long as the other one is silent.
      */
     boolean mustStayStopped() {
-        return own.getHasMajority() || (hasSameClusterId() ? !listEachOther() : !lists(own, other));
+        return own.getHasMajority() || !listEachOther();
     }
 
     private boolean listEachOther() {

@@ -18,11 +18,9 @@ import io.metastore.raft.Consensus;
 import io.metastore.raft.OtherHistoryException;
 import io.metastore.raft.Peer;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -46,8 +44,14 @@ public final class HistorySurvey {
     /** How long a process with another history counts when the member list does not have it. */
     private static final long REMEMBERED_NANOS = TimeUnit.MINUTES.toNanos(10);
 
+    /** A longer time without a leader is an outage, and no election. */
+    private static final int LEADERLESS_TICKS_MAX = 20;
+
     /** Processes that are no members can claim any number of IDs. */
     private static final int FOREIGN_MAX = 64;
+
+    private static final String AT_EARLIER_START =
+            "found at an earlier start, so check the commands against \"metastore member list\": ";
 
     private final Identity identity;
     private final boolean forced;
@@ -55,17 +59,22 @@ public final class HistorySurvey {
     private final PeerHealth peers;
     private final Consensus consensus;
     private final PeerRequestSender requests;
+    private final NodeEnvironment environment;
     private final NodeEvents events;
     private final TaskScheduler timer;
-    private final Set<Long> asked = new HashSet<>();
+
+    /** The last question to each member. */
+    private final Map<Long, CompletableFuture<Boolean>> questions = new HashMap<>();
+
     private final Map<Long, Standing> firstAnswers = new HashMap<>();
 
     /** When each process with another history was last seen. */
     private final Map<Long, Long> foreign = new ConcurrentHashMap<>();
 
-    private final CompletableFuture<Void> firstRound = new CompletableFuture<>();
     private final CompletableFuture<Void> passed = new CompletableFuture<>();
     private volatile boolean stopped;
+    private int leaderlessTicks;
+    private long servingSinceSeconds;
 
     /**
      * Prepares the survey.
@@ -85,6 +94,7 @@ public final class HistorySurvey {
         this.peers = peers;
         this.consensus = consensus;
         requests = new PeerRequestSender(consensus);
+        this.environment = environment;
         events = environment.events();
         timer = environment.timer();
     }
@@ -107,13 +117,15 @@ public final class HistorySurvey {
             caughtUp.thenRun(() -> passed.complete(null)).whenComplete(Background::reportError);
             return;
         }
-        timer.execute(
-                () ->
-                        Stages.ofEach(cluster.others(), this::ask)
-                                .thenRun(() -> firstRound.complete(null)));
-        timer.after(ANSWER_MILLIS_MAX, () -> firstRound.complete(null));
+        timer.execute(() -> cluster.others().forEach(this::ask));
         timer.every(TICK_MILLIS, this::tick);
-        caughtUp.runAfterBoth(firstRound, () -> timer.execute(this::pass))
+        CompletionStage<Void> patience = timer.pause(ANSWER_MILLIS_MAX, timer);
+        // The log may have added members, and others may have started meanwhile.
+        caughtUp.thenComposeAsync(
+                        done ->
+                                Stages.ofEach(cluster.others(), this::ask)
+                                        .runAfterEither(patience, () -> timer.execute(this::pass)),
+                        timer)
                 .whenComplete(Background::reportError);
     }
 
@@ -155,12 +167,22 @@ public final class HistorySurvey {
     private void tick() {
         foreign.entrySet().removeIf(seen -> isForgotten(seen.getKey(), seen.getValue()));
         boolean leaderless = consensus.status().leaderId() == 0;
+        noteService(leaderless);
         for (Member other : cluster.others()) {
             if (leaderless
                     || !peers.isActive(other.getID())
                     || foreign.containsKey(other.getID())) {
                 var unused = ask(other);
             }
+        }
+    }
+
+    private void noteService(boolean leaderless) {
+        leaderlessTicks = leaderless ? leaderlessTicks + 1 : 0;
+        if (leaderlessTicks > LEADERLESS_TICKS_MAX) {
+            servingSinceSeconds = 0;
+        } else if (servingSinceSeconds == 0 && allowsServing()) {
+            servingSinceSeconds = environment.wallMillis().getAsLong() / 1000;
         }
     }
 
@@ -174,22 +196,27 @@ public final class HistorySurvey {
     private CompletionStage<Boolean> ask(Member member) {
         long id = member.getID();
         Optional<Peer> address = consensus.addressOf(id);
-        if (stopped || address.isEmpty() || !asked.add(id)) {
+        if (stopped || address.isEmpty()) {
             return CompletableFuture.completedStage(false);
         }
+        questions.values().removeIf(CompletableFuture::isDone);
+        return questions.computeIfAbsent(id, idle -> exchange(address.get()).toCompletableFuture());
+    }
+
+    private CompletionStage<Boolean> exchange(Peer member) {
         return hasMajority()
                 .thenComposeAsync(
                         majority ->
                                 requests.standing(
-                                                address.get(),
-                                                standing(id, majority),
+                                                member,
+                                                standing(member.id(), majority),
                                                 ANSWER_MILLIS_MAX)
                                         .thenAcceptAsync(other -> answered(majority, other), timer),
                         timer)
                 .handleAsync(
                         (done, failure) -> {
                             Background.reportError(failure);
-                            asked.remove(id);
+
                             return failure == null;
                         },
                         timer);
@@ -226,6 +253,7 @@ public final class HistorySurvey {
                 Standing.newBuilder()
                         .setMemberId(cluster.self())
                         .setHasMajority(hasMajority)
+                        .setServingSince(servingSinceSeconds)
                         .setRemovedOther(cluster.isRemoved(otherId));
         own.getClusterBuilder().setClusterId(cluster.clusterId()).addAllMembers(cluster.members());
         consensus.lineage().ifPresent(lineage -> own.setLineage(lineage.record()));
@@ -258,7 +286,6 @@ public final class HistorySurvey {
     }
 
     private void stop(Encounter encounter) {
-        stopped = true;
         List<String> peerUrls =
                 Stream.concat(cluster.members().stream(), identity.bootstrapMembers().stream())
                         .filter(member -> member.getID() == cluster.self())
@@ -266,11 +293,16 @@ public final class HistorySurvey {
                         .orElseThrow()
                         .getPeerURLsList();
         String explanation = encounter.explanation(identity.name(), peerUrls);
-        if (encounter.mustStayStopped()) {
-            consensus.leftBehind(
-                    "found at an earlier start, so check the commands against \"metastore member list\": "
-                            + explanation);
-        }
-        events.failed(new OtherHistoryException(explanation, encounter.isRepairable()));
+        stopped = true;
+        CompletionStage<Void> noted =
+                encounter.mustStayStopped()
+                        ? CompletableFuture.runAsync(
+                                () -> consensus.leftBehind(AT_EARLIER_START + explanation),
+                                environment.background())
+                        : CompletableFuture.completedStage(null);
+        var cause = new OtherHistoryException(explanation, encounter.isRepairable());
+        // The disk may hang.
+        noted.runAfterEither(timer.pause(ANSWER_MILLIS_MAX, timer), () -> events.failed(cause))
+                .whenComplete(Background::reportError);
     }
 }

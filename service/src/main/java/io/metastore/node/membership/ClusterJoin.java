@@ -8,6 +8,7 @@ import io.metastore.peer.ClusterRequest;
 import io.metastore.peer.ClusterResponse;
 import io.metastore.peer.PeerRequest;
 import io.metastore.raft.Peer;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -85,17 +86,18 @@ public final class ClusterJoin {
      * Refuses to start without data as a member that has already been part of the cluster, or if
      * empty members could outvote one that has data.
      */
-    public void requireNew(long memberId) {
+    public void requireNew(long clusterId, long memberId) {
         List<ClusterResponse> answers = answers().toList();
-        boolean known =
-                answers.stream()
-                        .flatMap(cluster -> cluster.getMembersList().stream())
-                        .anyMatch(
-                                member ->
-                                        member.getID() == memberId
-                                                && member.getClientURLsCount() > 0);
-        if (known) {
-            throw bootstrapped(memberId);
+        for (ClusterResponse cluster : answers) {
+            for (Member member : cluster.getMembersList()) {
+                // A member that was replaced has another ID than its flags say.
+                boolean isSelf =
+                        member.getID() == memberId
+                                || (cluster.getClusterId() == clusterId && hasOwnUrl(member));
+                if (isSelf && member.getClientURLsCount() > 0) {
+                    throw bootstrapped(member.getID());
+                }
+            }
         }
         List<ClusterResponse> waiting =
                 answers.stream().filter(ClusterJoin::waitsWithData).toList();
@@ -106,6 +108,11 @@ public final class ClusterJoin {
                                     + " See docs/running/lost.md")
                             .formatted(HistoryText.of(waiting.get(0).getWaitingHistory())));
         }
+    }
+
+    private boolean hasOwnUrl(Member member) {
+        return !Collections.disjoint(
+                member.getPeerURLsList(), peerUrls.getOrDefault(name, List.of()));
     }
 
     /**

@@ -8,6 +8,8 @@ import io.metastore.node.history.Encounter.Verdict;
 import io.metastore.peer.Standing;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class EncounterTest {
     private static final HistoryInfo FIRST = history(1, 1, Cause.FOUNDED);
@@ -74,12 +76,22 @@ final class EncounterTest {
         assertThat(new Encounter(own, stranger.build()).verdict()).isEqualTo(Verdict.AGREED);
     }
 
-    @Test
-    void a_member_that_was_restored_alone_stops_those_that_return_but_none_that_serve() {
+    @ParameterizedTest
+    @ValueSource(longs = {0, 9})
+    void a_member_that_was_restored_alone_stops_those_that_return_but_none_that_have_served(
+            long clusterId) {
         var alone = member(1, RESTORED, 1).setHasMajority(true);
-        alone.getClusterBuilder().setClusterId(9);
-        assertThat(wins(alone, member(2, FIRST, 1, 2, 3)).mustStayStopped()).isFalse();
-        wins(member(2, FIRST, 1, 2, 3).setHasMajority(true), alone);
+        alone.getClusterBuilder().setClusterId(clusterId);
+        var former = member(2, FIRST, 1, 2, 3).setHasMajority(true);
+        wins(alone, former.setServingSince(RESTORED.getUnixSeconds() + 1));
+        wins(former.setServingSince(RESTORED.getUnixSeconds() - 1), alone);
+    }
+
+    @Test
+    void members_that_found_a_cluster_instead_of_joining_one_stop() {
+        var mistaken = member(2, EMPTY, 1, 2, 3).setHasMajority(true);
+        mistaken.getClusterBuilder().setClusterId(9);
+        wins(member(1, FIRST, 1).setHasMajority(true), mistaken);
     }
 
     @Test
@@ -94,8 +106,7 @@ final class EncounterTest {
     @Test
     void a_first_member_with_an_empty_disk_stops_nobody() {
         var emptied = member(1, EMPTY, 1).setHasMajority(true);
-        assertThat(new Encounter(member(2, FIRST, 1, 2, 3).build(), emptied.build()).verdict())
-                .isEqualTo(Verdict.DIFFERENT);
+        wins(member(2, FIRST, 1, 2, 3), emptied);
         wins(member(2, FIRST, 1, 2, 3).setHasMajority(true), emptied);
     }
 

@@ -78,11 +78,11 @@ final class ClusterJoinTest {
     @Test
     void member_of_a_new_cluster_must_not_have_published_before() {
         answers.add(cluster(ONE, TWO_UNSTARTED));
-        assertThatCode(() -> asking().requireNew(2)).doesNotThrowAnyException();
+        assertThatCode(() -> asking().requireNew(9, 2)).doesNotThrowAnyException();
 
         answers.set(
                 0, cluster(ONE, TWO_UNSTARTED.toBuilder().addClientURLs("http://two:1").build()));
-        assertThatThrownBy(() -> asking().requireNew(2))
+        assertThatThrownBy(() -> asking().requireNew(9, 2))
                 .hasMessageContaining("2 has already been bootstrapped");
     }
 
@@ -90,8 +90,20 @@ final class ClusterJoinTest {
     void an_empty_member_founds_nothing_beside_one_that_waits_with_data() {
         var restored = HistoryInfo.newBuilder().setId(7).setCause(HistoryInfo.Cause.RESTORED);
         answers.add(cluster(ONE, TWO_UNSTARTED).toBuilder().setWaitingHistory(restored).build());
-        assertThatThrownBy(() -> asking().requireNew(2))
+        assertThatThrownBy(() -> asking().requireNew(9, 2))
                 .hasMessageContaining("restore this member from the same backup");
+    }
+
+    @Test
+    void a_member_that_was_replaced_is_known_by_its_address() {
+        answers.add(
+                cluster(
+                        ONE,
+                        member(7, "two", "http://two:2380").toBuilder()
+                                .addClientURLs("http://two:1")
+                                .build()));
+        assertThatThrownBy(() -> asking().requireNew(9, 2))
+                .hasMessageContaining("7 has already been bootstrapped");
     }
 
     private Identity join() {

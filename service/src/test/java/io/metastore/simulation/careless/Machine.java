@@ -245,7 +245,7 @@ final class Machine {
                 return cluster.join(() -> SystemCalls.sleep(100));
             }
             Identity flags = founder(initialCluster);
-            cluster.requireNew(flags.memberId());
+            cluster.requireNew(flags.clusterId(), flags.memberId());
             return flags;
         }
     }
