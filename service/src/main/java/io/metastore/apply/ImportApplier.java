@@ -135,6 +135,9 @@ final class ImportApplier {
             mark(step);
         }
         replay.apply(step);
+        if (step.hasProvenance()) {
+            state.setProvenance(step.getProvenance());
+        }
         if (step.getEventsCount() > 0) {
             // etcd takes writes again.
             state.clearSealed();

@@ -9,6 +9,7 @@ import io.metastore.command.ModeChange;
 import io.metastore.command.StandbyOutcome;
 import io.metastore.engine.WriteBatch;
 import io.metastore.feed.RevisionJump;
+import io.metastore.level.Level;
 import io.metastore.mvcc.HistoryRows;
 import io.metastore.mvcc.TimeWriter;
 import io.metastore.mvcc.row.ChangeKind;
@@ -45,6 +46,10 @@ final class ModeApplier {
                         : "another command has changed the cluster meanwhile";
         if (rejection.isEmpty()) {
             StandbyState.Builder next = next(request);
+            if (next.getPrimaryClusterId() != state.getPrimaryClusterId()) {
+                // The successor of the primary has a log of its own.
+                next.clearProvenance();
+            }
             if (request.getAction() != Action.SEAL) {
                 StandbyStore.deleteParts(batch);
                 next.setEpoch(change.getEpoch()).clearSequence().clearWaitingBytes();
@@ -152,6 +157,10 @@ final class ModeApplier {
             jump(revision);
             for (String name : state.getTenants().getMissingList()) {
                 next.getTenantsBuilder().addMissing(name);
+            }
+            if (state.hasTenants() && stores.level().isAtLeast(Level.HISTORIES)) {
+                // The idle tenants are promoted later, and must not seem to be behind then.
+                next.setTenants(state.getTenants());
             }
         }
         var promotion =

@@ -6,6 +6,7 @@ import io.metastore.cli.command.Command;
 import io.metastore.cli.etcdctl.cluster.EndpointCommands;
 import io.metastore.cli.etcdctl.cluster.MemberCommands;
 import io.metastore.cli.tool.Form;
+import io.metastore.cli.tool.backup.BackupAcceptCommand;
 import io.metastore.cli.tool.backup.BackupExportCommand;
 import io.metastore.cli.tool.backup.BackupListCommand;
 import io.metastore.cli.tool.backup.BackupPruneCommand;
@@ -125,6 +126,7 @@ enum ToolTable {
                         SnapshotRestoreCommand.command(),
                         BackupExportCommand.command(),
                         BackupVerifyCommand.command(),
+                        BackupAcceptCommand.command(),
                         BackupPruneCommand.command())
                 .explained(
                         "To get some keys back in a running cluster, see metastore undo --help.");

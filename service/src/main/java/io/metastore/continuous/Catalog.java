@@ -32,12 +32,13 @@ public final class Catalog {
     private final Set<String> bases = new HashSet<>();
     private final long[] numbers;
     private long keptFrom;
+    private long held;
     private Segment head =
             new Segment(SegmentHeader.getDefaultInstance(), ByteString.EMPTY, ByteString.EMPTY);
 
-    private Catalog(Location location) throws IOException {
+    private Catalog(Location location, long[] numbers) throws IOException {
         this.location = location;
-        this.numbers = withUnlisted(location.segmentNumbers());
+        this.numbers = numbers;
         location.shelf().list(Location.BASES, name -> bases.add(Location.BASES + "/" + name));
         for (String name : Location.numbered(location.shelf(), Location.OLDEST)) {
             if (bases.contains(Location.BASES + "/" + name)) {
@@ -47,21 +48,38 @@ public final class Catalog {
     }
 
     /** A list that has lost its end must not pass off an old point as the newest. */
-    private long[] withUnlisted(long[] listed) throws IOException {
+    private static long[] withUnlisted(Location location) throws IOException {
+        long[] listed = location.segmentNumbers();
         LongStream.Builder unlisted = LongStream.builder();
         long last = listed.length == 0 ? 0 : listed[listed.length - 1];
-        while (!isMissing(++last)) {
+        while (!isMissing(location, ++last)) {
             unlisted.add(last);
         }
         return LongStream.concat(Arrays.stream(listed), unlisted.build()).toArray();
     }
 
     public static Catalog read(Location location) throws IOException {
-        var catalog = new Catalog(location);
+        return read(location, withUnlisted(location));
+    }
+
+    /** The location as it was when this segment was its newest. */
+    public Catalog upTo(long segment) throws IOException {
+        int index = Arrays.binarySearch(numbers, segment);
+        if (index < 0) {
+            throw location.damage(Location.segmentName(segment), Location.MISSING);
+        }
+        return read(location, Arrays.copyOf(numbers, index + 1));
+    }
+
+    private static Catalog read(Location location, long[] numbers) throws IOException {
+        var catalog = new Catalog(location, numbers);
         Segment last = catalog.readableUpTo(catalog.lastNumber());
         if (last != null) {
             catalog.head = last;
             catalog.findMissing();
+            if (last.header().getHeldTimeline() > 0) {
+                catalog.held = Decisions.held(last.header(), Decisions.accepted(location));
+            }
         }
         // All are read first, because damage also affects the later chapters of the same base.
         List<SegmentHeader> ends = new ArrayList<>();
@@ -100,7 +118,7 @@ public final class Catalog {
         long expected = oldest();
         for (long number : numbers) {
             // The list of a directory may lack a file that was created while it was read.
-            if (number > expected && (number > expected + 1 || isMissing(expected))) {
+            if (number > expected && (number > expected + 1 || isMissing(location, expected))) {
                 boolean single = number == expected + 1;
                 String more = single ? "" : ", and so are the next " + (number - expected - 1);
                 damage.put(expected, shown(Location.segmentName(expected)) + " is missing" + more);
@@ -109,7 +127,7 @@ public final class Catalog {
         }
     }
 
-    private boolean isMissing(long number) throws IOException {
+    private static boolean isMissing(Location location, long number) throws IOException {
         try {
             return !location.shelf().exists(Location.segmentName(number));
         } catch (Damage archived) {
@@ -176,6 +194,31 @@ public final class Catalog {
         return head;
     }
 
+    /**
+     * The timeline that is kept until somebody {@linkplain Decisions decides}; 0 if there is none.
+     */
+    public long heldTimeline() {
+        return held;
+    }
+
+    /** What is to be decided, if anything. */
+    public Optional<String> undecided() {
+        return held == 0
+                ? Optional.empty()
+                : Optional.of(Decisions.question(shown(""), held, head.header().getTimeline()));
+    }
+
+    /** Whether a point is the newest of its timeline. */
+    public boolean endsWith(RestorePoint point) {
+        SegmentHeader own = point.chapter();
+        return point.revision() == own.getPosition().getRevision()
+                && chapters.stream()
+                        .noneMatch(
+                                other ->
+                                        other.getTimeline() == own.getTimeline()
+                                                && other.getNumber() > own.getNumber());
+    }
+
     long lastNumber() {
         return numbers.length == 0 ? 0 : numbers[numbers.length - 1];
     }
@@ -203,12 +246,15 @@ public final class Catalog {
     /**
      * The oldest base that is needed to restore so much time, if anything older is there or
      * missing. Only time that can be restored counts, because a gap may be a jump of the clock. The
-     * newest base is always needed.
+     * newest base is always needed. The time after a timeline that is held does not count.
      */
     public Optional<Base> oldestNeeded(long keepMillis) {
         long rest = keepMillis;
         for (int i = chapters.size() - 1; i >= 0; i--) {
             SegmentHeader chapter = chapters.get(i);
+            if (held > 0 && chapter.getTimeline() > held) {
+                continue;
+            }
             rest -= chapter.getLastMark().getTimeMillis() - chapter.getFirstMark().getTimeMillis();
             if (i + 1 < chapters.size() && isSeamless(chapter, chapters.get(i + 1))) {
                 rest -= pauseMillis(chapter, chapters.get(i + 1));

@@ -32,11 +32,24 @@ public final class ClusterPoint {
     private static final String BARE =
             "an earlier release has made this backup, without host names, authorities and limits. Give them with metastore tenant set before clients connect, who would reach the tenant default";
 
+    /**
+     * When a cluster is lost, its tenants may have been read once more after the last mark of
+     * "default".
+     */
+    private static final long LAST_ROUND_MILLIS = 1000;
+
     private record Data(Catalog catalog, RestorePoint point) {}
 
     private final Catalog catalog;
     private final RestorePoint point;
     private final TenantRoll roll;
+
+    /** The moment for which all tenants are restored. */
+    private final long millis;
+
+    /** Whether it is the last moment of its timeline. */
+    private final boolean last;
+
     private final Map<String, Data> data = new HashMap<>();
 
     /** The names of tenants, by what they lack. */
@@ -49,34 +62,58 @@ public final class ClusterPoint {
      * Finds the points of the tenants.
      *
      * @param time the time by which the point was chosen, if any
-     * @param newest whether each tenant gets its own newest point
+     * @param newest whether no point was named
      */
     public ClusterPoint(Catalog catalog, RestorePoint point, @Nullable Instant time, boolean newest)
             throws IOException {
         this.catalog = catalog;
         this.point = point;
-        TenantRoll recorded = Rolls.at(catalog, point, time);
+        TenantRoll recorded = Rolls.at(catalog, point);
         roll = recorded == null ? unrecorded() : recorded;
-        long millis = time == null ? time().toEpochMilli() : time.toEpochMilli();
+        last = time == null && catalog.endsWith(point);
+        millis = time == null ? markMillis() : time.toEpochMilli();
         for (TenantInfo tenant : roll.getTenantsList()) {
             try {
-                find(tenant, newest ? Long.MAX_VALUE : millis);
+                find(tenant, newest);
             } catch (LocationException e) {
                 lack(AWAITS, "%s (%s)".formatted(tenant.getName(), e.getMessage()));
             }
         }
-        if (roll.getTenantsCount() > 0
-                && point.timeMillis() - roll.getListedMillis() > 2 * Rolls.AGE_MILLIS_MAX) {
+        if (hasTenants() || !TenantLocations.in(catalog.location().shelf()).isEmpty()) {
+            checkAgeOfRoll();
+        }
+    }
+
+    private long markMillis() {
+        if (last) {
+            return point.chapter().getLastMark().getTimeMillis();
+        }
+        return point.timeMillis() > 0
+                ? point.timeMillis()
+                : RestorePoint.secondOf(roll.getListedMillis()).toEpochMilli();
+    }
+
+    private void checkAgeOfRoll() throws IOException {
+        String listed = RestorePoint.show(RestorePoint.secondOf(roll.getListedMillis()));
+        long validUntil = roll.getListedMillis() + 2 * Rolls.AGE_MILLIS_MAX;
+        if (millis > validUntil) {
             lack(
                     "tenants and settings may be outdated, because the agent could not list them after",
-                    RestorePoint.show(time()));
+                    listed);
+        } else if (point.timeMillis() == 0
+                && new PointSearch(catalog, 0).readMillis(point) > validUntil) {
+            lack(
+                    "the agent was away when default reached this revision, and could not list the other tenants. Those that were added meanwhile are missing, and the rest are as they were at",
+                    listed);
         }
     }
 
     /** An earlier release has noted only the names, and not when they were there. */
     private TenantRoll unrecorded() throws IOException {
-        long last = point.chapter().getLastMark().getTimeMillis();
-        long listed = point.timeMillis() > 0 ? point.timeMillis() : last;
+        long listed =
+                point.timeMillis() > 0
+                        ? point.timeMillis()
+                        : point.chapter().getLastMark().getTimeMillis();
         var names = TenantRoll.newBuilder().setListedMillis(listed);
         for (var tenant : TenantLocations.in(catalog.location().shelf()).entrySet()) {
             if (tenant.getValue() == TenantLocations.State.REMOVED) {
@@ -89,19 +126,22 @@ public final class ClusterPoint {
         return names.build();
     }
 
-    private void find(TenantInfo tenant, long millis) throws IOException {
+    private void find(TenantInfo tenant, boolean newest) throws IOException {
         Catalog own = Catalog.read(catalog.location().ofTenant(tenant.getName()));
-        RestorePoint found = PointSearch.upTo(own, tenant.getClusterId(), millis);
+        var search =
+                PointSearch.ofTenant(own, tenant.getClusterId(), point.chapter().getTimeline());
+        // The agents of earlier releases have not kept the tenants in step with "default".
+        RestorePoint found =
+                newest && !point.chapter().getPosition().hasProvenance()
+                        ? search.newest()
+                        : search.upTo(millis + (last ? LAST_ROUND_MILLIS : 0), last);
         data.put(tenant.getName(), new Data(own, found));
-        // An earlier release has recorded no revision, but a mark every second.
-        boolean older =
-                tenant.getRevision() > 0
-                        ? found.revision() < tenant.getRevision()
-                        : roll.getListedMillis() - found.chapter().getLastMark().getTimeMillis()
-                                > SegmentWriter.PAUSE_MILLIS_MAX;
-        if (older
-                && (found.next() == null
-                        || found.next().getTimeMillis() - millis > Rolls.AGE_MILLIS_MAX)) {
+        if (!newest && search.hasShownTwice(millis)) {
+            lack(
+                    "the agent's clock has shown that time twice, and these tenants may be of the other moment",
+                    tenant.getName());
+        }
+        if (isBehind(tenant, found)) {
             lack(BEHIND, "%s (it has revision %d)".formatted(tenant.getName(), found.revision()));
         }
         if (found.lackOfUsers().isPresent()) {
@@ -109,6 +149,23 @@ public final class ClusterPoint {
                     "these tenants may lack the last changes of their users and roles",
                     tenant.getName());
         }
+    }
+
+    private boolean isBehind(TenantInfo tenant, RestorePoint found) {
+        // Users and leases change without a revision.
+        long changed = roll.getChangedMillisOrDefault(tenant.getName(), 0);
+        if (found.timeMillis() < changed && millis - found.timeMillis() > Rolls.AGE_MILLIS_MAX) {
+            return true;
+        }
+        // An earlier release has recorded no revision, but a mark every second.
+        boolean older =
+                tenant.getRevision() > 0
+                        ? found.revision() < tenant.getRevision()
+                        : roll.getListedMillis() - found.chapter().getLastMark().getTimeMillis()
+                                > SegmentWriter.PAUSE_MILLIS_MAX;
+        return older
+                && (found.next() == null
+                        || found.next().getTimeMillis() - millis > Rolls.AGE_MILLIS_MAX);
     }
 
     private void lack(String what, String tenant) {
@@ -136,9 +193,9 @@ public final class ClusterPoint {
         return roll.getTenantsCount() > 0;
     }
 
-    /** The whole second that includes the moment of the roll. */
+    /** The whole second that includes its moment. */
     public Instant time() {
-        return RestorePoint.secondOf(roll.getListedMillis());
+        return RestorePoint.secondOf(millis);
     }
 
     /**

@@ -420,6 +420,11 @@ public final class Location {
         }
     }
 
+    /** How the history of a cluster says that it was restored from this location. */
+    public String origin() {
+        return "continuous backup " + id;
+    }
+
     public Shelf shelf() {
         return shelf;
     }

@@ -3,6 +3,7 @@ package io.metastore.continuous;
 import io.metastore.continuous.LocationException.Damage;
 import io.metastore.feed.Changes;
 import io.metastore.feed.Mark;
+import io.metastore.feed.Position;
 import io.metastore.feed.SegmentHeader;
 import io.metastore.feed.TenantRoll;
 import java.io.IOException;
@@ -10,10 +11,15 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the point that a user asks for, or says why there is none and what is nearest. */
 public final class PointSearch {
+    private static final String NO_BASE_OF_TENANT =
+            "it has no base of that time since it was added or restored";
+
     private final Catalog catalog;
     private final List<SegmentHeader> chapters;
 
@@ -21,15 +27,19 @@ public final class PointSearch {
      * @param timeline 0 for any
      */
     public PointSearch(Catalog catalog, long timeline) {
-        this.catalog = catalog;
-        this.chapters =
+        this(
+                catalog,
                 catalog.chapters().stream()
                         .filter(chapter -> timeline == 0 || chapter.getTimeline() == timeline)
-                        .toList();
+                        .toList(),
+                timeline == 0 ? "there is no base yet" : "there is no timeline " + timeline);
+    }
+
+    private PointSearch(Catalog catalog, List<SegmentHeader> chapters, String ifEmpty) {
+        this.catalog = catalog;
+        this.chapters = chapters;
         if (chapters.isEmpty()) {
-            throw failure(
-                    -1,
-                    timeline == 0 ? "there is no base yet" : "there is no timeline " + timeline);
+            throw failure(-1, ifEmpty);
         }
     }
 
@@ -43,37 +53,64 @@ public final class PointSearch {
     }
 
     /**
-     * The last mark of a tenant up to a time, however long before that it is.
-     *
-     * @param clusterId that of the tenant; 0 for any
-     * @param millis {@link Long#MAX_VALUE} for its newest point
+     * The chapters of one life of a tenant, in one timeline of its cluster. Earlier releases have
+     * recorded less, and 0 fits all.
      */
-    public static RestorePoint upTo(Catalog catalog, long clusterId, long millis)
-            throws IOException {
-        var search = new PointSearch(catalog, 0);
+    public static PointSearch ofTenant(Catalog catalog, long clusterId, long clusterTimeline) {
+        List<SegmentHeader> own =
+                catalog.chapters().stream()
+                        .filter(
+                                chapter ->
+                                        clusterId == 0
+                                                || chapter.getPosition().getClusterId()
+                                                        == clusterId)
+                        .filter(
+                                chapter ->
+                                        chapter.getClusterTimeline() == 0
+                                                || chapter.getClusterTimeline() == clusterTimeline)
+                        .toList();
+        return new PointSearch(catalog, own, NO_BASE_OF_TENANT);
+    }
+
+    /**
+     * The last mark up to a time, however long before that it is.
+     *
+     * @param latest whether a time that the clock has shown twice is known to mean the second
+     */
+    RestorePoint upTo(long millis, boolean latest) throws IOException {
         int best = -1;
         long bestMillis = 0;
-        for (int i = 0; i < search.chapters.size(); i++) {
-            SegmentHeader chapter = search.chapters.get(i);
-            boolean isNewest = millis == Long.MAX_VALUE;
-            long reached = isNewest ? i : Math.min(millis, chapter.getLastMark().getTimeMillis());
-            if ((clusterId == 0 || chapter.getPosition().getClusterId() == clusterId)
-                    && chapter.getFirstMark().getTimeMillis() <= millis
-                    && reached >= bestMillis) {
+        for (int i = 0; i < chapters.size(); i++) {
+            SegmentHeader chapter = chapters.get(i);
+            long reached = Math.min(millis, chapter.getLastMark().getTimeMillis());
+            if (chapter.getFirstMark().getTimeMillis() <= millis
+                    && (latest || reached >= bestMillis)) {
                 best = i;
                 bestMillis = reached;
             }
         }
-        if (best < 0 || (!search.covers(best, millis) && search.damageAfter(best) != null)) {
-            throw search.failure(
-                    best, "it has no base of that time since it was added or restored");
+        if (best < 0 || (!covers(best, millis) && damageAfter(best) != null)) {
+            throw failure(best, NO_BASE_OF_TENANT);
         }
-        return millis == Long.MAX_VALUE
-                ? RestorePoint.endOf(search.chapters.get(best))
-                : search.lastMark(best, millis);
+        return lastMark(best, mark -> mark.getTimeMillis() > millis);
     }
 
-    /** A revision, from the oldest chapter that has it. */
+    /** Whether the agent's clock was set back across a time. */
+    boolean hasShownTwice(long millis) {
+        return IntStream.range(1, chapters.size())
+                .anyMatch(
+                        i ->
+                                chapters.get(i).getFirstMark().getTimeMillis() <= millis
+                                        && millis
+                                                < chapters.get(i - 1)
+                                                        .getLastMark()
+                                                        .getTimeMillis());
+    }
+
+    /**
+     * The last moment with a revision. Users, leases and other tenants change while it stays the
+     * same.
+     */
     public RestorePoint at(long revision) throws IOException {
         SegmentHeader found = null;
         int before = -1;
@@ -82,19 +119,69 @@ public final class PointSearch {
             if (chapter.getPosition().getRevision() < revision) {
                 before = i;
             } else if (chapter.getBase().getRevision() <= revision) {
-                found = found == null ? chapter : found;
-                if (found.getTimeline() != chapter.getTimeline()) {
+                if (found != null && found.getTimeline() != chapter.getTimeline()) {
                     throw new LocationException(
                             "timelines %d and %d both have a revision %d; choose one with --timeline"
                                     .formatted(
                                             found.getTimeline(), chapter.getTimeline(), revision));
+                }
+                if (found == null || chapter.getFirstMark().getRevision() <= revision) {
+                    found = chapter;
                 }
             }
         }
         if (found == null) {
             throw failure(before, "revision %d is not in the backup".formatted(revision));
         }
+        if (found.getFirstMark().getRevision() <= revision) {
+            RestorePoint marked = lastMarkOf(found, revision);
+            if (marked.revision() == revision) {
+                return new RestorePoint(
+                        found, revision, marked.timeMillis(), null, marked.usersUntilMillis());
+            }
+        }
         return new RestorePoint(found, revision, 0, null, usersUntil(found, revision));
+    }
+
+    /** Unlike a time, a revision is also found if the segment after it is damaged. */
+    private RestorePoint lastMarkOf(SegmentHeader chapter, long revision) throws IOException {
+        long late =
+                firstWhere(
+                        chapter.getChapter(),
+                        chapter.getNumber(),
+                        header -> header.getLastMark().getRevision() > revision);
+        SegmentHeader before =
+                late > chapter.getChapter() && readable(late) == null ? readable(late - 1) : null;
+        return before == null || chapter.getLastMark().getRevision() <= revision
+                ? lastMark(chapters.indexOf(chapter), mark -> mark.getRevision() > revision)
+                : point(chapter, before.getLastMark(), null, before);
+    }
+
+    /** About when the agent has read the revision of a point that has no mark. */
+    long readMillis(RestorePoint point) throws IOException {
+        SegmentHeader chapter = point.chapter();
+        long number =
+                firstWhere(
+                        chapter.getBase().getFirstSegment(),
+                        chapter.getNumber(),
+                        header -> header.getPosition().getRevision() >= point.revision());
+        Segment segment = catalog.location().segment(number);
+        for (Changes step : segment.changes()) {
+            if (step.getTimeMillis() > 0 && step.getRevision() >= point.revision()) {
+                return step.getTimeMillis();
+            }
+        }
+        Position end = segment.header().getPosition();
+        if (end.hasProvenance()) {
+            return end.getProvenance().getUnixMillis();
+        }
+        // For an earlier release, only the start of the next chapter shows a pause.
+        int next = chapters.indexOf(chapter) + 1;
+        return next < chapters.size()
+                        && chapter.getLastMark().getRevision() < point.revision()
+                        && Catalog.isFollowedBy(chapter, chapters.get(next))
+                ? chapters.get(next).getFirstMark().getTimeMillis()
+                : 0;
     }
 
     /** Users are known only at marks, so the one before a revision and the one after it count. */
@@ -121,6 +208,21 @@ public final class PointSearch {
 
     /** The last mark up to a time. */
     public RestorePoint at(Instant time) throws IOException {
+        List<RestorePoint> found = allAt(time);
+        if (found.size() > 1) {
+            throw new LocationException(
+                    "the agent's clock was set back, and has shown %s more than once; add %s"
+                            .formatted(
+                                    RestorePoint.show(time),
+                                    found.stream()
+                                            .map(PointSearch::choice)
+                                            .collect(Collectors.joining(" or "))));
+        }
+        return found.get(0);
+    }
+
+    /** The same for each time that the clock has shown it, which is at least once. */
+    public List<RestorePoint> allAt(Instant time) throws IOException {
         long millis = time.toEpochMilli();
         List<RestorePoint> found = new ArrayList<>();
         int before = -1;
@@ -128,31 +230,28 @@ public final class PointSearch {
             if (chapters.get(i).getFirstMark().getTimeMillis() <= millis) {
                 before = i;
                 if (covers(i, millis)) {
-                    found.add(lastMark(i, millis));
+                    found.add(lastMark(i, mark -> mark.getTimeMillis() > millis));
                 }
             }
         }
         if (found.isEmpty() && before >= 0) {
             TenantRoll roll = Rolls.of(catalog.location().cluster(), time);
             if (millis - Rolls.idleUntil(chapters.get(before), roll) <= Rolls.AGE_MILLIS_MAX) {
-                return RestorePoint.endOf(chapters.get(before));
+                return List.of(RestorePoint.endOf(chapters.get(before)));
             }
         }
         if (found.isEmpty()) {
             throw failure(before, RestorePoint.show(time) + " is not in the backup");
         }
-        List<String> choices = found.stream().map(PointSearch::flags).distinct().toList();
-        if (choices.size() > 1) {
-            throw new LocationException(
-                    "the agent's clock was set back, and has shown %s more than once; choose %s"
-                            .formatted(RestorePoint.show(time), String.join(" or ", choices)));
-        }
-        return found.get(0);
+        return found;
     }
 
-    private static String flags(RestorePoint point) {
-        return "--timeline %d --to-revision %d"
-                .formatted(point.chapter().getTimeline(), point.revision());
+    private static String choice(RestorePoint point) {
+        return "--last-segment %d for revision %d of timeline %d"
+                .formatted(
+                        point.chapter().getNumber(),
+                        point.revision(),
+                        point.chapter().getTimeline());
     }
 
     private boolean covers(int index, long millis) {
@@ -169,15 +268,15 @@ public final class PointSearch {
                 : null;
     }
 
-    private RestorePoint lastMark(int index, long millis) throws IOException {
+    private RestorePoint lastMark(int index, Predicate<Mark> isLate) throws IOException {
         SegmentHeader chapter = chapters.get(index);
-        if (chapter.getLastMark().getTimeMillis() <= millis) {
+        if (!isLate.test(chapter.getLastMark())) {
             return point(chapter, chapter.getLastMark(), markAfter(index), chapter);
         }
-        Predicate<SegmentHeader> isLater = header -> header.getLastMark().getTimeMillis() > millis;
+        Predicate<SegmentHeader> isLater = header -> isLate.test(header.getLastMark());
         long late = firstWhere(chapter.getChapter(), chapter.getNumber(), isLater);
         SegmentHeader before = late == chapter.getChapter() ? null : readable(late - 1);
-        if (before != null && before.getLastMark().getTimeMillis() == millis) {
+        if (before != null && isLate.test(justAfter(before.getLastMark()))) {
             return point(chapter, before.getLastMark(), null, before);
         }
         try {
@@ -189,7 +288,7 @@ public final class PointSearch {
                 if (step.getTimeMillis() > 0 && next == null) {
                     var ofStep = Mark.newBuilder().setRevision(step.getRevision());
                     Mark seen = ofStep.setTimeMillis(step.getTimeMillis()).build();
-                    if (seen.getTimeMillis() > millis) {
+                    if (isLate.test(seen)) {
                         next = seen;
                     } else {
                         mark = seen;
@@ -203,6 +302,10 @@ public final class PointSearch {
             throw new LocationException(
                     e.getMessage() + RestorePoint.lastGood(before == null ? earlier : before));
         }
+    }
+
+    private static Mark justAfter(Mark mark) {
+        return mark.toBuilder().setTimeMillis(mark.getTimeMillis() + 1).build();
     }
 
     private static RestorePoint point(
@@ -241,8 +344,10 @@ public final class PointSearch {
 
     private @Nullable String damageAfter(int index) {
         var next = catalog.damage().higherEntry(index < 0 ? 0 : chapters.get(index).getNumber());
-        boolean last = index + 1 == chapters.size();
-        long end = last ? Long.MAX_VALUE : chapters.get(index + 1).getChapter();
+        // Damage behind the start of the next timeline does not concern this one.
+        List<SegmentHeader> all = index < 0 ? chapters : catalog.chapters();
+        int after = index < 0 ? 0 : all.indexOf(chapters.get(index)) + 1;
+        long end = after == all.size() ? Long.MAX_VALUE : all.get(after).getChapter();
         return next != null && next.getKey() < end ? next.getValue() : null;
     }
 

@@ -1,5 +1,6 @@
 package io.metastore.continuous;
 
+import com.google.common.collect.Iterators;
 import com.google.protobuf.ByteString;
 import io.metastore.api.EtcdException;
 import io.metastore.api.mvccpb.KeyValue;
@@ -103,6 +104,11 @@ public final class Replay implements StateSource {
             load(engine, RestoreOptions.DEFAULT);
             return use.applyAsInt(new MvccStore(engine));
         }
+    }
+
+    /** How many keys the state has. */
+    public int countKeys() throws IOException {
+        return withKeys(keys -> Iterators.size(iterator(keys, ByteString.EMPTY)));
     }
 
     /** Writes the state as a snapshot without a digest. */

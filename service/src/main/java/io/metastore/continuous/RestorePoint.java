@@ -9,11 +9,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A moment that can be restored. The same request gives the same point while the location grows, so
- * that all members get the same state.
+ * A moment that can be restored. A time gives the same point while the location grows. The newest
+ * revision does so only in {@link Catalog#upTo}, because users and tenants change without a
+ * revision.
  *
  * @param chapter the last header of its chapter
- * @param timeMillis the time of its mark; 0 if it was chosen by revision
+ * @param timeMillis the time of its mark; 0 for a revision without one
  * @param next the mark after it, if it was chosen by time and there is one
  * @param usersUntilMillis 0 if its users are exact; otherwise, changes of them after this time may
  *     be missing
@@ -82,8 +83,8 @@ public record RestorePoint(
         long revision = good.getPosition().getRevision();
         String atMost = marked < revision ? ", which has at most revision " + marked : "";
         boolean early = second.toEpochMilli() < good.getFirstMark().getTimeMillis();
-        return "; the last good point is revision %d of timeline %d"
-                        .formatted(revision, good.getTimeline())
+        return "; the last good point is revision %d of timeline %d (--last-segment %d)"
+                        .formatted(revision, good.getTimeline(), good.getNumber())
                 + (early ? "" : ", or by time " + show(second) + atMost);
     }
 }

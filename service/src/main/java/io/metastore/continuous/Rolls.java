@@ -34,6 +34,13 @@ public final class Rolls {
         Map<String, TenantInfo> known = before == null ? new TreeMap<>() : byName(before);
         for (TenantInfo tenant : now.getTenantsList()) {
             TenantInfo was = known.remove(tenant.getName());
+            long changed = now.getChangedMillisOrDefault(tenant.getName(), 0);
+            if (changed
+                    != (before == null
+                            ? 0
+                            : before.getChangedMillisOrDefault(tenant.getName(), 0))) {
+                changes.putChangedMillis(tenant.getName(), changed);
+            }
             if (was == null || !was.getSettings().equals(tenant.getSettings())) {
                 changes.addTenants(entry(tenant).toBuilder().setSettings(tenant.getSettings()));
             } else if (!entry(was).equals(entry(tenant))) {
@@ -53,6 +60,8 @@ public final class Rolls {
                 .setName(tenant.getName())
                 .setClusterId(tenant.getClusterId())
                 .setRevision(tenant.getRevision())
+                .setKeys(tenant.getKeys())
+                .setAwaitsData(tenant.getAwaitsData())
                 .setGeneration(tenant.getGeneration())
                 .setPlace(yielded ? TenantPlace.LEAVING : TenantPlace.HERE)
                 .setOtherCluster(yielded ? tenant.getOtherCluster() : "")
@@ -67,33 +76,25 @@ public final class Rolls {
     }
 
     /**
-     * The tenants at a point; null if the agent has not recorded them. For a revision, they are
-     * those of the last mark before the next one.
-     *
-     * @param time the time by which the point was chosen, if any
+     * The tenants at a point; null if the agent has not recorded them. A revision without a mark
+     * has those of the mark before it.
      */
-    public static @Nullable TenantRoll at(
-            Catalog catalog, RestorePoint point, @Nullable Instant time) throws IOException {
+    public static @Nullable TenantRoll at(Catalog catalog, RestorePoint point) throws IOException {
         SegmentHeader chapter = point.chapter();
-        for (SegmentHeader later : catalog.chapters()) {
-            if (time == null
-                    && later.getRun() == chapter.getRun()
-                    && later.getNumber() > chapter.getNumber()
-                    && later.getFirstMark().getRevision() <= point.revision()) {
-                chapter = later;
-            }
-        }
         var sum = TenantRoll.newBuilder();
         Map<String, TenantInfo> tenants = new TreeMap<>();
         boolean more = true;
         for (long number = chapter.getBase().getFirstSegment();
                 more && number <= chapter.getNumber();
                 number++) {
-            boolean isOpenEnded = time == null || number < chapter.getChapter();
+            boolean isOpenEnded = point.timeMillis() == 0 || number < chapter.getChapter();
             // The clock may have been set back since an earlier chapter.
             long endMillis = isOpenEnded ? Long.MAX_VALUE : point.timeMillis();
             for (Changes step : catalog.location().segment(number).changes()) {
-                more &= step.getRevision() <= point.revision();
+                // The revision of a base can come before the first complete roll.
+                more &=
+                        step.getRevision() <= point.revision()
+                                || (!sum.getAll() && number <= chapter.getChapter());
                 if (more && step.hasRoll()) {
                     add(step.getRoll(), sum, tenants);
                 }
@@ -107,13 +108,14 @@ public final class Rolls {
             TenantRoll changes, TenantRoll.Builder sum, Map<String, TenantInfo> tenants) {
         if (changes.getAll()) {
             tenants.clear();
-            sum.setAll(true);
+            sum.setAll(true).clearChangedMillis();
         }
         changes.getRemovedList().forEach(tenants::remove);
         for (TenantInfo tenant : changes.getTenantsList()) {
             tenants.merge(tenant.getName(), tenant, (was, now) -> keepingSettings(now, was));
         }
-        sum.setListedMillis(changes.getListedMillis());
+        sum.setListedMillis(changes.getListedMillis())
+                .putAllChangedMillis(changes.getChangedMillisMap());
         if (changes.hasFormerHosts()) {
             sum.setFormerHosts(changes.getFormerHosts());
         }
@@ -131,7 +133,7 @@ public final class Rolls {
         }
         try {
             var search = new PointSearch(cluster, 0);
-            return at(cluster, time == null ? search.newest() : search.at(time), time);
+            return at(cluster, time == null ? search.newest() : search.at(time));
         } catch (LocationException noPoint) {
             return null;
         }

@@ -52,6 +52,7 @@ public final class SegmentWriter {
     private boolean partial;
     private long dueMillis;
     private @Nullable Base nextBase;
+    private long clusterTimeline;
 
     /** Continues after the newest segment, or with a gap if that one is damaged. */
     public SegmentWriter(Location location, Catalog catalog, Duration interval, Target target) {
@@ -59,6 +60,7 @@ public final class SegmentWriter {
         this.target = target;
         Segment head = catalog.head();
         header = head.header().toBuilder().setNumber(catalog.lastNumber() + 1);
+        clusterTimeline = header.getClusterTimeline();
         header.setPreviousSha256(head.sha256()).setIntervalMillis(interval.toMillis());
         if (header.getTimeline() == 0 || head.header().getNumber() != catalog.lastNumber()) {
             beginRun(header.getTimeline() == 0);
@@ -159,9 +161,14 @@ public final class SegmentWriter {
         boolean setBack = last - changes.getTimeMillis() > PAUSE_MILLIS_MAX;
         long time = setBack ? changes.getTimeMillis() : Math.max(changes.getTimeMillis(), last + 1);
         boolean based = nextBase != null && nextBase.getRevision() <= changes.getRevision();
-        if (based || setBack || time - last > PAUSE_MILLIS_MAX) {
+        if (based
+                || setBack
+                || time - last > PAUSE_MILLIS_MAX
+                || clusterTimeline != header.getClusterTimeline()) {
             seal();
-            header.setChapter(header.getNumber()).clearFirstMark();
+            header.setChapter(header.getNumber())
+                    .clearFirstMark()
+                    .setClusterTimeline(clusterTimeline);
         }
         if (based) {
             header.setBase(Objects.requireNonNull(nextBase));
@@ -181,6 +188,16 @@ public final class SegmentWriter {
         nextBase = base;
     }
 
+    /** For a tenant: the next marks belong to this timeline of its cluster. */
+    public void belongTo(long timeline) {
+        clusterTimeline = timeline;
+    }
+
+    /** Notes the timeline that waits for a {@linkplain Decisions decision}; 0 for none. */
+    public void hold(long timeline) {
+        header.setHeldTimeline(timeline);
+    }
+
     /** Notes that retention has given up the segments before this one. */
     public void keepFrom(long oldest) {
         header.setOldestSegment(Math.max(oldest, header.getOldestSegment()));
@@ -193,13 +210,21 @@ public final class SegmentWriter {
     }
 
     private void beginRun(boolean otherHistory) {
+        // What comes after a gap must still have the same history.
+        Position start =
+                otherHistory
+                        ? Position.getDefaultInstance()
+                        : header.getPosition().toBuilder()
+                                .clearRevision()
+                                .clearEventsSha256()
+                                .build();
         nextBase = null;
         header.setTimeline(header.getTimeline() + (otherHistory ? 1 : 0))
                 .setRun(header.getNumber())
                 .setChapter(header.getNumber())
                 .clearBase()
                 .clearFirstMark()
-                .clearPosition()
+                .setPosition(start)
                 .clearAccess()
                 .clearUsersUntilMillis();
     }

@@ -299,7 +299,8 @@ public final class ClusterClient implements AutoCloseable {
         }
     }
 
-    private <Q, A> Optional<A> askIfKnown(MethodDescriptor<Q, A> method, Q request) {
+    /** Like {@link #ask}; empty if the member does not know the request. */
+    public <Q, A> Optional<A> askIfKnown(MethodDescriptor<Q, A> method, Q request) {
         try {
             return Optional.of(ask(method, request));
         } catch (StatusRuntimeException e) {

@@ -1,9 +1,8 @@
 package io.metastore.copy;
 
 import com.google.common.collect.Maps;
+import io.grpc.StatusRuntimeException;
 import io.metastore.api.TenantNames;
-import io.metastore.api.etcdserverpb.KVGrpc;
-import io.metastore.api.tenant.ListTenantsResponse;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.feed.TenantRoll;
 import io.metastore.text.ControlCharacters;
@@ -19,6 +18,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +33,7 @@ public final class EachTenant implements Health, AutoCloseable {
     private static final long LEAD_MILLIS = 300;
 
     private static final long RETRY_MILLIS = 2000;
+    private static final long POLL_MILLIS = 100;
 
     /** A tenant that was added so long ago must not go unnoticed. */
     private static final long UNLISTED_MILLIS_MAX = 20_000;
@@ -70,6 +71,15 @@ public final class EachTenant implements Health, AutoCloseable {
 
     /** The work for all tenants. */
     public interface Work {
+        /**
+         * A number for the history that the copy of "default" has; 0 while it has none. Tenants are
+         * copied only from that history.
+         */
+        long timeline();
+
+        /** Fails like a request unless the present member has that history. Any thread. */
+        void confirm(ClusterClient cluster);
+
         /** Learns of each list. Returns false if the tenants are not to be visited now. */
         boolean listed(TenantRoll roll) throws IOException;
 
@@ -80,6 +90,7 @@ public final class EachTenant implements Health, AutoCloseable {
     /** Guarded by the enclosing object. */
     private static final class Slot {
         final Job job;
+        final ClusterClient site;
         final AgentLog log;
         TenantInfo listed = TenantInfo.getDefaultInstance();
 
@@ -91,7 +102,8 @@ public final class EachTenant implements Health, AutoCloseable {
         long retryMillis = Long.MIN_VALUE;
         boolean busy;
 
-        Slot(Job job, AgentLog log) {
+        Slot(Job job, ClusterClient site, AgentLog log) {
+            this.site = site;
             this.job = job;
             this.log = log;
         }
@@ -100,6 +112,7 @@ public final class EachTenant implements Health, AutoCloseable {
     private record Visit(Slot slot, TenantInfo tenant, boolean changed, boolean mayTakeLong) {}
 
     private final ClusterClient cluster;
+    private final TenantListing listing;
     private final Platform platform;
     private final Health own;
     private final AgentLog log;
@@ -114,9 +127,10 @@ public final class EachTenant implements Health, AutoCloseable {
     /** Whether the cluster is away, or this process stops. */
     private boolean flushing;
 
-    private ListTenantsResponse settings = ListTenantsResponse.getDefaultInstance();
     private volatile @Nullable TenantRoll roll;
     private volatile long listedMillis;
+    private volatile long listedTimeline;
+    private volatile LongSupplier ownTimeline = () -> 0;
     private volatile boolean visiting;
 
     /**
@@ -124,6 +138,7 @@ public final class EachTenant implements Health, AutoCloseable {
      */
     public EachTenant(ClusterClient cluster, Health own, AgentLog log, String metricPrefix) {
         this.cluster = cluster.sharing();
+        this.listing = new TenantListing(this.cluster);
         this.platform = cluster.platform();
         this.own = own;
         this.log = log;
@@ -140,19 +155,25 @@ public final class EachTenant implements Health, AutoCloseable {
     }
 
     public void start(Work work) {
+        ownTimeline = work::timeline;
         threads.add(platform.start("tenants", () -> listOften(work)));
     }
 
     private boolean listOften(Work work) {
         while (true) {
+            long timeline = work.timeline();
+            if (timeline == 0) {
+                listing.forgetSettings();
+                platform.sleep(POLL_MILLIS);
+                continue;
+            }
             try {
-                round(work);
+                round(work, timeline);
             } catch (IOException | RuntimeException e) {
-                // The next to respond may be another cluster.
-                settings = settings.toBuilder().setChangedIndex(-1).build();
+                listing.forgetSettings();
                 flush();
                 // Otherwise, the work for "default" logs all that matters.
-                if (own.isReady() || e instanceof CancellationException) {
+                if (own.isReady() || roll == null || e instanceof CancellationException) {
                     log.failed("keep track of the tenants", e);
                 }
             }
@@ -162,52 +183,19 @@ public final class EachTenant implements Health, AutoCloseable {
         }
     }
 
-    private void round(Work work) throws IOException {
-        TenantRoll now = list();
+    private void round(Work work, long timeline) throws IOException {
+        TenantRoll now = listing.next(timeline, work::confirm);
         roll = now;
         visiting = work.listed(now);
         if (visiting) {
             plan(now, work);
         }
         listedMillis = platform.steadyMillis();
+        listedTimeline = timeline;
         while (threads.size() <= Math.min(WORKERS, visiting ? 2 * now.getTenantsCount() : 0)) {
-            threads.add(platform.start("tenant", this::visitOften));
+            threads.add(platform.start("tenant", () -> visitOften(work)));
         }
         signal.raise();
-    }
-
-    private TenantRoll list() {
-        var now = TenantRoll.newBuilder().setListedMillis(platform.wallMillis());
-        ListTenantsResponse brief = cluster.repeat(this::listCurrent);
-        if (brief.getChangedIndex() != settings.getChangedIndex()
-                || (brief.getChangedIndex() == 0 && brief.getTenantsCount() > 0)) {
-            settings =
-                    cluster.listing(false).toBuilder()
-                            .setChangedIndex(brief.getChangedIndex())
-                            .build();
-        }
-        Map<String, TenantInfo> briefs =
-                Maps.uniqueIndex(brief.getTenantsList(), TenantInfo::getName);
-        now.getFormerHostsBuilder().addAllValues(settings.getFormerHostsList());
-        for (TenantInfo whole : settings.getTenantsList()) {
-            TenantInfo tenant = briefs.getOrDefault(whole.getName(), whole);
-            if (ClusterClient.isResident(tenant)) {
-                now.addTenants(tenant.toBuilder().setSettings(whole.getSettings()));
-            } else {
-                now.getFormerHostsBuilder()
-                        .addAllValues(whole.getSettings().getHosts().getValuesList());
-            }
-        }
-        return now.build();
-    }
-
-    /** A member without a leader lists what it last knew, so a read has to succeed there first. */
-    private ListTenantsResponse listCurrent() {
-        if (settings.getTenantsCount() > 0) {
-            var unused =
-                    cluster.acceptingStandby().ask(KVGrpc.getRangeMethod(), ClusterClient.CURRENT);
-        }
-        return cluster.askTenants(true);
     }
 
     private synchronized void plan(TenantRoll now, Work work) {
@@ -241,7 +229,8 @@ public final class EachTenant implements Health, AutoCloseable {
 
     private Slot begin(String name, Work work) {
         AgentLog named = log.ofTenant(name);
-        return new Slot(work.begin(name, cluster.inTenant(name), named), named);
+        ClusterClient site = cluster.inTenant(name);
+        return new Slot(work.begin(name, site, named), site, named);
     }
 
     private void end(String name) {
@@ -257,12 +246,12 @@ public final class EachTenant implements Health, AutoCloseable {
         }
     }
 
-    private boolean visitOften() {
+    private boolean visitOften(Work work) {
         while (true) {
             var unused = signal.await(this::hasVisit, Platform.FOREVER);
             Visit visit = nextVisit();
             if (visit != null) {
-                carryOut(visit);
+                carryOut(visit, work);
             }
         }
     }
@@ -290,10 +279,13 @@ public final class EachTenant implements Health, AutoCloseable {
         return new Visit(slot, slot.listed, changed, mayTakeLong);
     }
 
-    private void carryOut(Visit visit) {
+    private void carryOut(Visit visit, Work work) {
         boolean complete = false;
         String failure = "";
         try {
+            if (visit.mayTakeLong()) {
+                confirm(visit.slot().site, work);
+            }
             complete = visit.slot().job.visit(visit.tenant(), visit.changed(), visit.mayTakeLong());
         } catch (IOException | RuntimeException e) {
             visit.slot().log.failed("go on with the tenant " + visit.tenant().getName(), e);
@@ -301,6 +293,15 @@ public final class EachTenant implements Health, AutoCloseable {
         }
         finish(visit, complete, failure);
         signal.raise();
+    }
+
+    /** A copy may begin here, and the tenant's member need not be the one that has listed it. */
+    private static void confirm(ClusterClient tenant, Work work) {
+        try {
+            work.confirm(tenant.inTenant("").acceptingStandby());
+        } catch (StatusRuntimeException e) {
+            throw tenant.failed(e);
+        }
     }
 
     private synchronized void finish(Visit visit, boolean complete, String failure) {
@@ -351,6 +352,7 @@ public final class EachTenant implements Health, AutoCloseable {
         boolean unknown =
                 !threads.isEmpty()
                         && (listedMillis == 0
+                                || listedTimeline != ownTimeline.getAsLong()
                                 || platform.steadyMillis() - listedMillis > UNLISTED_MILLIS_MAX
                                 || threads.stream().anyMatch(CompletableFuture::isDone));
         return unknown ? "behind: the tenants cannot be listed\n" : "";

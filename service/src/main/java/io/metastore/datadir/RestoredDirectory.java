@@ -60,6 +60,7 @@ public final class RestoredDirectory {
     private boolean abandoned;
 
     private @Nullable ReplacedData replaced;
+    private String origin = "";
 
     /**
      * Prepares to create a directory.
@@ -80,6 +81,11 @@ public final class RestoredDirectory {
     /** Lets the directories have other files, and the data of a member, which is kept. */
     public synchronized void replace(ReplacedData old) {
         replaced = old;
+    }
+
+    /** Lets the history of the new cluster name the backup. Call it before {@link #create}. */
+    public void nameOrigin(String backup) {
+        origin = ", from " + backup;
     }
 
     /** Provides the backup. */
@@ -291,7 +297,8 @@ public final class RestoredDirectory {
                 requireProgram(engine);
             }
             RestoredLog.create(member, voters(), state -> write(engine, state));
-            RestoredLog.beginHistory(member, history);
+            RestoredLog.beginHistory(
+                    member, history.toBuilder().setSource(history.getSource() + origin).build());
             restored = RestoredState.of(engine);
             level =
                     Math.max(

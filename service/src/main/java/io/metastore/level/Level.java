@@ -144,7 +144,10 @@ public enum Level {
             "metastore.v1.FollowedTenants.unix_millis",
             "metastore.v1.FollowedTenants.missing"),
 
-    /** All members show each other which history their data belongs to. */
+    /**
+     * All members show each other which history their data belongs to. A standby remembers that of
+     * its primary.
+     */
     HISTORIES(9, "0.6.0");
 
     /** The highest level that this program can run at. */

@@ -5,11 +5,12 @@ import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.api.tenant.TenantPlace;
 import io.metastore.command.TenantRecord;
+import io.metastore.feed.Obstacles;
 import java.util.Locale;
 
 /**
  * Why a tenant besides "default" cannot write. The copies of restores and moves, and what a move
- * leaves behind, are in none of these states.
+ * leaves behind, are in none of these states. Neither is the standby of a tenant that has ended.
  */
 public enum TenantState {
     FULL,
@@ -22,6 +23,7 @@ public enum TenantState {
     public boolean isOf(Tenant tenant) {
         Mode mode = tenant.gate.standby().getMode();
         return isSettled(tenant.record())
+                && !Obstacles.hasEnded(tenant.gate.standby())
                 && switch (this) {
                     case FULL -> tenant.stores.alarms().isRaised(AlarmType.NOSPACE);
                     case STANDBY -> mode == Mode.STANDBY;

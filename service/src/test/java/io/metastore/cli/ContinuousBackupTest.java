@@ -30,6 +30,7 @@ import io.metastore.grpc.SoloServer;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.mvcc.TimeReader;
 import io.metastore.mvcc.WriteTxn;
+import io.metastore.node.SoloMember;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -81,6 +82,12 @@ class ContinuousBackupTest {
         }
 
         Feed(Location location, long clusterId) throws IOException {
+            this(location, clusterId, 0);
+        }
+
+        /** With a later second than 0, it is an accident that has replaced the first cluster. */
+        Feed(Location location, long clusterId, int second) throws IOException {
+            this.second = second;
             this.location = location;
             this.clusterId = clusterId;
             writer =
@@ -89,6 +96,10 @@ class ContinuousBackupTest {
                             Catalog.read(location),
                             Duration.ofSeconds(2),
                             (header, file) -> location.store(header.getNumber(), file));
+            if (second > 0) {
+                writer.breakOff(true);
+                writer.hold(1);
+            }
             base();
         }
 
@@ -230,7 +241,7 @@ class ContinuousBackupTest {
     @Test
     void undo_takes_from_the_backup_what_the_cluster_has_compacted() throws Exception {
         Feed feed = tenSeconds();
-        try (var server = new SoloServer()) {
+        try (var server = new SoloServer(SoloMember.ofCluster(7))) {
             var out = new ByteArrayOutputStream();
             var both = new PrintStream(out, true, UTF_8);
             var terminal =
@@ -303,6 +314,20 @@ class ContinuousBackupTest {
                     .as("%s", out)
                     .isZero();
             assertThat(out.toString(UTF_8)).contains("where its timeline begins");
+
+            // The location also has this cluster, but the point is that of its predecessor.
+            new Feed(feed.location, 7, 60).puts(1);
+            assertThat(
+                            commands.run(
+                                    List.of(
+                                            "undo",
+                                            "k",
+                                            "-y",
+                                            "--rev=2",
+                                            "--timeline=1",
+                                            "--backup=" + place())))
+                    .isOne();
+            assertThat(out.toString(UTF_8)).endsWith("or add --other-cluster\n");
 
             Path empty = place().resolveSibling("empty");
             Location.create(new DirectoryShelf(empty), null);
@@ -448,6 +473,47 @@ class ContinuousBackupTest {
     }
 
     @Test
+    void a_history_that_nobody_has_accepted_demands_a_choice() throws IOException {
+        Feed lost = withTenant();
+        var empty = new Feed(lost.location, 0, 60);
+        empty.puts(4);
+        empty.base();
+        empty.puts(4);
+        String data = "--data-dir=" + directory.resolve("data");
+
+        assertThat(run("backup restore", data)).isEqualTo(2);
+        assertThat(tool.err())
+                .containsPattern("--timeline 1: .* 1 keys at revision 11, .*tenants: acme")
+                .contains("--timeline 2: ");
+        assertThat(run("backup restore", data, at(63))).isEqualTo(2);
+        assertThat(value("--timeline=1")).isEqualTo("at10");
+        assertThat(run("backup verify")).isOne();
+        assertThat(tool.err()).contains("backup accept %s --timeline 2".formatted(place()));
+        assertThat(run("backup prune", "--keep=1s")).isOne();
+        assertThat(Catalog.read(lost.location).oldestNeeded(1000)).isEmpty();
+        assertThat(run("backup accept", "--timeline=1")).isEqualTo(2);
+
+        assertThat(run("backup accept", "--timeline=2")).isZero();
+
+        assertThat(run("backup verify")).as(tool.err()).isZero();
+        assertThat(value()).isEqualTo("at69");
+        assertThat(Catalog.read(lost.location).oldestNeeded(1000)).isPresent();
+    }
+
+    @Test
+    void a_revision_means_its_last_moment_up_to_the_last_segment() throws IOException {
+        Feed feed = tenSeconds();
+        feed.base();
+        feed.mark();
+        feed.mark();
+
+        assertThat(restoreMember("a", "--rev=11", "-w=json")).as(tool.err()).isZero();
+        assertThat(tool.out()).contains("\"restoredTime\":\"2020-01-05T09:41:13Z\"");
+        assertThat(restoreMember("b", "--last-segment=6", "-w=json")).as(tool.err()).isZero();
+        assertThat(tool.out()).contains("\"restoredTime\":\"2020-01-05T09:41:10Z\"");
+    }
+
+    @Test
     void a_tenant_is_found_without_its_name_file() throws IOException {
         withTenant();
 
@@ -506,12 +572,16 @@ class ContinuousBackupTest {
     }
 
     private int restoreMember(String name, String flag) {
+        return restoreMember(name, at(8), flag);
+    }
+
+    private int restoreMember(String name, String point, String flag) {
         return run(
                 "backup restore",
                 "--data-dir=" + directory.resolve(name),
                 "--name=" + name,
                 "--initial-cluster=a=http://a:1,b=http://b:1",
-                at(8),
+                point,
                 flag);
     }
 
@@ -563,6 +633,7 @@ class ContinuousBackupTest {
         var other = new Feed(null);
         other.writer.breakOff(true);
         other.base();
+        assertThat(run("backup export")).as("an empty timeline of an earlier release").isEqualTo(2);
         other.add(other.write("other"));
         other.writer.seal();
         assertThat(failure("--to-revision=2")).contains("choose one with --timeline");

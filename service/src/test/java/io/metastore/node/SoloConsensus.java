@@ -1,9 +1,11 @@
 package io.metastore.node;
 
+import io.metastore.peer.LineageRecord;
 import io.metastore.raft.Consensus;
 import io.metastore.raft.ConsensusStatus;
 import io.metastore.raft.GroupChange;
 import io.metastore.raft.GroupConfiguration;
+import io.metastore.raft.Lineage;
 import io.metastore.raft.NotLeaderException;
 import io.metastore.raft.Peer;
 import io.metastore.raft.PeerHandler;
@@ -11,6 +13,7 @@ import io.metastore.raft.Role;
 import io.metastore.raft.StateMachine;
 import java.util.Collection;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -132,5 +135,11 @@ final class SoloConsensus implements Consensus {
     @Override
     public void close() {
         applyThread.shutdown();
+    }
+
+    /** Its log has no identity. */
+    @Override
+    public Optional<Lineage> lineage() {
+        return Optional.of(new Lineage(LineageRecord.getDefaultInstance()));
     }
 }

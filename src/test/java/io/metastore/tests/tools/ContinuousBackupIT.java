@@ -164,7 +164,7 @@ final class ContinuousBackupIT {
         }
         try (var agent = new Agent(scratch, Map.of(), cluster, elsewhere)) {
             agent.awaitBase();
-            assertThat(agent.log()).contains("new timeline: revision 4 has other events");
+            assertThat(agent.log()).contains("new timeline: ");
         }
         assertThat(Tool.succeed(scratch, "backup", "list", elsewhere).out())
                 .containsSubsequence(

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.GrpcSslContexts;
+import io.metastore.api.etcdserverpb.AlarmRequest;
+import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.api.tenant.AddTenantRequest;
 import io.metastore.api.tenant.ListTenantsRequest;
 import io.metastore.api.tenant.TenantInfo;
@@ -147,6 +149,7 @@ final class TenantRecoveryIT {
                 new Tenants(again).remove("acme");
                 succeed(site, "tenant restore acme " + backup);
                 assertThatAcmeIsServed(site);
+                awaitLog(agent, "can restore timeline 2 .* tenant=gone");
                 succeed(site, "tenant restore gone " + backup);
                 assertThat(value(again.inTenant("gone"))).isEqualTo("gone");
                 succeed(
@@ -161,9 +164,7 @@ final class TenantRecoveryIT {
     void one_command_promotes_all_tenants() throws IOException {
         Site old = startWithUsers();
         Site standby = start(prepare());
-        String from =
-                " --from=%s --from-cacert=%2$s/ca.crt --from-cert=%2$s/root.crt --from-key=%2$s/root.key"
-                        .formatted(old.url(), certs);
+        String from = from(old);
         try (Client root = root(old);
                 Client there = root(standby)) {
             addTenants(root);
@@ -203,6 +204,80 @@ final class TenantRecoveryIT {
                     .isEqualTo(
                             "{\"tenant\":\"shop\",\"lost\":{\"key\":\"k\",\"value\":\"lost\"}}\n");
         }
+    }
+
+    @Test
+    void both_copies_outlast_a_primary_that_starts_with_an_empty_disk() throws IOException {
+        Site old = startWithUsers();
+        Site standby = start(prepare());
+        String follow =
+                "standby follow --all-tenants --listen-metrics-url=http://127.0.0.1:0" + from(old);
+        try (var agent = start(old, "backup run --interval=1s " + backup);
+                var follower = start(standby, follow)) {
+            try (Client root = root(old)) {
+                addTenants(root);
+                new Tenants(root).addOpen("gone");
+                awaitLog(
+                        follower,
+                        "following .* tenant=acme",
+                        "following .* tenant=shop",
+                        "following .* tenant=gone");
+                new Tenants(root).remove("gone");
+                awaitLog(follower, "closed the standby of the tenant gone");
+                awaitLog(agent, "can restore .* tenant=acme", "can restore .* tenant=shop");
+                Await.pause(Duration.ofSeconds(3));
+            }
+            old.member().kill();
+            Folders.delete(old.member().dataDir());
+            start(old);
+            awaitLog(agent, "undecided", "can restore timeline 2");
+            awaitLog(follower, "cannot follow any more: the source has another history");
+            assertThat(
+                            run(
+                                            old,
+                                            "backup restore --data-dir=%s %s"
+                                                    .formatted(scratch.resolve("none"), backup))
+                                    .err())
+                    .contains(
+                            "authentication on, tenants with 2 keys: acme, shop",
+                            "authentication off, no tenants");
+
+            old.member().kill();
+            try (Client there = root(standby)) {
+                var unused =
+                        there.inTenant("shop")
+                                .maintenance()
+                                .alarm(
+                                        AlarmRequest.newBuilder()
+                                                .setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                                                .setAlarm(AlarmType.NOSPACE)
+                                                .setMemberID(1)
+                                                .build());
+            }
+            assertThat(succeed(standby, "standby promote --all-tenants --accept-data-loss").err())
+                    .contains("tenant shop: warning: it has the alarm NOSPACE")
+                    .contains("tenant gone: warning: it stays closed")
+                    .doesNotContain("behind");
+            assertThat(follower.awaitEnd().exitCode()).isZero();
+            assertThatAcmeIsServed(standby);
+            try (Client stranger = standby.member().connect("localhost");
+                    Client former = standby.member().connect("gone")) {
+                assertThatThrownBy(() -> value(stranger))
+                        .hasMessageContaining("user name is empty");
+                assertThatThrownBy(() -> value(former)).hasMessageContaining("lead to no tenant");
+            }
+
+            Folders.delete(old.member().dataDir());
+            old.member().restore(Path.of(backup), "--timeline=1");
+            assertThatAcmeIsServed(start(old));
+            awaitLog(agent, "can restore timeline 3");
+            assertThat(succeed(old, "backup accept " + backup).out()).contains("nothing to decide");
+        }
+    }
+
+    private String from(Site site) {
+        return " --from=%s --from-cacert=%2$s/ca.crt --from-cert=%2$s/root.crt --from-key=%2$s/root.key"
+                .formatted(site.url(), certs);
     }
 
     /** One with a CA, and one with a password. */

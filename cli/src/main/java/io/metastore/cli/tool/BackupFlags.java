@@ -44,8 +44,14 @@ public final class BackupFlags {
 
     /** Obeys {@link #WORK_DIR}. */
     public static Path workDirectory(Arguments arguments) {
+        return arguments.isGiven("work-dir")
+                ? Path.of(arguments.text("work-dir"))
+                : usualWorkDirectory();
+    }
+
+    /** The default of {@link #WORK_DIR}. */
+    public static Path usualWorkDirectory() {
         String variable = System.getenv().getOrDefault("TMPDIR", "");
-        String usual = variable.isEmpty() ? System.getProperty("java.io.tmpdir") : variable;
-        return Path.of(arguments.isGiven("work-dir") ? arguments.text("work-dir") : usual);
+        return Path.of(variable.isEmpty() ? System.getProperty("java.io.tmpdir") : variable);
     }
 }

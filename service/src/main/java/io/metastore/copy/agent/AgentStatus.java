@@ -1,5 +1,6 @@
 package io.metastore.copy.agent;
 
+import io.metastore.continuous.Decisions;
 import io.metastore.copy.Age;
 import io.metastore.copy.AgentLog;
 import io.metastore.copy.Health;
@@ -41,6 +42,15 @@ public final class AgentStatus implements Health {
     /** When the tenant was last seen to be as it is in the newest segment. */
     volatile long idleMillis;
 
+    /** The last segment of "default" that is stored, with or without a base. */
+    volatile SegmentHeader head = SegmentHeader.getDefaultInstance();
+
+    /** The highest timeline that is known to be accepted. */
+    volatile long accepted;
+
+    /** The name of the location, for users. */
+    volatile String location = "";
+
     private volatile SegmentHeader newest = SegmentHeader.getDefaultInstance();
     private volatile @Nullable Finding finding;
     private volatile long respondedMillis;
@@ -69,6 +79,11 @@ public final class AgentStatus implements Health {
             long users = header.getUsersUntilMillis();
             age.reached(users == 0 ? header.getLastMark().getTimeMillis() : users);
         }
+    }
+
+    /** What is stored is of another history. */
+    void forgetPoint() {
+        newest = SegmentHeader.getDefaultInstance();
     }
 
     void idle(long wallMillis) {
@@ -103,8 +118,21 @@ public final class AgentStatus implements Health {
         return last != null && last.base().equals(base) && !last.damage().isEmpty();
     }
 
+    /** What somebody has to decide; empty if there is nothing. */
+    String undecided() {
+        SegmentHeader last = head;
+        long held = Decisions.held(last, accepted);
+        return held == 0
+                ? ""
+                : "undecided: " + Decisions.question(location, held, last.getTimeline());
+    }
+
     /** Why the newest point may not be restorable; empty if it is. */
     private String obstacle() {
+        String undecided = undecided();
+        if (!undecided.isEmpty()) {
+            return undecided;
+        }
         Finding last = finding;
         if (!newest.hasBase()) {
             return "nothing can be restored yet";
@@ -188,6 +216,10 @@ public final class AgentStatus implements Health {
                 + metric("gaps_total", gaps, "Times that revisions were missed.")
                 + metric(
                         "timelines_total", timelines, "Times that the cluster had another history.")
+                + metric(
+                        "history_undecided",
+                        undecided().isEmpty() ? 0 : 1,
+                        "1 while the cluster has another history that nobody has accepted.")
                 + metric("failures_total", log.failures(), "Failures that were tried again.");
     }
 

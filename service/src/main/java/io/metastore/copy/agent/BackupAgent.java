@@ -2,6 +2,7 @@ package io.metastore.copy.agent;
 
 import io.metastore.continuous.Audit;
 import io.metastore.continuous.Catalog;
+import io.metastore.continuous.Decisions;
 import io.metastore.continuous.Location;
 import io.metastore.continuous.LocationException;
 import io.metastore.continuous.Rolls;
@@ -11,6 +12,7 @@ import io.metastore.copy.AgentLog;
 import io.metastore.copy.ClusterClient;
 import io.metastore.copy.Platform;
 import io.metastore.copy.Signal;
+import io.metastore.copy.feed.Continuity;
 import io.metastore.copy.feed.Feed;
 import io.metastore.copy.feed.FeedBreak;
 import io.metastore.feed.Base;
@@ -53,7 +55,7 @@ public final class BackupAgent {
     private final CompletableFuture<Boolean> stopped = new CompletableFuture<>();
     private CompletableFuture<?> auditor = new CompletableFuture<>();
     private long clusterId;
-    private Supplier<@Nullable TenantRoll> tenants = () -> null;
+    private @Nullable Supplier<@Nullable TenantRoll> tenants;
 
     /**
      * @param work a private directory for snapshots and waiting segments
@@ -73,6 +75,7 @@ public final class BackupAgent {
         this.work = work;
         this.audit = new Audit(location);
         this.stored = new Signal(platform);
+        status.location = location.shelf().show("");
     }
 
     /** Lets the marks say which tenants the cluster has. Call it before {@link #run}. */
@@ -115,8 +118,11 @@ public final class BackupAgent {
     private void takeTurn() throws IOException {
         Catalog catalog = Catalog.read(location);
         catalog.explainedDamage().forEach(log::log);
+        readDecisions(catalog.head().header());
+        reached(catalog.head().header());
         if (!catalog.chapters().isEmpty()) {
-            seen(catalog.chapters().get(catalog.chapters().size() - 1));
+            status.stored(catalog.chapters().get(catalog.chapters().size() - 1));
+            stored.raise();
         }
         try (var uploader =
                         new Uploader(
@@ -143,7 +149,12 @@ public final class BackupAgent {
     static void open(Feed feed, SegmentHeaderOrBuilder state) throws FeedBreak {
         long usersMillis = state.getUsersUntilMillis();
         long usersSince = usersMillis == 0 ? state.getLastMark().getTimeMillis() : usersMillis;
-        feed.open(state.getPosition(), state.hasAccess() ? state.getAccess() : null, usersSince);
+        feed.open(position(state), state.hasAccess() ? state.getAccess() : null, usersSince);
+    }
+
+    static Position position(SegmentHeaderOrBuilder state) {
+        return Continuity.withProvenance(
+                state.getPosition(), state.getAccess(), state.getLastMark().getTimeMillis());
     }
 
     static void breakOff(Feed feed, SegmentWriter writer, FeedBreak cause, AgentStatus status)
@@ -156,15 +167,32 @@ public final class BackupAgent {
     }
 
     static Feed.Keeper keeper(
-            Location location, Retention retention, long firstSegment, long timeMillis) {
+            Location location, @Nullable Retention retention, long firstSegment, long timeMillis) {
         return (snapshot, revision) -> {
-            var unused = retention.prune(0);
+            if (retention != null) {
+                var unused = retention.prune(0);
+            }
             var base = Base.newBuilder().setFirstSegment(firstSegment).setTimeMillis(timeMillis);
             return location.storeBase(snapshot, base.setRevision(revision));
         };
     }
 
+    private void reached(SegmentHeader header) {
+        boolean otherTimeline = header.getTimeline() != status.head.getTimeline();
+        status.head = header;
+        if (otherTimeline && !status.undecided().isEmpty()) {
+            log.log(status.undecided());
+        }
+    }
+
+    private void readDecisions(SegmentHeader head) throws IOException {
+        if (Decisions.held(head, status.accepted) > 0) {
+            status.accepted = Math.max(status.accepted, Decisions.accepted(location));
+        }
+    }
+
     private void seen(SegmentHeader header) {
+        reached(header);
         status.stored(header);
         stored.raise();
     }
@@ -179,6 +207,7 @@ public final class BackupAgent {
             last = newest.getBase();
 
             try {
+                readDecisions(status.head);
                 String damage = audit.check(newest, status::responded, whenDue(newest)).orElse("");
                 // Retention may delete a base as soon as there is a newer one.
                 if (damage.isEmpty() || status.newest().getBase().equals(last)) {
@@ -307,7 +336,12 @@ public final class BackupAgent {
                     }
                 }
             } catch (FeedBreak e) {
+                long held =
+                        e.otherHistory
+                                ? Succession.timelineToHold(cluster, location, writer.state())
+                                : writer.state().getHeldTimeline();
                 breakOff(feed, writer, e, status);
+                writer.hold(held);
             }
         }
 
@@ -327,11 +361,12 @@ public final class BackupAgent {
                                 .formatted(cluster.member(), mark.getRevision()));
             }
             writer.keepFrom(retention.oldest());
+            writer.hold(Decisions.held(writer.state(), status.accepted));
             if (moment.base() != null) {
                 writer.useBase(moment.base());
             }
-            TenantRoll roll = tenants.get();
-            if (roll != null) {
+            TenantRoll roll = tenants == null ? null : tenants.get();
+            if (roll != null && roll.getTimeline() == writer.state().getTimeline()) {
                 TenantRoll changes = Rolls.changes(moment.base() == null ? recorded : null, roll);
                 // A replay begins with a base, so each has the whole roll.
                 mark = mark.toBuilder().setRoll(changes).build();
@@ -339,9 +374,11 @@ public final class BackupAgent {
             }
             writer.add(mark, position, moment.users(), moment.usersUntilMillis());
             SegmentHeaderOrBuilder state = writer.state();
+            // A point without a roll would be restored without its tenants.
+            boolean listed = tenants == null || recorded != null;
             // Only an agent whose segments arrive takes snapshots.
             if (uploader.stored().getRun() == state.getRun()) {
-                if (isBaseDue(state.getBase()) && !uploader.isFailing()) {
+                if (isBaseDue(state.getBase()) && listed && !uploader.isFailing()) {
                     feed.takeSnapshot(
                             keeper(location, retention, state.getNumber(), mark.getTimeMillis()));
                 } else if (state.hasBase()) {

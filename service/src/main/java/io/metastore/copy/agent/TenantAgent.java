@@ -108,13 +108,7 @@ final class TenantAgent implements EachTenant.Job, Feed.Receiver {
         tenant = listed;
         maySnapshot = mayTakeLong;
         SegmentWriter writer = open().writer();
-        // A tenant that was added to be restored must not hide the backup of its predecessor.
-        status.needless =
-                listed.getAwaitsData()
-                        || (listed.getRevision() == 1
-                                && writer.state().getHighestRevision() > 1
-                                && writer.state().getPosition().getClusterId()
-                                        != listed.getClusterId());
+        status.needless = listed.getAwaitsData();
         if (!status.needless
                 && !open().spool().isFull()
                 && (changed || (mayTakeLong && wantsSnapshot()))) {
@@ -134,6 +128,7 @@ final class TenantAgent implements EachTenant.Job, Feed.Receiver {
     private void read(SegmentWriter writer) throws IOException {
         try {
             writer.addIdle(idle.build());
+            joinTimeline(writer);
             if (!reading) {
                 recorded = null;
                 BackupAgent.open(feed, writer.state());
@@ -143,6 +138,9 @@ final class TenantAgent implements EachTenant.Job, Feed.Receiver {
             reading = true;
         } catch (FeedBreak e) {
             BackupAgent.breakOff(feed, writer, e, status);
+            if (e.otherHistory) {
+                status.forgetPoint();
+            }
         } finally {
             if (!reading && opened != null) {
                 // The cluster may be gone for good, so what has been read must not wait.
@@ -150,6 +148,19 @@ final class TenantAgent implements EachTenant.Job, Feed.Receiver {
                 writer.seal();
                 store();
             }
+        }
+    }
+
+    /**
+     * Each timeline of the cluster has its own bases, so that a restore cannot mix two histories.
+     */
+    private void joinTimeline(SegmentWriter writer) throws FeedBreak {
+        long timeline = all.timeline();
+        long before = writer.state().getClusterTimeline();
+        writer.belongTo(timeline);
+        if (before != 0 && before != timeline && writer.state().getPosition().getRevision() > 0) {
+            reading = false;
+            throw new FeedBreak(true, "the cluster has another history");
         }
     }
 
@@ -262,8 +273,16 @@ final class TenantAgent implements EachTenant.Job, Feed.Receiver {
 
     @Override
     public boolean idle(long wallMillis) {
-        if (Math.abs(wallMillis - platform.steadyMillis() - clockOffsetMillis)
-                <= DRIFT_MILLIS_MAX) {
+        // A restore finds the tenant by the time and the timeline of its cluster.
+        boolean inStep =
+                Math.abs(wallMillis - platform.steadyMillis() - clockOffsetMillis)
+                                <= DRIFT_MILLIS_MAX
+                        && opened != null
+                        && opened.writer().state().getClusterTimeline() == all.timeline();
+        if (!status.needless) {
+            if (!inStep) {
+                return false;
+            }
             idle.setTimeMillis(wallMillis);
         }
         status.idle(wallMillis);

@@ -8,6 +8,7 @@ import io.metastore.copy.AgentLog;
 import io.metastore.copy.ClusterClient;
 import io.metastore.copy.EachTenant;
 import io.metastore.copy.Platform;
+import io.metastore.copy.feed.Continuity;
 import io.metastore.feed.TenantRoll;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,6 +47,16 @@ public final class TenantBackups implements EachTenant.Work {
     }
 
     @Override
+    public long timeline() {
+        return own.head.getTimeline();
+    }
+
+    @Override
+    public void confirm(ClusterClient cluster) {
+        new Continuity(cluster).require(BackupAgent.position(own.head));
+    }
+
+    @Override
     public boolean listed(TenantRoll roll) throws IOException {
         Set<String> names = Rolls.byName(roll).keySet();
         if (own.standsBy) {
@@ -79,7 +90,8 @@ public final class TenantBackups implements EachTenant.Work {
         return Math.max(settings.interval().toMillis(), names == null ? 0 : 1000L * names.size());
     }
 
-    Retention retention(Location tenant, AgentLog log) {
-        return new Retention(platform, tenant, settings, log);
+    /** Null while a timeline of the cluster is held, which needs the old files of its tenants. */
+    @Nullable Retention retention(Location tenant, AgentLog log) {
+        return own.undecided().isEmpty() ? new Retention(platform, tenant, settings, log) : null;
     }
 }

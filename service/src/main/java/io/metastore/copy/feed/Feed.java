@@ -140,7 +140,7 @@ public final class Feed implements AutoCloseable {
     /**
      * Continues after a position.
      *
-     * @param from the default instance to begin at the current revision
+     * @param from without a revision to begin at the current revision
      * @param known the users that the receiver has; null if it will get them with a base
      * @param knownMillis a time when the cluster had those
      */
@@ -257,7 +257,8 @@ public final class Feed implements AutoCloseable {
                 return null;
             }
             if (result.revision() > Math.min(running.provenRevision, now.mark().getRevision())
-                    || Users.isOlder(now.users(), Users.version(result.users()))) {
+                    || Users.isOlder(now.users(), Users.version(result.users()))
+                    || !includes(result.confirmed())) {
                 throw new ExplainedFailure("the cluster may have been restored meanwhile");
             }
             job = null;
@@ -265,12 +266,24 @@ public final class Feed implements AutoCloseable {
             // A stream of changes to users keeps a member busy for at most half of the time.
             jobDueMillis = 2 * result.doneMillis() - running.after.askedMillis();
             return result;
+        } catch (StatusRuntimeException ofFeed) {
+            // The snapshot waits for the next mark.
+            throw ofFeed;
         } catch (RuntimeException e) {
             job = null;
             jobPauseMillis = Math.min(SNAPSHOT_PAUSE_MILLIS_MAX, 2 * jobPauseMillis + 1000);
             jobDueMillis = platform.steadyMillis() + jobPauseMillis;
             receiver.snapshotFailed(e);
             return null;
+        }
+    }
+
+    private boolean includes(Position snapshot) {
+        try {
+            var unused = new Continuity(site).confirm(snapshot);
+            return true;
+        } catch (FeedBreak e) {
+            return false;
         }
     }
 

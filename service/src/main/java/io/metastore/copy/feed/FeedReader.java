@@ -21,7 +21,6 @@ import io.metastore.copy.Responses;
 import io.metastore.feed.AccessVersion;
 import io.metastore.feed.Changes;
 import io.metastore.feed.Position;
-import io.metastore.feed.RevisionJump;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,9 +32,9 @@ import org.jspecify.annotations.Nullable;
  * event, so a missing number is a gap. From time to time it reads the current revision, and puts a
  * mark with the time of the response behind that revision's events.
  *
- * <p>It begins by reading the revision of its position again, because a restored cluster can have
- * the same ID and the same revisions with other events. Used by one thread. After a failure, which
- * is a {@link StatusRuntimeException}, it is of no further use.
+ * <p>Each mark is checked for {@link Continuity}. For the events after the last mark, it begins by
+ * reading the revision of its position again. Used by one thread. After a failure, which is a
+ * {@link StatusRuntimeException}, it is of no further use.
  */
 final class FeedReader implements AutoCloseable {
     static final long SILENCE_MILLIS_MAX = 30_000;
@@ -53,9 +52,10 @@ final class FeedReader implements AutoCloseable {
     /**
      * A mark, and what the cluster had then.
      *
+     * @param confirmed a position with the provenance of the mark
      * @param askedMillis when its first request was sent, by the steady clock
      */
-    record Sight(Changes mark, AccessVersion users, long askedMillis) {}
+    record Sight(Changes mark, AccessVersion users, Position confirmed, long askedMillis) {}
 
     /** Receives the steps of the feed, each with the last complete revision. */
     interface Receiver {
@@ -79,6 +79,7 @@ final class FeedReader implements AutoCloseable {
     private final long periodMillis;
     private final Receiver receiver;
     private final LeaseFeed leases;
+    private final Continuity history;
     private final EventDigest digest = new EventDigest();
 
     private Watch watch;
@@ -98,7 +99,7 @@ final class FeedReader implements AutoCloseable {
     private boolean asksForIndexes;
 
     /**
-     * @param from the default instance to begin at the current revision
+     * @param from without a revision to begin at the current revision
      * @param periodMillis the time between marks
      */
     FeedReader(Source source, Position from, long periodMillis, Receiver receiver)
@@ -108,33 +109,25 @@ final class FeedReader implements AutoCloseable {
         this.periodMillis = periodMillis;
         this.receiver = receiver;
         this.leases = new LeaseFeed(site);
+        this.history = new Continuity(site);
         this.asksForIndexes = !source.isEtcd();
         this.markDueMillis = platform.steadyMillis();
         ResponseHeader now = current();
-        position = from;
-        if (from.getRevision() == 0) {
-            position =
-                    Position.newBuilder()
-                            .setClusterId(now.getClusterId())
-                            .setRevision(now.getRevision())
-                            .build();
-        } else {
-            checkContinues(now);
-        }
+        position =
+                from.toBuilder()
+                        .setProvenance(history.confirm(from, now))
+                        .setClusterId(now.getClusterId())
+                        .setRevision(
+                                from.getRevision() == 0 ? now.getRevision() : from.getRevision())
+                        .build();
+        checkNotCompacted();
         long last = position.getRevision();
         checking = last > 1 && (last > compactRevision || source.keepsDeletions());
         watch = new Watch(site, ClusterClient.ALL, last + (checking ? 0 : 1), source.form());
     }
 
-    private void checkContinues(ResponseHeader now) throws FeedBreak {
+    private void checkNotCompacted() throws FeedBreak {
         long last = position.getRevision();
-        if (now.getClusterId() != position.getClusterId()) {
-            throw new FeedBreak(true, "the cluster has another ID");
-        }
-        if (now.getRevision() < last || now.getRevision() - last >= RevisionJump.SIZE) {
-            throw new FeedBreak(
-                    true, "the revision went from %d to %d".formatted(last, now.getRevision()));
-        }
         if (compactRevision > last) {
             throw new FeedBreak(
                     false,
@@ -208,7 +201,7 @@ final class FeedReader implements AutoCloseable {
         }
     }
 
-    private void readMark() throws IOException {
+    private void readMark() throws FeedBreak, IOException {
         Sight now = look();
         sight = now;
         receiver.sighted(now);
@@ -308,7 +301,7 @@ final class FeedReader implements AutoCloseable {
     }
 
     /** The time is read last, so that the mark contains nothing that happened after it. */
-    private Sight look() {
+    private Sight look() throws FeedBreak {
         long askedMillis = platform.steadyMillis();
         Changes.Builder next = Changes.newBuilder();
         leases.list(next);
@@ -325,10 +318,11 @@ final class FeedReader implements AutoCloseable {
             if (indexes != null) {
                 addIndexes(indexes, next);
             }
-            if (now.getClusterId() != position.getClusterId()
-                    || now.getRevision() < position.getRevision()) {
-                throw Responses.failure("another cluster responds");
-            }
+            AccessVersion users = Users.version(auth.getAuthRevision(), auth.getEnabled());
+            position =
+                    position.toBuilder()
+                            .setProvenance(history.confirm(position, now, users))
+                            .build();
             long time = platform.wallMillis();
             long end = platform.steadyMillis();
             if (end - start <= RESPONSE_MILLIS_MAX || tries == 3) {
@@ -337,10 +331,7 @@ final class FeedReader implements AutoCloseable {
                 next.setRevision(now.getRevision())
                         .setCompactRevision(compactRevision)
                         .setTimeMillis(time);
-                return new Sight(
-                        next.build(),
-                        Users.version(auth.getAuthRevision(), auth.getEnabled()),
-                        askedMillis);
+                return new Sight(next.build(), users, position, askedMillis);
             }
         }
     }

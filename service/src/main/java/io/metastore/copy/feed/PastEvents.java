@@ -1,6 +1,7 @@
 package io.metastore.copy.feed;
 
 import io.grpc.StatusRuntimeException;
+import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.api.mvccpb.Event;
@@ -70,10 +71,20 @@ public final class PastEvents {
         if (revision > 1 && !read(standby, revision, revision, digest::add)) {
             throw new ExplainedFailure("the standby has changed meanwhile");
         }
-        return Position.newBuilder()
-                .setClusterId(status.getState().getPrimaryClusterId())
-                .setRevision(revision)
-                .setEventsSha256(digest.end())
-                .build();
+        return position(status).toBuilder().setEventsSha256(digest.end()).build();
+    }
+
+    /** The same without the events. */
+    public static Position position(StandbyStatusResponse status) {
+        StandbyState state = status.getState();
+        var position =
+                Position.newBuilder()
+                        .setClusterId(state.getPrimaryClusterId())
+                        .setRevision(status.getRevision());
+        if (state.hasProvenance()) {
+            position.setProvenance(state.getProvenance());
+        }
+        return Continuity.withProvenance(
+                position.build(), Users.version(status), state.getMarkUnixMillis());
     }
 }

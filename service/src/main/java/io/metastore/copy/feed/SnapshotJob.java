@@ -2,11 +2,11 @@ package io.metastore.copy.feed;
 
 import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
-import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.backup.BackupReader;
 import io.metastore.copy.ClusterClient;
 import io.metastore.feed.Access;
 import io.metastore.feed.Base;
+import io.metastore.feed.Position;
 import io.metastore.text.ExplainedFailure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,9 +24,15 @@ final class SnapshotJob {
      * What the job has got.
      *
      * @param base null if only the users were wanted
+     * @param confirmed a position whose provenance includes the snapshot
      * @param doneMillis by the steady clock
      */
-    record Result(long revision, Access users, @Nullable Base base, long doneMillis) {}
+    record Result(
+            long revision,
+            Access users,
+            @Nullable Base base,
+            Position confirmed,
+            long doneMillis) {}
 
     /** The snapshot has at least what the cluster had then. */
     final FeedReader.Sight after;
@@ -56,13 +62,16 @@ final class SnapshotJob {
             ClusterClient site, FeedReader.Sight after, Path file, Feed.@Nullable Keeper keeper)
             throws IOException {
         try {
+            var history = new Continuity(site);
+            Position confirmed;
             try {
                 site.inTurn(
                         () -> {
                             // A member that responds has caught up.
-                            var unused = site.ask(KVGrpc.getRangeMethod(), ClusterClient.CURRENT);
+                            history.require(after.confirmed());
                             Snapshots.save(site, file);
                         });
+                confirmed = history.require(after.confirmed());
             } catch (StatusRuntimeException e) {
                 throw site.failed(e);
             } finally {
@@ -84,7 +93,8 @@ final class SnapshotJob {
                 throw new ExplainedFailure("it has come from a member that lags");
             }
             Base base = keeper == null ? null : keeper.keep(file, revision);
-            return new Result(revision, users.build(), base, site.platform().steadyMillis());
+            return new Result(
+                    revision, users.build(), base, confirmed, site.platform().steadyMillis());
         } finally {
             Files.deleteIfExists(file);
         }

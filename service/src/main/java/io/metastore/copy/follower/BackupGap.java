@@ -1,9 +1,12 @@
 package io.metastore.copy.follower;
 
 import com.google.protobuf.ByteString;
+import io.grpc.StatusRuntimeException;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.Location;
 import io.metastore.continuous.Segment;
+import io.metastore.copy.ClusterClient;
+import io.metastore.copy.feed.Continuity;
 import io.metastore.copy.feed.EventDigest;
 import io.metastore.copy.feed.FeedBreak;
 import io.metastore.copy.feed.Users;
@@ -25,7 +28,7 @@ final class BackupGap {
      *
      * @throws FeedBreak if that run has another history than the standby
      */
-    static boolean fill(Location location, Epoch epoch, Position standby)
+    static boolean fill(Location location, ClusterClient source, Epoch epoch, Position standby)
             throws FeedBreak, IOException {
         long revision = standby.getRevision();
         Catalog catalog = Catalog.read(location);
@@ -46,6 +49,14 @@ final class BackupGap {
         }
         if (!continues(location.segment(low), standby)) {
             return false;
+        }
+        try {
+            // The backup may have gone on with a history that has branched off after that revision.
+            epoch.send(new Continuity(source).confirm(head.getPosition()));
+        } catch (FeedBreak ofBackup) {
+            return false;
+        } catch (StatusRuntimeException e) {
+            throw source.failed(e);
         }
         AccessVersion users = Users.version(epoch.status());
         for (long number = low; number <= head.getNumber(); number++) {

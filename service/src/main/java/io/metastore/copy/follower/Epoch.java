@@ -9,6 +9,7 @@ import io.metastore.api.admin.ChangeModeRequest;
 import io.metastore.api.admin.ChangeModeRequest.Action;
 import io.metastore.api.admin.FollowedTenants;
 import io.metastore.api.admin.ImportRequest;
+import io.metastore.api.admin.Provenance;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.client.grpc.Failover;
 import io.metastore.copy.ClusterClient;
@@ -193,7 +194,16 @@ public final class Epoch implements AutoCloseable {
     }
 
     void send(Changes step) {
-        send(ImportStep.newBuilder().setChanges(step).build());
+        Changes known =
+                step.hasProvenance() && !status().getTakesProvenance()
+                        ? step.toBuilder().clearProvenance().build()
+                        : step;
+        send(ImportStep.newBuilder().setChanges(known).build());
+    }
+
+    /** Names the history of the steps that follow. */
+    void send(Provenance provenance) {
+        send(Changes.newBuilder().setProvenance(provenance).build());
     }
 
     /** Passes on what the standby lacks of a step from before its revision. */

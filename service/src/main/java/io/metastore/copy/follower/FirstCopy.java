@@ -44,6 +44,7 @@ public final class FirstCopy {
             base.rows(epoch::send);
             var unused = epoch.flush();
             relay.check();
+            epoch.send(relay.provenance());
             epoch.send(base.end());
             return epoch.flush().getRevision();
         } catch (CorruptBackupException e) {

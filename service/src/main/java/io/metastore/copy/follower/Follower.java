@@ -11,6 +11,7 @@ import io.metastore.copy.feed.Feed;
 import io.metastore.copy.feed.FeedBreak;
 import io.metastore.copy.feed.PastEvents;
 import io.metastore.feed.Changes;
+import io.metastore.feed.Obstacles;
 import io.metastore.feed.Position;
 import io.metastore.text.ExplainedFailure;
 import java.io.IOException;
@@ -21,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps a standby equal to its source, through all failures that can pass. Used by one thread. */
 public final class Follower {
-    /** How the obstacle begins that only emptying the standby removes. */
-    private static final String OTHER_HISTORY = "the source has another history: ";
 
     private static final String REMEDY =
             ". The standby keeps what it has. To follow again, start it with empty data directories";
@@ -70,6 +69,15 @@ public final class Follower {
     private boolean hasReachedSource;
     private boolean hasMissedIndexes;
     private int breaks;
+
+    /**
+     * Whether it has given up, and the source has not been seen with another history or away since.
+     */
+    private boolean hasJustGivenUp;
+
+    /** Whether {@link #run} has returned false, so that the standby may be emptied. */
+    private boolean awaitsRemedy;
+
     private String remedy = REMEDY;
 
     /** The rest is for a tenant, whose follower runs only during visits. */
@@ -105,7 +113,8 @@ public final class Follower {
     }
 
     /**
-     * Returns true when the standby has been promoted, and false if it cannot go on.
+     * Returns true when the standby has been promoted, and false if it cannot go on. It may then be
+     * called again.
      *
      * @throws ExplainedFailure if the clusters do not fit together
      */
@@ -114,6 +123,8 @@ public final class Follower {
         for (; end == End.NOT_YET; end = attempt()) {
             platform.sleep(RETRY_MILLIS);
         }
+        breaks = 0;
+        awaitsRemedy = end == End.BROKEN;
         return end == End.PROMOTED;
     }
 
@@ -159,12 +170,13 @@ public final class Follower {
             StandbyStatusResponse seen = paused == null ? Pairing.standbyAt(target) : paused;
             StandbyState state = seen.getState();
             status.seen(seen);
-            if (state.getMode() == Mode.PRIMARY && wasStandby) {
+            boolean emptied = awaitsRemedy && state.getEpoch() == 0;
+            if (state.getMode() == Mode.PRIMARY && wasStandby && !emptied) {
                 log.log(target + " is the primary now");
                 return End.PROMOTED;
             }
             wasStandby = state.getMode() != Mode.PRIMARY;
-            if (state.getObstacle().startsWith(OTHER_HISTORY)) {
+            if (Obstacles.hasOtherHistory(state) && !isHistoryBack(state)) {
                 log.failed("follow any more", new ExplainedFailure(state.getObstacle()));
                 return End.BROKEN;
             }
@@ -186,6 +198,14 @@ public final class Follower {
             status.importing = false;
         }
         return End.NOT_YET;
+    }
+
+    /** As when the primary has got its right disks again. */
+    private boolean isHistoryBack(StandbyState state) {
+        boolean proven = Pairing.isProven(source, state);
+        // It can also differ in the revisions after its last mark, which only their events show.
+        hasJustGivenUp &= proven;
+        return proven && !hasJustGivenUp;
     }
 
     /** Whether no other follower imports. */
@@ -210,10 +230,7 @@ public final class Follower {
             forget();
         }
         // What is in the spool must arrive even if the source is gone.
-        long sourceId =
-                kept == null
-                        ? Pairing.primaryOf(source, target, seen)
-                        : seen.getState().getPrimaryClusterId();
+        long sourceId = kept == null ? primaryOf(seen) : seen.getState().getPrimaryClusterId();
         StandbyStatusResponse begun = paused;
         paused = null;
         if (begun == null) {
@@ -244,11 +261,29 @@ public final class Follower {
                 return true;
             }
             log.failed("follow any more", new ExplainedFailure(obstacle));
+            hasJustGivenUp = true;
             status.seen(
                     target.changeMode(
                             Epoch.claim(source, sourceId, epoch.status()).setObstacle(obstacle)));
             return false;
         }
+    }
+
+    private long primaryOf(StandbyStatusResponse seen) {
+        try {
+            return Pairing.primaryOf(source, target, seen);
+        } catch (Pairing.Mismatch e) {
+            if (visited || breaks == 0 || seen.getState().getMode() != Mode.STANDBY) {
+                throw e;
+            }
+            // The flags were right, and the source has been replaced. The standby has to learn
+            // that.
+            return seen.getState().getPrimaryClusterId();
+        }
+    }
+
+    private Position position(StandbyStatusResponse standby) {
+        return status.withProvenance(PastEvents.position(target, standby), standby.getState());
     }
 
     /** Returns why it cannot go on, or nothing if another epoch can. */
@@ -276,10 +311,10 @@ public final class Follower {
             return "";
         } catch (Epoch.Rejected e) {
             boolean differs = String.valueOf(e.getMessage()).contains("does not follow from");
-            return (differs ? OTHER_HISTORY : "") + e.getMessage() + remedy;
+            return (differs ? Obstacles.OTHER_HISTORY : "") + e.getMessage() + remedy;
         } catch (FeedBreak e) {
             return e.otherHistory
-                    ? OTHER_HISTORY + e.getMessage() + remedy
+                    ? Obstacles.OTHER_HISTORY + e.getMessage() + remedy
                     : e.getMessage()
                             + remedy
                             + ", or name a continuous backup that has the rest with --backup";
@@ -296,7 +331,7 @@ public final class Follower {
             return;
         }
         if (kept == null) {
-            kept = new Relay(source, PastEvents.position(target, start), start, work, status, true);
+            kept = new Relay(source, position(start), start, work, status, true);
             fetched = kept.fetch(mayTakeLong);
         }
         while (!kept.isEmpty()) {
@@ -312,8 +347,7 @@ public final class Follower {
     private void relay(Epoch epoch) throws FeedBreak, IOException {
         StandbyStatusResponse start = epoch.status();
         boolean loading = start.getState().getMode() == Mode.LOADING;
-        Position from =
-                loading ? Position.getDefaultInstance() : PastEvents.position(target, start);
+        Position from = loading ? Position.getDefaultInstance() : position(start);
         try (var relay = new Relay(source, from, loading ? null : start, work, status, false)) {
             if (loading) {
                 log.log("taking a snapshot of " + source);
@@ -359,7 +393,6 @@ public final class Follower {
 
     private boolean fillGap(Epoch epoch) throws FeedBreak, IOException {
         Location location = backup.open();
-        return location != null
-                && BackupGap.fill(location, epoch, PastEvents.position(target, epoch.flush()));
+        return location != null && BackupGap.fill(location, source, epoch, position(epoch.flush()));
     }
 }

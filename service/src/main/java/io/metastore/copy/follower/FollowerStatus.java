@@ -8,9 +8,14 @@ import io.metastore.copy.Age;
 import io.metastore.copy.AgentLog;
 import io.metastore.copy.Health;
 import io.metastore.copy.Platform;
+import io.metastore.copy.feed.PastEvents;
+import io.metastore.feed.Obstacles;
+import io.metastore.feed.Position;
 import io.metastore.text.ByteSize;
 import io.metastore.text.ControlCharacters;
 import io.metastore.text.ExplainedFailure;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAccumulator;
@@ -38,6 +43,13 @@ public final class FollowerStatus implements Health, Epoch.Observer {
     /** What the standby has not been told of its other tenants yet. */
     final AtomicReference<@Nullable FollowedTenants> tenants = new AtomicReference<>();
 
+    /** How far the feed has come. */
+    volatile Position lastRead = Position.getDefaultInstance();
+
+    /** The URLs by which the standby has known its primary. */
+    final Set<String> primaries = ConcurrentHashMap.newKeySet();
+
+    private volatile @Nullable Position followed;
     private final Platform platform;
     private volatile StandbyStatusResponse standby = StandbyStatusResponse.getDefaultInstance();
     private volatile long progressMillis;
@@ -93,6 +105,32 @@ public final class FollowerStatus implements Health, Epoch.Observer {
             lag.reached(state.getMarkUnixMillis());
         }
         standby = status;
+        primaries.add(state.getPrimary());
+        if (state.getMode() == Mode.STANDBY && !Obstacles.hasOtherHistory(state)) {
+            followed = withProvenance(PastEvents.position(status), state);
+        } else if (!state.hasPromotion()) {
+            followed = null;
+        }
+    }
+
+    /**
+     * What the standby has, or had before its promotion. Null without a copy, or if the source has
+     * another history.
+     */
+    @Nullable Position followed() {
+        return followed;
+    }
+
+    /** A standby below level 9 remembers no provenance, but this process does. */
+    Position withProvenance(Position position, StandbyState state) {
+        Position read = lastRead;
+        return state.hasProvenance() || read.getClusterId() != position.getClusterId()
+                ? position
+                : position.toBuilder().setProvenance(read.getProvenance()).build();
+    }
+
+    public boolean hasOtherHistory() {
+        return Obstacles.hasOtherHistory(standby.getState());
     }
 
     @Override
@@ -145,6 +183,10 @@ public final class FollowerStatus implements Health, Epoch.Observer {
                 + metric(
                         "spool_bytes", spoolBytes, "Size of the changes that wait for the standby.")
                 + metric("spool_limit_bytes", spoolBytesMax, "The setting --spool-bytes.")
+                + metric(
+                        "other_history",
+                        hasOtherHistory() ? 1 : 0,
+                        "1 while the source has another history than the standby.")
                 + metric("failures_total", log.failures(), "Failures that were tried again.");
     }
 

@@ -1,9 +1,11 @@
 package io.metastore.copy.follower;
 
+import io.metastore.api.admin.HistoryResponse;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.copy.ClusterClient;
+import io.metastore.copy.feed.Continuity;
 import io.metastore.copy.feed.Feed;
 import io.metastore.text.ExplainedFailure;
 
@@ -52,13 +54,9 @@ final class Pairing {
             throw new ExplainedFailure(
                     "%s is a standby; the primary is %s".formatted(source, theirs.getPrimary()));
         }
-        // After a switch, further standbys may follow the successor of their primary.
-        boolean known =
-                id == state.getPrimaryClusterId()
-                        || (theirs.hasPromotion()
-                                && !theirs.getPromotion().getForced()
-                                && theirs.getPrimaryClusterId() == state.getPrimaryClusterId());
-        if (state.getMode() == Mode.STANDBY && !known) {
+        if (state.getMode() == Mode.STANDBY
+                && id != state.getPrimaryClusterId()
+                && !isSuccessor(theirs, state)) {
             throw new Mismatch(
                     "%s is the standby of another cluster, %s"
                             .formatted(target, state.getPrimary()));
@@ -68,6 +66,32 @@ final class Pairing {
             Feed.requireReadable(source);
         }
         return id;
+    }
+
+    /** After a switch, further standbys may follow the successor of their primary. */
+    static boolean isSuccessor(StandbyState source, StandbyState standby) {
+        boolean planned =
+                source.getMode() != Mode.PRIMARY
+                        || (source.hasPromotion() && !source.getPromotion().getForced());
+        return planned && source.getPrimaryClusterId() == standby.getPrimaryClusterId();
+    }
+
+    /** Whether the source proves that it has the history of the standby. */
+    static boolean isProven(ClusterClient source, StandbyState standby) {
+        if (!standby.getProvenance().hasPosition()) {
+            return false;
+        }
+        try {
+            return source.repeat(
+                    () -> {
+                        HistoryResponse history =
+                                new Continuity(source).ask(standby.getProvenance());
+                        return history != null
+                                && history.getRelation() == HistoryResponse.Relation.CONTINUES;
+                    });
+        } catch (ExplainedFailure away) {
+            return false;
+        }
     }
 
     /** Only a former primary is to be emptied. Any other one may be in production. */

@@ -3,6 +3,7 @@ package io.metastore.copy.follower;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.ExtensionRegistryLite;
+import io.metastore.api.admin.Provenance;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.copy.ClusterClient;
 import io.metastore.copy.Platform;
@@ -117,6 +118,11 @@ final class Relay implements AutoCloseable {
     /** The revision of the source when it was last asked. */
     long sourceRevision() {
         return sourceRevision;
+    }
+
+    /** It includes all that has been read. */
+    Provenance provenance() {
+        return status.lastRead.getProvenance();
     }
 
     /** Throws if the feed has ended, even if the spool still has steps. */
@@ -271,7 +277,15 @@ final class Relay implements AutoCloseable {
         }
 
         private void add(Changes step, Place after) {
-            batch = batch.concat(ImportSender.delimited(step));
+            Provenance provenance = after.position().getProvenance();
+            boolean told = provenance.equals(reached.position().getProvenance());
+            status.lastRead = after.position();
+            batch =
+                    batch.concat(
+                            ImportSender.delimited(
+                                    told
+                                            ? step
+                                            : step.toBuilder().setProvenance(provenance).build()));
             long openBytes = batch.size() - completeBytes + (draft == null ? 0 : draft.size());
             requireImportable(openBytes);
             if (draft != null || (openBytes > LARGE_BYTES && step.getPartial() && !diskFails)) {

@@ -8,7 +8,6 @@ import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.api.tenant.AddTenantRequest;
-import io.metastore.api.tenant.SetTenantRequest;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantSettings;
 import io.metastore.api.tenant.TenantsGrpc;
@@ -17,6 +16,9 @@ import io.metastore.copy.AgentLog;
 import io.metastore.copy.ClusterClient;
 import io.metastore.copy.EachTenant;
 import io.metastore.copy.Health;
+import io.metastore.copy.Responses;
+import io.metastore.copy.feed.Continuity;
+import io.metastore.feed.Position;
 import io.metastore.feed.TenantRoll;
 import io.metastore.text.ExplainedFailure;
 import java.nio.file.Path;
@@ -43,11 +45,15 @@ public final class TenantFollowers implements EachTenant.Work, AutoCloseable {
     private final ClusterClient target;
     private final FollowerStatus own;
     private final Path work;
+    private final EndedTenants ended;
     private final @Nullable Function<String, Follower.Backup> backups;
     private final Set<Standby> standbys = ConcurrentHashMap.newKeySet();
     private volatile Map<String, TenantInfo> there = Map.of();
     private volatile Set<String> wanted = Set.of();
     private boolean warned;
+
+    /** The standby may have tenants that the source has lost before this process began. */
+    private boolean hasLookedForEnded;
 
     /**
      * @param own the status of the follower of "default"
@@ -62,13 +68,31 @@ public final class TenantFollowers implements EachTenant.Work, AutoCloseable {
         this.own = own;
         this.work = work;
         this.backups = backups;
+        this.ended = new EndedTenants(this.target, own);
+    }
+
+    @Override
+    public long timeline() {
+        Position followed = own.followed();
+        return followed == null ? 0 : followed.getClusterId();
+    }
+
+    @Override
+    public void confirm(ClusterClient cluster) {
+        Position followed = own.followed();
+        if (followed == null) {
+            throw Responses.failure("the standby does not follow this cluster");
+        }
+        new Continuity(cluster).require(followed);
     }
 
     @Override
     public boolean listed(TenantRoll roll) {
         wanted = Rolls.byName(roll).keySet();
         StandbyState state = own.state();
-        if (state == null || (wanted.isEmpty() && !state.hasTenants() && standbys.isEmpty())) {
+        boolean hasNoTenants =
+                wanted.isEmpty() && standbys.isEmpty() && (backups == null || hasLookedForEnded);
+        if (state == null || (hasNoTenants && !state.hasTenants())) {
             return false;
         }
         if (backups == null && !warned) {
@@ -79,8 +103,12 @@ public final class TenantFollowers implements EachTenant.Work, AutoCloseable {
         }
         try {
             there = Maps.uniqueIndex(target.listing(true).getTenantsList(), TenantInfo::getName);
+            if (backups != null && own.importing) {
+                ended.closeRemoved(roll, there);
+                hasLookedForEnded = true;
+            }
         } catch (ExplainedFailure e) {
-            own.log.failed("list the tenants of the standby", e);
+            own.log.failed("keep track of the tenants of the standby", e);
         }
         own.tenants.set(summary(roll.getListedMillis()));
         return backups != null && (own.importing || state.hasPromotion());
@@ -103,7 +131,9 @@ public final class TenantFollowers implements EachTenant.Work, AutoCloseable {
 
     private boolean isMissing(String name) {
         TenantInfo copy = there.get(name);
-        return copy == null || (TenantFacts.isPrimary(copy) && copy.getEpoch() == 0);
+        return copy == null
+                || copy.getEnded()
+                || (TenantFacts.isPrimary(copy) && copy.getEpoch() == 0);
     }
 
     /** Returns when all tenants that it follows have been promoted. */
@@ -119,7 +149,10 @@ public final class TenantFollowers implements EachTenant.Work, AutoCloseable {
     private boolean hasStandby() {
         try {
             Predicate<TenantInfo> isStandby =
-                    copy -> wanted.contains(copy.getName()) && !TenantFacts.isPrimary(copy);
+                    copy ->
+                            wanted.contains(copy.getName())
+                                    && !copy.getEnded()
+                                    && !TenantFacts.isPrimary(copy);
             return target.another().tenants().stream().anyMatch(isStandby);
         } catch (ExplainedFailure away) {
             return true;
@@ -151,6 +184,7 @@ public final class TenantFollowers implements EachTenant.Work, AutoCloseable {
         private final FollowerStatus status;
         private Follower follower;
         private @Nullable TenantSettings copied;
+
         private volatile @Nullable Idle idle;
 
         Standby(String name, ClusterClient source, FollowerStatus status) {
@@ -183,6 +217,10 @@ public final class TenantFollowers implements EachTenant.Work, AutoCloseable {
                 follower.forget();
                 return true;
             }
+            if (copy != null && changed) {
+                requireSameLife(tenant);
+                copied = ended.reopen(name) ? null : copied;
+            }
             if (!tenant.getAwaitsData()) {
                 follow(changed || mayTakeLong, mayTakeLong);
             }
@@ -192,17 +230,22 @@ public final class TenantFollowers implements EachTenant.Work, AutoCloseable {
                     state == null
                             ? copy != null && !TenantFacts.isPrimary(copy)
                             : state.getMode() != Mode.PRIMARY;
+            // Settings that the standby refuses must not hold up the data.
+            boolean awaitsCopy = !tenant.getAwaitsData() && follower.needsSnapshot();
             if (closed && changed && !Objects.equals(tenant.getSettings(), copied)) {
-                var settings = tenant.getSettings().toBuilder().setCopied(true);
-                settings.setByHostOnly(tenant.getSettings().getByHostOnly());
-                var request =
-                        SetTenantRequest.newBuilder()
-                                .setName(name)
-                                .setSettings(settings)
-                                .setOvercommit(true)
-                                .build();
-                target.another().call(TenantsGrpc.getSetTenantMethod(), request);
-                copied = tenant.getSettings();
+                copied = null;
+                try {
+                    CopiedSettings.copy(
+                            target.another(),
+                            tenant,
+                            copy == null ? TenantInfo.getDefaultInstance() : copy);
+                    copied = tenant.getSettings();
+                } catch (ExplainedFailure refused) {
+                    if (!awaitsCopy) {
+                        throw refused;
+                    }
+                    return false;
+                }
             }
             status.needless = tenant.getAwaitsData() && closed;
             idle = follower.completeEpoch() == 0 ? idle : null;
@@ -229,12 +272,29 @@ public final class TenantFollowers implements EachTenant.Work, AutoCloseable {
             var unused = target.another().call(TenantsGrpc.getAddTenantMethod(), request);
         }
 
+        private void requireSameLife(TenantInfo tenant) {
+            StandbyState state = status.state();
+            if (state != null && state.getPrimaryClusterId() == tenant.getClusterId()) {
+                return;
+            }
+            StandbyStatusResponse closed = ended.closeIfReplaced(tenant, source);
+            if (closed != null) {
+                follower.forget();
+                idle = null;
+                copied = null;
+
+                status.seen(closed);
+                throw new ExplainedFailure(closed.getState().getObstacle() + "; " + REMEDY);
+            }
+        }
+
         private void follow(boolean reads, boolean mayTakeLong) {
             try {
                 if (follower.visit(reads, mayTakeLong) == Follower.End.BROKEN) {
                     throw new ExplainedFailure(REMEDY);
                 }
             } catch (Pairing.Mismatch e) {
+
                 throw new ExplainedFailure(
                         "%s. If it has been restored at the source, %s"
                                 .formatted(e.getMessage(), REMEDY),

@@ -117,6 +117,7 @@ public final class StandbyStatus {
                 .setAuthEnabled(users.isEnabled())
                 .setTakesIndexes(stores.level().isAtLeast(Level.TENANTS))
                 .setTakesTokens(takesTenants())
+                .setTakesProvenance(stores.level().isAtLeast(Level.HISTORIES))
                 .setImportBytesMax(
                         stores.level().isAtLeast(Level.STANDBY) ? importBytesMax.getAsInt() : 0)
                 .build();

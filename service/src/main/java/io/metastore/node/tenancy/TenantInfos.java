@@ -6,6 +6,7 @@ import io.metastore.api.tenant.TenantLoad;
 import io.metastore.api.tenant.TenantSettings;
 import io.metastore.command.TenantAuthority;
 import io.metastore.command.TenantRecord;
+import io.metastore.feed.Obstacles;
 import io.metastore.node.Tenant;
 import io.metastore.node.TenantState;
 import io.metastore.standby.StandbyStore;
@@ -42,6 +43,7 @@ public final class TenantInfos {
                         .setLeases(tenant.leaseCount())
                         .setLagMillis(TenantState.lagMillis(tenant))
                         .setAuthEnabled(tenant.hasAuthentication())
+                        .setEnded(Obstacles.hasEnded(standby))
                         .setAwaitsData(StandbyStore.awaitsData(tenant.callers().gate().standby()))
                         .setMode(standby.getMode().name().toLowerCase(Locale.ROOT))
                         .addAllAlarms(alarms.distinct().toList());

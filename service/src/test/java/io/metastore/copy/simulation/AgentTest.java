@@ -150,7 +150,7 @@ class AgentTest {
         PointSearch search = stage.search();
         assertThatThrownBy(() -> search.at(time))
                 .hasMessageMatching(
-                        ".*more than once; choose --timeline 1 --to-revision \\d+ or .*");
+                        ".*more than once; add --last-segment \\d+ for revision \\d+ of timeline 1 or .*");
     }
 
     @Test

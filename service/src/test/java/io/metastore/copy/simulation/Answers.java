@@ -8,6 +8,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
 import io.metastore.api.admin.ChangeModeRequest;
+import io.metastore.api.admin.HistoryRequest;
 import io.metastore.api.admin.ImportRequest;
 import io.metastore.api.admin.ListIndexesRequest;
 import io.metastore.api.admin.ListIndexesResponse;
@@ -98,6 +99,7 @@ final class Answers {
                     StatusResponse.newBuilder()
                             .setHeader(header())
                             .setLeader(1)
+                            .setRaftAppliedIndex(member.lags ? 0 : cluster.home.identity.index())
                             .setVersion("3.7.3")
                             .build());
         } else if (member.lags) {
@@ -112,6 +114,7 @@ final class Answers {
         return ResponseHeader.newBuilder()
                 .setClusterId(cluster.id)
                 .setMemberId(index + 1)
+                .setRaftTerm(cluster.home.identity.term())
                 .setRevision(member.revision())
                 .build();
     }
@@ -181,8 +184,11 @@ final class Answers {
             return LeaseTimeToLiveResponse.newBuilder()
                     .setGrantedTTL(member.leases().getOrDefault(lease.getID(), 0L))
                     .build();
-        } else if (cluster.etcd) {
+        } else if (cluster.etcd
+                || (request instanceof HistoryRequest && !cluster.home.knowsHistories)) {
             throw Status.UNIMPLEMENTED.withDescription("unknown service").asRuntimeException();
+        } else if (request instanceof HistoryRequest history) {
+            return cluster.home.identity.respond(history, cluster.id ^ cluster.home.id);
         } else if (request instanceof ListIndexesRequest) {
             var listed = ListIndexesResponse.newBuilder();
             member.stores
@@ -208,8 +214,9 @@ final class Answers {
             if (!cluster.tenants.containsKey(set.getName())) {
                 throw Status.NOT_FOUND.asRuntimeException();
             }
-            if (cluster.tenants.get(set.getName()).refusesSettings) {
-                throw Status.INVALID_ARGUMENT
+            if (cluster.tenants.get(set.getName()).refusesSettings
+                    || cluster.isTaken(set.getName(), set.getSettings())) {
+                throw Status.ALREADY_EXISTS
                         .withDescription("another tenant has this host name")
                         .asRuntimeException();
             }
@@ -282,6 +289,10 @@ final class Answers {
         }
         long bytes = 0;
         for (Change change : page.changes()) {
+            // The row that marks a jump of the revision is in no range of a watch.
+            if (change.kv().getKey().isEmpty()) {
+                continue;
+            }
             if (watching.getFragment() && bytes >= FRAGMENT_BYTES) {
                 // etcd measures a fragment again after each event: a minute for 45,000 of them.
                 workMillis +=

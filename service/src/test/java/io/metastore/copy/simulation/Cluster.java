@@ -6,6 +6,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.Message;
 import io.grpc.Status;
 import io.metastore.api.EtcdError;
+import io.metastore.api.admin.HistoryInfo;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.api.tenant.ListTenantsResponse;
@@ -19,11 +20,13 @@ import io.metastore.command.Command;
 import io.metastore.command.LevelRaise;
 import io.metastore.copy.ClusterClient;
 import io.metastore.engine.Snapshot;
+import io.metastore.feed.Obstacles;
 import io.metastore.level.Level;
 import io.metastore.standby.StandbyStore;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -58,6 +61,12 @@ class Cluster {
     TenantSettings settings = TenantSettings.getDefaultInstance();
 
     boolean refusesSettings;
+
+    /** That of its home counts. */
+    Log identity;
+
+    /** False for a MetaStore before 0.6.0. */
+    boolean knowsHistories = true;
 
     /** How many requests have reached it. */
     long requests;
@@ -114,6 +123,7 @@ class Cluster {
         this.name = name;
         this.id = id;
         this.etcd = etcd;
+        this.identity = Log.begin(id, HistoryInfo.Cause.FOUNDED, "");
     }
 
     Cluster addTenant(String tenant, TenantSettings given, boolean awaitsData) {
@@ -132,6 +142,17 @@ class Cluster {
         formerHosts.removeAll(given.getHosts().getValuesList());
         tenants.get(tenant).settings = given.toBuilder().clearCopied().clearByHostOnly().build();
         registerChanges++;
+    }
+
+    /** Whether another tenant has one of these host names. */
+    boolean isTaken(String tenant, TenantSettings wanted) {
+        return tenants.values().stream()
+                .anyMatch(
+                        other ->
+                                !other.name.equals(tenant)
+                                        && !Collections.disjoint(
+                                                other.settings.getHosts().getValuesList(),
+                                                wanted.getHosts().getValuesList()));
     }
 
     void removeTenant(String tenant) {
@@ -154,7 +175,8 @@ class Cluster {
                             .setName(tenant)
                             .setClusterId(own.id)
                             .setRevision(own.leader().revision())
-                            .setSettings(brief ? TenantSettings.getDefaultInstance() : own.settings)
+                            .setSettings(own.settings)
+                            .setEnded(Obstacles.hasEnded(state))
                             .setMode(state.getMode().name().toLowerCase(Locale.ROOT))
                             .setAwaitsData(StandbyStore.awaitsData(state))
                             .setChangedIndex(brief ? own.entries : 0)
@@ -166,6 +188,7 @@ class Cluster {
     /** With the same ID, as after a restore with the old names and URLs. */
     void restore(@Nullable Path snapshot) {
         incarnation++;
+        identity = Log.begin(id + 1000L * incarnation, HistoryInfo.Cause.RESTORED, "");
         disconnect();
         begin(members.size(), snapshot);
     }
@@ -207,6 +230,7 @@ class Cluster {
                         (Machine.EPOCH_MILLIS + world.now()) / 1000);
         log.add(entry);
         entries++;
+        home.identity = home.identity.plus(1);
         Outcome outcome = leader().apply(entry);
         if (!command.hasCompaction()) {
             assertThat(outcome).isInstanceOf(Outcome.Answered.class);
@@ -241,6 +265,7 @@ class Cluster {
                 .setAuthRevision(users.revision())
                 .setAuthEnabled(users.isEnabled())
                 .setImportBytesMax(64 << 10)
+                .setTakesProvenance(true)
                 .build();
     }
 

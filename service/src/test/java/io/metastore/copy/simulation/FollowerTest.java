@@ -128,6 +128,7 @@ class FollowerTest {
         source.restore(snapshot);
         world.sleep(20 * SECOND);
         stage.work(40 * SECOND);
+        stage.accept();
         stage.assertBackedUp(10 * SECOND);
         source.compact(0);
 

@@ -97,7 +97,7 @@ final class Life {
             for (long end = Math.min(millis, world.now() + STORM_MILLIS); world.now() < end; ) {
                 step();
                 if (world.happens(30)) {
-                    String name = any(List.copyOf(faults.keySet()));
+                    String name = world.any(List.copyOf(faults.keySet()));
                     stage.note("* " + name);
                     count(name);
                     faults.get(name).run();
@@ -109,10 +109,6 @@ final class Life {
             }
             checkRecovered();
         }
-    }
-
-    private <T> T any(List<T> choices) {
-        return choices.get(world.random.nextInt(choices.size()));
     }
 
     private void step() throws IOException {
@@ -133,14 +129,18 @@ final class Life {
             source.changeUsers();
         }
         if (world.happens(3)) {
-            invariants.checkStandby(any(followers));
+            invariants.checkStandby(world.any(followers));
         }
         if (world.happens(25)) {
             switch (world.random.nextInt(3)) {
-                case 0 -> invariants.checkReady(any(agents));
+                case 0 -> invariants.checkReady(world.any(agents));
                 case 1 -> invariants.checkSomeTime();
                 default -> invariants.checkSomeRevision();
             }
+        }
+        if (agents.stream().anyMatch(agent -> agent.readiness().startsWith("undecided"))
+                && world.happens(10)) {
+            stage.accept();
         }
         if (followers.stream().anyMatch(Service::hasGivenUp) && world.happens(20)) {
             beginStandbyAgain();
@@ -266,24 +266,26 @@ final class Life {
                     faults.put(
                             kind + " is killed",
                             () -> {
-                                Service service = any(services);
+                                Service service = world.any(services);
                                 service.kill();
                                 world.after(duration(), service::start);
                             });
                     faults.put(
                             kind + " is paused",
-                            () -> any(services).machine.pausedUntil = world.now() + duration());
+                            () ->
+                                    world.any(services).machine.pausedUntil =
+                                            world.now() + duration());
                     faults.put(
                             kind + " has a full disk",
                             () -> {
-                                Machine machine = any(services).machine;
+                                Machine machine = world.any(services).machine;
                                 lasts(on -> machine.diskFull = on);
                             });
                 });
         faults.put(
                 "the clock is wrong",
                 () -> {
-                    long size = any(List.of(8 * SECOND, 2 * MINUTE, 30 * DAY));
+                    long size = world.any(List.of(8 * SECOND, 2 * MINUTE, 30 * DAY));
                     long ahead = world.random.nextLong(-size, size);
                     lasts(
                             on -> {
@@ -311,7 +313,7 @@ final class Life {
                 () -> {
                     List<String> names = bucket.names(world.happens(2) ? "bases" : "segments");
                     if (!names.isEmpty()) {
-                        bucket.change(any(names));
+                        bucket.change(world.any(names));
                         invariants.filesLost();
                     }
                 });

@@ -27,6 +27,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The cluster that is copied, what its clients do to it, and every state that it has had. */
 final class Source {
@@ -112,7 +113,7 @@ final class Source {
         return between(time - millis, time).stream().map(State::users).toList();
     }
 
-    void restore(Path snapshot) {
+    void restore(@Nullable Path snapshot) {
         cluster.observer = () -> {};
         cluster.restore(snapshot);
         leases.clear();

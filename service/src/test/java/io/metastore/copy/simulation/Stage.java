@@ -6,6 +6,7 @@ import io.metastore.apply.StateStores;
 import io.metastore.backup.RestoreOptions;
 import io.metastore.continuous.BackupKey;
 import io.metastore.continuous.Catalog;
+import io.metastore.continuous.Decisions;
 import io.metastore.continuous.Location;
 import io.metastore.continuous.LocationException;
 import io.metastore.continuous.PointSearch;
@@ -114,6 +115,12 @@ final class Stage implements AutoCloseable {
 
     Catalog catalog() throws IOException {
         return Catalog.read(Location.open(bucket.direct(), key));
+    }
+
+    /** As {@code backup accept} does. */
+    void accept() throws IOException {
+        Catalog catalog = catalog();
+        Decisions.accept(catalog.location(), catalog.head().header().getTimeline());
     }
 
     PointSearch search() throws IOException {

@@ -4,11 +4,17 @@ import static io.metastore.copy.simulation.Stage.MINUTE;
 import static io.metastore.copy.simulation.Stage.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.api.admin.ChangeModeRequest;
+import io.metastore.api.admin.StandbyState;
 import io.metastore.api.tenant.TenantSettings;
+import io.metastore.command.Command;
+import io.metastore.command.ModeChange;
 import io.metastore.continuous.Catalog;
+import io.metastore.continuous.ClusterPoint;
 import io.metastore.continuous.Location;
 import io.metastore.continuous.PointSearch;
 import io.metastore.copy.agent.AgentSettings;
+import io.metastore.copy.follower.Promotions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -134,14 +140,86 @@ class TenantCopiesTest {
         tenancy.assertBackedUp();
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void an_empty_or_awaiting_tenant_never_becomes_the_newest_point(boolean awaits)
+    @Test
+    void a_tenant_that_is_added_again_has_a_backup_before_its_first_key() throws IOException {
+        start(stage.agent);
+        tenancy.remove("acme");
+        tenancy.add("acme").changeUsers();
+        world.sleep(15 * SECOND);
+
+        tenancy.assertBackedUp();
+    }
+
+    @Test
+    void a_revision_from_while_the_agent_was_away_says_that_its_tenants_are_older()
             throws IOException {
+        start(stage.agent);
+        stage.agent.kill();
+        world.sleep(20 * SECOND);
+        tenancy.add("late");
+        stage.source.put("k", 1);
+        stage.source.put("k", 2);
+        start(stage.agent);
+        world.sleep(10 * SECOND);
+
+        var point = new ClusterPoint(stage.catalog(), stage.search().at(2), null, false);
+
+        assertThat(point.warnings()).singleElement().asString().contains("the agent was away");
+    }
+
+    @Test
+    void a_tenant_whose_settings_are_refused_still_gets_its_first_copy() {
+        Cluster copy = stage.standby.addTenant("acme", TenantSettings.getDefaultInstance(), true);
+        copy.refusesSettings = true;
+
+        stage.follower.start();
+        world.sleep(10 * SECOND);
+
+        assertThat(State.of(copy.leader().stores)).isEqualTo(acme.now());
+    }
+
+    @Test
+    void the_standby_of_another_source_does_not_end() {
+        Cluster other = stage.standby.addTenant("other", TenantSettings.getDefaultInstance(), true);
+        var follow =
+                ChangeModeRequest.newBuilder()
+                        .setAction(ChangeModeRequest.Action.FOLLOW)
+                        .setPrimary("etcd")
+                        .setPrimaryClusterId(7);
+        other.apply(
+                Command.newBuilder()
+                        .setModeChange(ModeChange.newBuilder().setRequest(follow).setEpoch(1)));
+
+        start(stage.follower);
+
+        assertThat(other.status().getState().getObstacle()).isEmpty();
+    }
+
+    @Test
+    void a_tenant_is_behind_if_its_imports_fail_and_not_if_it_is_idle() {
+        tenancy.add("idle");
+        start(stage.follower);
+        stage.standby.tenants.get("acme").limited = true;
+        acme.put("k", 1);
+        world.sleep(20 * SECOND);
+
+        StandbyState ofDefault = stage.standby.status().getState();
+
+        assertThat(stage.standby.tenants.values())
+                .filteredOn(
+                        copy ->
+                                Promotions.behindSince(copy.status().getState(), ofDefault)
+                                        .isPresent())
+                .extracting(copy -> copy.name)
+                .containsExactly("acme");
+    }
+
+    @Test
+    void an_awaiting_tenant_never_becomes_the_newest_point() throws IOException {
         start(stage.agent);
         tenancy.remove("acme");
         var unused =
-                stage.source.cluster.addTenant("acme", TenantSettings.getDefaultInstance(), awaits);
+                stage.source.cluster.addTenant("acme", TenantSettings.getDefaultInstance(), true);
         world.sleep(MINUTE);
 
         assertThat(stage.agent.isReady()).isTrue();

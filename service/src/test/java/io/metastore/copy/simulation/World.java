@@ -2,6 +2,7 @@ package io.metastore.copy.simulation;
 
 import io.metastore.copy.Platform;
 import java.util.Comparator;
+import java.util.List;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
@@ -41,6 +42,10 @@ final class World {
 
     boolean happens(int oneIn) {
         return random.nextInt(oneIn) == 0;
+    }
+
+    <T> T any(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
     }
 
     /** The task must not wait. */

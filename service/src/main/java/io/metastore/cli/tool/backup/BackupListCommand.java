@@ -95,6 +95,7 @@ public final class BackupListCommand {
         if (Form.of(call.arguments()) != Form.json) {
             options.noteOtherTenants(place, call.console());
         }
+        catalog.undecided().ifPresent(question -> call.console().error("warning: " + question));
         catalog.explainedDamage().forEach(call.console()::error);
         return catalog.explainedDamage().isEmpty() ? ExitCode.OK : ExitCode.FAILURE;
     }
@@ -184,6 +185,9 @@ public final class BackupListCommand {
         }
         Map<String, Object> summary =
                 new TreeMap<>(Map.of("spans", all, "damage", catalog.explainedDamage()));
+        if (catalog.heldTimeline() > 0) {
+            summary.put("heldTimeline", catalog.heldTimeline());
+        }
         if (!tenants.isEmpty()) {
             summary.put(
                     "tenants",

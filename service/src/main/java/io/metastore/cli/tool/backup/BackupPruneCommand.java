@@ -5,6 +5,7 @@ import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.snapshot.LocationOptions;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.Location;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Deletes the old files of a continuous backup, as its agent does. */
@@ -50,6 +52,11 @@ public final class BackupPruneCommand {
             throws IOException {
         Location opened = catalog.location();
         boolean dryRun = call.arguments().isOn("dry-run");
+        Optional<String> undecided =
+                Objects.requireNonNullElse(opened.cluster(), catalog).undecided();
+        if (undecided.isPresent()) {
+            throw new ToolFailure("nothing was deleted, because " + undecided.get());
+        }
         call.console().print(prune(catalog, millis, dryRun));
         int exitCode = ExitCode.OK;
         for (String tenant : options.otherTenants(Catalog.read(opened)).keySet()) {

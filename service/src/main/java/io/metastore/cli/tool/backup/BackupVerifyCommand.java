@@ -36,6 +36,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -95,6 +96,9 @@ public final class BackupVerifyCommand {
     private int run(Catalog catalog, LocationOptions options) throws IOException {
         SortedMap<String, TenantLocations.State> others = options.otherTenants(catalog);
         List<String> problems = verify(catalog, Rolls.of(catalog.location().cluster(), null), true);
+        Objects.requireNonNullElse(catalog.location().cluster(), catalog)
+                .undecided()
+                .ifPresent(problems::add);
         Map<String, Object> summary = new TreeMap<>(Map.of("problems", problems));
         String age = age();
         if (newest != null) {
@@ -163,7 +167,7 @@ public final class BackupVerifyCommand {
             boolean kept = tenants.get(tenant) == TenantLocations.State.KEPT;
             // One without data has no backup of its own, and needs none.
             boolean needed =
-                    kept && (!listed.containsKey(tenant) || listed.get(tenant).getRevision() > 1);
+                    kept && (!listed.containsKey(tenant) || hasData(listed.get(tenant), due));
             var own = new BackupVerifyCommand(call, "tenant %s: ".formatted(tenant));
             try {
                 if (needed || TenantLocations.has(cluster.location().shelf(), tenant)) {
@@ -172,7 +176,7 @@ public final class BackupVerifyCommand {
                     List<String> found = own.verify(catalog, roll, needed);
                     found.forEach(problem -> problems.add(own.label + problem));
                     if (found.isEmpty() && needed && listed.containsKey(tenant)) {
-                        requireRecent(catalog, listed.get(tenant).getClusterId(), due);
+                        requireRecent(cluster, catalog, listed.get(tenant).getClusterId(), due);
                     }
                 }
             } catch (IOException | ExplainedFailure e) {
@@ -182,10 +186,24 @@ public final class BackupVerifyCommand {
         return verified;
     }
 
+    /**
+     * A tenant without keys has users. They are due if an earlier roll has it, and that is from
+     * 0.6.0 on.
+     */
+    private static boolean hasData(TenantInfo tenant, @Nullable TenantRoll due) {
+        Predicate<TenantInfo> served =
+                was -> was.getClusterId() == tenant.getClusterId() && !was.getAwaitsData();
+        return tenant.getRevision() > 1
+                || (due != null
+                        && due.containsChangedMillis(tenant.getName())
+                        && due.getTenantsList().stream().anyMatch(served));
+    }
+
     /** Fails unless a restore finds the tenant, with at least the revision of an earlier roll. */
-    private static void requireRecent(Catalog own, long id, @Nullable TenantRoll due)
-            throws IOException {
-        long stored = PointSearch.upTo(own, id, Long.MAX_VALUE).revision();
+    private static void requireRecent(
+            Catalog cluster, Catalog own, long id, @Nullable TenantRoll due) throws IOException {
+        long timeline = new PointSearch(cluster, 0).newest().chapter().getTimeline();
+        long stored = PointSearch.ofTenant(own, id, timeline).newest().revision();
         for (TenantInfo was : due == null ? List.<TenantInfo>of() : due.getTenantsList()) {
             if (was.getClusterId() == id && was.getRevision() > stored) {
                 throw new ExplainedFailure(

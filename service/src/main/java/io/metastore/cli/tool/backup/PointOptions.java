@@ -1,5 +1,6 @@
 package io.metastore.cli.tool.backup;
 
+import com.google.common.collect.Lists;
 import io.metastore.cli.etcdctl.kv.Point;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
@@ -11,6 +12,8 @@ import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.PointSearch;
 import io.metastore.continuous.RestorePoint;
+import io.metastore.continuous.TenantLocations;
+import io.metastore.feed.SegmentHeader;
 import io.metastore.text.Times;
 import java.io.IOException;
 import java.time.Clock;
@@ -21,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,10 +44,15 @@ public final class PointOptions {
                     Flag.of(Flag.Kind.INTEGER, "rev", "The state at this revision."),
                     Flag.text("to-time", "Like --before, for a time."),
                     Flag.of(Flag.Kind.INTEGER, "to-revision", "The same as --rev."),
+                    Flag.integer(
+                            "last-segment",
+                            0,
+                            "Ignore what the agent has stored after this segment, so that the newest point stays the same."),
                     BackupFlags.TIMELINE);
 
     private final List<String> warnings = new ArrayList<>();
     private final long timeline;
+    private long lastSegment;
     private @Nullable String before;
     private @Nullable String at;
     private @Nullable Long rev;
@@ -59,6 +68,7 @@ public final class PointOptions {
         time = flags.orNull("to-time");
         revision = flags.orNull("to-revision", Long::valueOf);
         timeline = flags.number("timeline");
+        lastSegment = flags.number("last-segment");
     }
 
     /** For a command that has read the point itself. */
@@ -83,7 +93,7 @@ public final class PointOptions {
     }
 
     public boolean areGiven() {
-        return count() > 0 || timeline != 0;
+        return count() > 0 || timeline != 0 || lastSegment != 0;
     }
 
     private long count() {
@@ -92,10 +102,16 @@ public final class PointOptions {
 
     /** Whether the options mean the same point whenever they are used. */
     public boolean areFixed() {
-        return revision != null
+        return (lastSegment != 0 && count() == 0)
+                || revision != null
                 || rev != null
                 || Stream.of(time, before, at)
                         .anyMatch(text -> text != null && text.matches(".*:.*|\\d+"));
+    }
+
+    /** The part of a location in which the point is looked for. */
+    public Catalog within(Catalog catalog) throws IOException {
+        return lastSegment == 0 ? catalog : catalog.upTo(lastSegment);
     }
 
     /** Finds the point, and tells the user which one it is. */
@@ -108,15 +124,19 @@ public final class PointOptions {
         }
         Instant instant = instant();
         chosen = instant;
-        var search = new PointSearch(catalog, timeline);
+        var search = new PointSearch(within(catalog), timeline);
         Point named = named();
         if (named != null && named.second() == null) {
-            return search.at(named.revision());
+            return decided(catalog, search.at(named.revision()));
         }
-        RestorePoint point = instant == null ? search.newest() : search.at(instant);
+        RestorePoint point =
+                decided(
+                        catalog,
+                        instant == null ? newest(catalog, search, console) : at(search, instant));
         if (instant != null
                 && point.revision() == 1
-                && point.chapter().getPosition().getRevision() > 1) {
+                && point.chapter().getPosition().getRevision() > 1
+                && (given != null || TenantLocations.in(catalog.location().shelf()).isEmpty())) {
             throw new ToolFailure("that time is before the first write; see backup list");
         }
         Instant shown =
@@ -136,12 +156,86 @@ public final class PointOptions {
         return point;
     }
 
-    /** Options for the same point that do not depend on the clock, the zone or later timelines. */
-    public String fixed(RestorePoint point) {
-        Instant instant = areFixed() ? instant() : null;
+    private RestorePoint at(PointSearch search, Instant instant) throws IOException {
+        if (lastSegment == 0) {
+            return search.at(instant);
+        }
+        List<RestorePoint> all = search.allAt(instant);
+        return all.get(all.size() - 1);
+    }
+
+    /**
+     * An empty store, such as a tenant that was added to be restored, must not hide its
+     * predecessor.
+     */
+    private RestorePoint newest(Catalog catalog, PointSearch search, Console console)
+            throws IOException {
+        RestorePoint newest = search.newest();
+        // The agents of earlier releases have held no timeline.
+        boolean unguarded = !newest.chapter().getPosition().hasProvenance();
+        boolean ofTenant = catalog.location().isOfTenant();
+        if (areGiven() || newest.revision() > 1 || !(ofTenant || unguarded)) {
+            return newest;
+        }
+        for (SegmentHeader earlier : Lists.reverse(catalog.chapters())) {
+            if (earlier.getPosition().getRevision() > 1) {
+                if (!ofTenant) {
+                    throw choice(catalog, earlier.getTimeline());
+                }
+                warn(
+                        "the last tenant of that name has had no keys, so this is the one before it; --timeline %d chooses the last one"
+                                .formatted(newest.chapter().getTimeline()),
+                        console);
+                return new PointSearch(catalog, earlier.getTimeline()).newest();
+            }
+        }
+        return newest;
+    }
+
+    /** A timeline that nobody has accepted must be asked for by its number. */
+    private RestorePoint decided(Catalog catalog, RestorePoint point) throws IOException {
+        Catalog cluster = timeline == 0 ? catalog.location().cluster() : null;
+        long held = Objects.requireNonNullElse(cluster, catalog).heldTimeline();
+        Predicate<SegmentHeader> isAccepted =
+                chapter ->
+                        (cluster == null ? chapter.getTimeline() : chapter.getClusterTimeline())
+                                <= held;
+        if (timeline != 0 || held == 0 || isAccepted.test(point.chapter())) {
+            return point;
+        }
+        long last =
+                catalog.chapters().stream()
+                        .filter(isAccepted)
+                        .mapToLong(SegmentHeader::getTimeline)
+                        .max()
+                        .orElse(0);
+        throw choice(catalog, last);
+    }
+
+    private static ToolUsageException choice(Catalog catalog, long last) throws IOException {
+        return new ToolUsageException(
+                "the cluster has had more than one history, and the newest may be an accident. Choose one:"
+                        + TimelineChoice.lines(catalog, last));
+    }
+
+    /**
+     * Options for the same point that do not depend on the clock, the zone or what the agent stores
+     * later.
+     *
+     * @param catalog the result of {@link #within}
+     */
+    public String fixed(Catalog catalog, RestorePoint point) {
         String target =
-                instant == null ? "--to-revision " + point.revision() : "--to-time " + instant;
-        return "--timeline %d %s".formatted(point.chapter().getTimeline(), target);
+                chosen == null ? "--to-revision " + point.revision() : "--to-time " + chosen;
+        long segment =
+                chosen == null && catalog.endsWith(point)
+                        ? point.chapter().getNumber()
+                        : lastSegment;
+        return "--timeline %d %s%s"
+                .formatted(
+                        point.chapter().getTimeline(),
+                        target,
+                        segment == 0 ? "" : " --last-segment " + segment);
     }
 
     private @Nullable Point named() {

@@ -14,6 +14,7 @@ import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.ToolFailure;
+import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.snapshot.LocationOptions;
 import io.metastore.cli.tool.snapshot.WorkOption;
 import io.metastore.continuous.Catalog;
@@ -29,7 +30,6 @@ import io.metastore.text.Times;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 
@@ -49,7 +49,7 @@ public final class UndoBackups implements Backups {
                 noted = true;
             }
             return options.read(place, use);
-        } catch (ToolFailure e) {
+        } catch (ToolFailure | ToolUsageException e) {
             throw new CommandFailure(ExitCodes.ERROR, String.valueOf(e.getMessage()));
         }
     }
@@ -140,9 +140,10 @@ public final class UndoBackups implements Backups {
     private static int replay(
             Invocation call, Catalog catalog, Point point, ToIntFunction<Past> use)
             throws IOException {
-        requireOwn(call, catalog);
+
         var wanted = new PointOptions(point, call.arguments().number("timeline"));
         RestorePoint found = wanted.find(catalog, call.console());
+        requireOwn(call, found.chapter());
         if (found.next() != null && found.next().getRevision() > found.revision()) {
             String doubt =
                     "A backup knows times only to about a second. The plan lacks revisions %d to %d, which may be from just before that time. A revision is exact: undo without a time lists them.";
@@ -153,13 +154,12 @@ public final class UndoBackups implements Backups {
         return withKeys(call, catalog, found, use);
     }
 
-    /** A restored cluster has a new ID, but its agent goes on in the same location. */
-    private static void requireOwn(Invocation call, Catalog catalog) {
+    /** A location also has the earlier tenants with the same name. */
+    private static void requireOwn(Invocation call, SegmentHeader chapter) {
         boolean meant = call.arguments().isOn("other-cluster") || call.arguments().isOn("dry-run");
-        List<SegmentHeader> chapters = catalog.chapters();
-        if (!meant && !chapters.isEmpty() && chapters.stream().noneMatch(isOwn(call))) {
+        if (!meant && !isOwn(call).test(chapter)) {
             throw new CommandFailure(
-                    "nothing was changed, because the backup is of another cluster or tenant; check --backup, --endpoints and --tenant, or add --other-cluster");
+                    "nothing was changed, because that point of the backup is of another cluster or tenant, or of this one before it was restored; check --backup, --endpoints and --tenant, or add --other-cluster");
         }
     }
 

@@ -12,9 +12,11 @@ import io.metastore.copy.SystemPlatform;
 import io.metastore.datadir.RestoredDirectory;
 import io.metastore.datadir.RestoredState;
 import io.metastore.feed.RevisionJump;
+import io.metastore.text.Times;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,7 @@ final class ContinuousRestore {
     private long bump;
     private String fixed = "";
     private boolean exactUsers;
+    private @Nullable Instant moment;
 
     /**
      * @param givenBump null for the default
@@ -55,17 +58,25 @@ final class ContinuousRestore {
         exactUsers = point.lackOfUsers().isEmpty();
         revision = point.revision();
         timeline = point.chapter().getTimeline();
-        fixed = wanted.fixed(point);
-        fixed += withheld.isEmpty() ? "" : " --without-data " + String.join(",", withheld);
-        if (severalMembers && !wanted.areFixed()) {
-            throw new ToolUsageException(
-                    "all members must be restored to the same point, and this one moves; use "
-                            + fixed);
-        }
-        ClusterPoint all = settled(catalog, point);
-        all.withhold(withheld, severalMembers);
-        long highest = all.highestRevision();
+        Catalog part = wanted.within(catalog);
+        var found = new ClusterPoint(part, point, wanted.chosen(), !wanted.areGiven());
+        long highest =
+                Math.max(found.highestRevision(), catalog.head().header().getHighestRevision());
         bump = givenBump == null ? RevisionJump.from(highest) - revision : givenBump;
+        fixed =
+                wanted.fixed(part, point)
+                        + (withheld.isEmpty()
+                                ? ""
+                                : " --without-data " + String.join(",", withheld))
+                        + " --bump-revision "
+                        + bump
+                        + (bump == 0 ? "" : " --mark-compacted");
+        if (severalMembers && !wanted.areFixed()) {
+            throw moves();
+        }
+        ClusterPoint all = severalMembers ? settled(part, point, found) : found;
+        all.withhold(withheld, severalMembers);
+        moment = point.timeMillis() > 0 || all.hasTenants() ? all.time() : null;
         if (bump > 0 && bump <= highest - revision) {
             context.console()
                     .error(
@@ -75,6 +86,7 @@ final class ContinuousRestore {
         try (var shown = new ReplayProgress(context)) {
             RestoredDirectory.Source source =
                     room -> (engine, options) -> all.load(engine, options, room, shown.watchers());
+            fresh.nameOrigin(catalog.location().origin());
             var restored = fresh.create(source, new RestoreOptions(false, bump), disableAuth);
             shown.clear();
             all.warnings().forEach(lack -> wanted.warn(lack, context.console()));
@@ -86,28 +98,33 @@ final class ContinuousRestore {
      * The segments of tenants come later than that of their cluster, and all members must find the
      * same ones.
      */
-    private ClusterPoint settled(Catalog catalog, RestorePoint point) throws IOException {
-        var first = new ClusterPoint(catalog, point, wanted.chosen(), !wanted.areGiven());
+    private ClusterPoint settled(Catalog catalog, RestorePoint point, ClusterPoint first)
+            throws IOException {
         long patience = 2 * catalog.head().header().getIntervalMillis() + 2000;
         long restMillis = Duration.between(Instant.now(), first.time()).toMillis() + patience;
-        if (!severalMembers || !first.hasTenants() || restMillis <= 0) {
+        if (!first.hasTenants() || restMillis <= 0) {
             return first;
         }
         new SystemPlatform().sleep(Math.min(restMillis, patience));
-        var second =
-                new ClusterPoint(Catalog.read(catalog.location()), point, wanted.chosen(), false);
-        if (!second.time().equals(first.time())) {
-            throw new ToolUsageException(
-                    "all members must be restored to the same point, and the tenants of this one still move; stop the old cluster, or use --to-time "
-                            + first.time());
+        Catalog later = wanted.within(Catalog.read(catalog.location()));
+        if (wanted.chosen() == null && catalog.endsWith(point) && !later.endsWith(point)) {
+            throw moves();
         }
-        return second;
+        return new ClusterPoint(later, point, wanted.chosen(), false);
+    }
+
+    private ToolUsageException moves() {
+        return new ToolUsageException(
+                "all members must be restored to the same point, and this one moves; use " + fixed);
     }
 
     void describe(Map<String, Object> fields) {
         fields.put("timeline", timeline);
         fields.put("restoredRevision", revision);
         fields.put("bumpRevision", bump);
+        if (moment != null) {
+            fields.put("restoredTime", moment.toString());
+        }
         fields.put("warnings", wanted.warnings());
     }
 
@@ -119,14 +136,17 @@ final class ContinuousRestore {
         String notes =
                 "The keys are those of revision %d of timeline %d.%s%n"
                                 .formatted(revision, timeline, raised)
+                        + (moment == null
+                                ? ""
+                                : "The cluster is as it was at %s.%n"
+                                        .formatted(Times.show(moment, ZoneId.systemDefault())))
                         + (exactUsers
                                 ? "Users, roles and passwords are those of that moment, too.\n"
                                 : "");
         return severalMembers
                 ? notes
-                        + "Restore %s with exactly these flags, then start each member:%n  %s --bump-revision %d%s%n"
-                                .formatted(
-                                        others, fixed, bump, bump == 0 ? "" : " --mark-compacted")
+                        + "Restore %s with exactly these flags, then start each member:%n  %s%n"
+                                .formatted(others, fixed)
                 : notes;
     }
 }

@@ -134,7 +134,9 @@ public final class TenantRestoreCommand {
         Predicate<TenantInfo> named = tenant -> tenant.getName().equals(name);
         existing = listing.getTenantsList().stream().filter(named).findFirst().orElse(null);
         if (existing != null && TenantPhase.of(existing) == TenantPhase.STANDBY) {
-            throw new ToolFailure("%s is a standby; promote it first".formatted(name));
+            throw new ToolFailure(
+                    "%s is a standby; %s it first"
+                            .formatted(name, existing.getEnded() ? "remove" : "promote"));
         }
         try (WorkDirectory work = WorkOption.open(flags);
                 var unused = new ExitHook(work::close);
@@ -255,7 +257,7 @@ public final class TenantRestoreCommand {
         refuseDefault(own -> own.getClusterId() == found.chapter().getPosition().getClusterId());
         refuseEmpty(found);
         boolean needsRoll = existing == null && catalog.location().isOfTenant();
-        TenantRoll roll = needsRoll ? Rolls.at(catalog, found, point.chosen()) : null;
+        TenantRoll roll = needsRoll ? Rolls.at(catalog, found) : null;
         if (roll != null) {
             settings = roll.getTenants(0).getSettings();
         }

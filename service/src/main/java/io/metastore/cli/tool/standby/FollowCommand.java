@@ -34,6 +34,8 @@ final class FollowCommand {
     /** The exit code when a standby cannot go on, or does not keep up. */
     static final int BROKEN = 3;
 
+    private static final long REMEDY_POLL_MILLIS = 2000;
+
     private FollowCommand() {}
 
     static Command command() {
@@ -91,7 +93,7 @@ Exits with 0 after a promotion, and with 3 if revisions are missing for good."""
                                     all ? backups : null);
                     var tenants =
                             new EachTenant(sites.source(), status, log, "metastore_follower_");
-                    StatusServer unusedServer =
+                    StatusServer server =
                             running.serve(
                                     tenants,
                                     Map.of("source", sites.from(), "target", sites.to()),
@@ -107,8 +109,12 @@ Exits with 0 after a promotion, and with 3 if revisions are missing for good."""
                 if (sites.isIntoTenant()) {
                     follower.intoTenant();
                 }
-                if (!follower.run()) {
-                    return BROKEN;
+                while (!follower.run()) {
+                    if (server == null || !status.hasOtherHistory()) {
+                        return BROKEN;
+                    }
+                    // Its metric and its readiness have to tell somebody.
+                    sites.source().platform().sleep(REMEDY_POLL_MILLIS);
                 }
                 standbys.awaitPromotions();
                 return ExitCode.OK;

@@ -6,6 +6,7 @@ import io.metastore.api.admin.ChangeModeRequest.Action;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
+import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
@@ -19,7 +20,10 @@ import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.agent.Members;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.copy.ClusterClient;
+import io.metastore.copy.follower.Promotions;
+import io.metastore.feed.Obstacles;
 import io.metastore.text.ExplainedFailure;
+import io.metastore.text.Times;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -79,10 +83,14 @@ final class PromoteCommand {
                 ClusterClient shared = site.sharing()) {
             if (!all) {
                 AllTenants.noteLeftOut(
-                        shared, cluster, console, tenant -> !TenantFacts.isPrimary(tenant));
+                        shared,
+                        cluster,
+                        console,
+                        tenant -> !TenantFacts.isPrimary(tenant) && !tenant.getEnded());
             }
             // First, so that nothing is promoted while the primary responds.
-            int exitCode = promote(site, cluster, console);
+            StandbyStatusResponse before = silent(site);
+            int exitCode = promote(site, before, cluster, console);
             List<String> missing = settleMissing(site);
             AllTenants.warn(
                     console,
@@ -91,16 +99,63 @@ final class PromoteCommand {
             if (!all) {
                 return exitCode;
             }
-            List<String> names = AllTenants.of(shared, console);
-            AllTenants.Step step =
-                    (name, own) -> promote(shared.inTenant(name), cluster.inTenant(name), own);
-            exitCode = AllTenants.run(names, console, step);
-            if (exitCode == ExitCode.OK) {
-                console.print(
-                        "All %d tenants besides default are primaries too. For them, add --all-tenants to standby lost.\n"
-                                .formatted(names.size()));
-            }
+            exitCode = promoteTenants(shared, cluster, before.getState());
             return missing.isEmpty() ? exitCode : ExitCode.FAILURE;
+        }
+    }
+
+    private int promoteTenants(
+            ClusterClient shared, ConnectionOptions cluster, StandbyState ofDefault)
+            throws InterruptedException {
+        Console console = context.console();
+        List<String> names = AllTenants.of(shared, console);
+        Set<String> ended = ConcurrentHashMap.newKeySet();
+        AllTenants.Step step =
+                (name, own) -> {
+                    ClusterClient site = shared.inTenant(name);
+                    StandbyStatusResponse before = silent(site);
+                    StandbyState state = before.getState();
+                    if (Obstacles.hasEnded(state)) {
+                        ended.add(name);
+                        own.error(
+                                "warning: it stays closed, because %s. Delete its data with metastore tenant remove %s"
+                                        .formatted(state.getObstacle(), name));
+                        return ExitCode.OK;
+                    }
+                    if (state.getMode() == Mode.STANDBY) {
+                        Promotions.behindSince(state, ofDefault)
+                                .ifPresent(
+                                        time ->
+                                                own.error(
+                                                        "warning: it is behind, and may lack all changes after "
+                                                                + time));
+                    }
+                    return promote(site, before, cluster.inTenant(name), own);
+                };
+        int exitCode = AllTenants.run(names, console, step);
+        if (exitCode == ExitCode.OK) {
+            console.print(
+                    "All %d tenants besides default%s are primaries too. For them, add --all-tenants to standby lost.\n"
+                            .formatted(
+                                    names.size() - ended.size(),
+                                    ended.isEmpty() ? "" : " that have not ended"));
+        }
+        return exitCode;
+    }
+
+    private static void warnOfAlarms(ClusterClient site, Console console) {
+        try {
+            site.alarms().stream()
+                    .map(AlarmMember::getAlarm)
+                    .distinct()
+                    .forEach(
+                            alarm ->
+                                    console.error(
+                                            "warning: it has the alarm %s, and refuses writes; see metastore alarm list"
+                                                    .formatted(alarm)));
+        } catch (ExplainedFailure e) {
+            // That must not hold up a failover.
+            console.error("warning: cannot read the alarms: " + e.getMessage());
         }
     }
 
@@ -111,7 +166,7 @@ final class PromoteCommand {
         if (!missing.isEmpty()) {
             // A tenant that was only added has no epoch.
             site.tenants().stream()
-                    .filter(tenant -> tenant.getEpoch() != 0)
+                    .filter(tenant -> tenant.getEpoch() != 0 && !tenant.getEnded())
                     .forEach(tenant -> missing.remove(tenant.getName()));
             if (missing.isEmpty() || flags.isOn("forget-missing")) {
                 var unused = site.changeMode(ClusterClient.change(Action.FORGET_MISSING, status));
@@ -121,9 +176,12 @@ final class PromoteCommand {
         return missing;
     }
 
-    private int promote(ClusterClient site, ConnectionOptions cluster, Console console)
-            throws InterruptedException {
-        StandbyStatusResponse before = silent(site);
+    private int promote(
+            ClusterClient site,
+            StandbyStatusResponse before,
+            ConnectionOptions cluster,
+            Console console) {
+        warnOfAlarms(site, console);
         if (before.getState().getMode() == Mode.PRIMARY) {
             console.print(site + " is a primary already.\n");
             return ExitCode.OK;
@@ -138,6 +196,11 @@ final class PromoteCommand {
             console.error(
                     "warning: the standby had ceased to follow: "
                             + before.getState().getObstacle());
+        }
+        if (before.getLagRevisions() > 0) {
+            console.error(
+                    "warning: it lacks at least %d revisions of its primary"
+                            .formatted(before.getLagRevisions()));
         }
         if (!twoPrimaries && before.getState().getMode() == Mode.STANDBY) {
             requireNoPrimary(cluster, before.getState());
@@ -163,6 +226,11 @@ final class PromoteCommand {
                                         : "TLS, users, --from-tenant and --tenant",
                                 old,
                                 site));
+        if (cluster.tenant().isEmpty()) {
+            console.print(
+                    "The follower has last seen the old primary at %s.\n"
+                            .formatted(Times.inUtc(before.getState().getMarkUnixMillis() / 1000)));
+        }
         return ExitCode.OK;
     }
 

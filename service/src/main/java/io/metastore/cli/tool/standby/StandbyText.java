@@ -9,6 +9,7 @@ import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.cli.tool.JsonText;
 import io.metastore.cli.tool.TextTable;
 import io.metastore.copy.follower.FollowerStatus;
+import io.metastore.feed.Obstacles;
 import io.metastore.result.StandbyJson;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -23,10 +24,14 @@ final class StandbyText {
         return state.getMode().name().toLowerCase(Locale.ROOT);
     }
 
-    /** False for a standby that has given up, is far behind, or lacks its first copy. */
+    /**
+     * False for a standby that has given up, is far behind, or lacks its first copy. One whose
+     * tenant has ended has nothing to keep up with.
+     */
     static boolean keepsUp(StandbyStatusResponse status) {
         StandbyState state = status.getState();
         return state.getMode() == Mode.PRIMARY
+                || Obstacles.hasEnded(state)
                 || (state.getObstacle().isEmpty()
                         && state.getMode() != Mode.LOADING
                         && status.getLagMillis() <= FollowerStatus.LAG_MILLIS_MAX);

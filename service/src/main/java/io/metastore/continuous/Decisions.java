@@ -1,0 +1,53 @@
+package io.metastore.continuous;
+
+import io.metastore.feed.SegmentHeaderOrBuilder;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Which timelines somebody has accepted. A new one may be an accident, such as a cluster that has
+ * started again with empty disks. Until it is accepted, the last accepted one is <em>held</em>:
+ * retention keeps it, and a restore demands a choice.
+ */
+public final class Decisions {
+    /**
+     * Begins the name of an empty file. In a folder of the agent, that can see it whoever owns it.
+     */
+    private static final String ACCEPTED = "accepted-";
+
+    private Decisions() {}
+
+    public static void accept(Location location, long timeline) throws IOException {
+        var unused =
+                location.shelf()
+                        .create(
+                                Location.FORMATS + "/" + ACCEPTED + Location.digits(timeline),
+                                new byte[0]);
+    }
+
+    /** The highest timeline that has been accepted; 0 if there is none. */
+    public static long accepted(Location location) throws IOException {
+        List<String> names = new ArrayList<>();
+        location.shelf().list(Location.FORMATS, names::add);
+        return names.stream()
+                .filter(name -> name.startsWith(ACCEPTED))
+                .mapToLong(name -> Location.number(name.substring(ACCEPTED.length())))
+                .max()
+                .orElse(0);
+    }
+
+    /** The timeline that is held; 0 if nothing is to be decided. */
+    public static long held(SegmentHeaderOrBuilder newest, long accepted) {
+        return newest.getHeldTimeline() == 0 || accepted >= newest.getTimeline()
+                ? 0
+                : Math.max(newest.getHeldTimeline(), accepted);
+    }
+
+    /** Says what is to be decided, and how. */
+    public static String question(String location, long held, long newest) {
+        return ("the cluster has another history since timeline %2$d, which is kept until you decide. If data was lost, run:"
+                        + " metastore backup restore %1$s --timeline %2$d. If the cluster is as it should be, run: metastore backup accept %1$s --timeline %3$d")
+                .formatted(location, held, newest);
+    }
+}

@@ -1,0 +1,22 @@
+package io.metastore.feed;
+
+import io.metastore.api.admin.StandbyState;
+
+/**
+ * The obstacles of a standby that programs tell apart. They are stored as text, so their beginnings
+ * never change.
+ */
+public final class Obstacles {
+    public static final String OTHER_HISTORY = "the source has another history: ";
+    public static final String ENDED = "the tenant has ended at the primary: ";
+
+    private Obstacles() {}
+
+    public static boolean hasOtherHistory(StandbyState state) {
+        return state.getObstacle().startsWith(OTHER_HISTORY);
+    }
+
+    public static boolean hasEnded(StandbyState state) {
+        return state.getObstacle().startsWith(ENDED);
+    }
+}
