@@ -45,8 +45,9 @@ public final class AgentObserver {
                     "(?m)^metastore_backup_restorable_timestamp_seconds"
                             + " (\\d{1,12}(?:\\.\\d+)?(?:E\\d)?)$");
 
-    /** What /readyz says about a location that is damaged or cannot be read. */
-    private static final Pattern TROUBLE = Pattern.compile("(damaged:|the location ).{0,500}");
+    /** What /readyz says about a location that is damaged, unreadable or awaits a decision. */
+    private static final Pattern TROUBLE =
+            Pattern.compile("(damaged:|undecided:|the location ).{0,500}");
 
     private record Response(boolean ok, String text) {}
 

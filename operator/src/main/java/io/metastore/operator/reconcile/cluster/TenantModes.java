@@ -30,14 +30,16 @@ record TenantModes(TenantCalls calls) {
         }
     }
 
-    /** The two sides of a move do not count as standbys. */
+    /** The two sides of a move do not count as standbys, nor does one that no promotion opens. */
     private static @Nullable TenantNumbers count(List<TenantInfo> all) {
         int standbys = 0;
         int awaiting = 0;
         for (TenantInfo tenant : all) {
             if (tenant.getAwaitsData()) {
                 awaiting++;
-            } else if (tenant.getPlace() == TenantPlace.HERE && !TenantFacts.isPrimary(tenant)) {
+            } else if (tenant.getPlace() == TenantPlace.HERE
+                    && !TenantFacts.isPrimary(tenant)
+                    && !tenant.getEnded()) {
                 standbys++;
             }
         }

@@ -260,6 +260,12 @@ public class TenantKeeper {
     void check(Link link, Secret secret, TenantAddress address) {
         requireData(link);
         TenantInfo info = link.info().orElseThrow();
+        if (info.getEnded()) {
+            throw new TenantObstacle(
+                    "Standby",
+                    "the tenant has ended at the primary, so this copy stays closed; delete it with metastore tenant remove "
+                            + link.name());
+        }
         if (!TenantFacts.isPrimary(info)) {
             throw new TenantObstacle(
                     "Standby",

@@ -141,6 +141,17 @@ final class ContinuousStatusTest extends ReconcilerFixture {
     }
 
     @Test
+    void a_history_that_awaits_a_decision_has_the_words_of_the_agent() {
+        reconcile();
+        ready = false;
+        readiness = "undecided: the cluster has another history";
+
+        reconcile();
+
+        assertThat(condition().getMessage()).startsWith(readiness);
+    }
+
+    @Test
     void a_damaged_location_has_no_time_and_the_words_of_the_agent() {
         reconcile();
         restorable = "0.0";

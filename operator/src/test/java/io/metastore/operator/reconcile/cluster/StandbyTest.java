@@ -249,6 +249,17 @@ final class StandbyTest extends ReconcilerFixture {
     }
 
     @Test
+    void a_tenant_that_has_ended_does_not_wait_for_a_promotion() {
+        tenants.register.put(
+                "gone",
+                TenantInfo.newBuilder().setName("gone").setMode("standby").setEnded(true).build());
+
+        followWithATenant(8);
+
+        assertThat(cluster.getStatus().tenants()).isEqualTo(new TenantNumbers(2, 1, 0));
+    }
+
+    @Test
     void tenants_that_an_old_program_leaves_out_are_reported() {
         followWithATenant(7);
         promote("Switch");
