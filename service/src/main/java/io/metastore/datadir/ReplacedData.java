@@ -2,6 +2,7 @@ package io.metastore.datadir;
 
 import io.metastore.disk.DurableFiles;
 import io.metastore.disk.PrivateFiles;
+import io.metastore.migration.EtcdFiles;
 import io.metastore.raft.DirectoryInUseException;
 import io.metastore.raft.jraft.storage.DirectoryLock;
 import java.io.IOException;
@@ -22,6 +23,8 @@ import java.util.Locale;
  * so a crash is harmless. Its {@link RestoredDirectory} synchronizes the calls.
  */
 public final class ReplacedData {
+
+    static final String PREFIX = "replaced-";
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'", Locale.ROOT)
@@ -47,7 +50,7 @@ public final class ReplacedData {
     public ReplacedData(Path data, Path wal, Instant now) {
         this.data = data.toAbsolutePath().normalize();
         this.wal = wal.toAbsolutePath().normalize();
-        this.name = "replaced-" + TIME.format(now);
+        this.name = PREFIX + TIME.format(now);
     }
 
     /** The directories that have the old files now; none if there were no such files. */
@@ -57,6 +60,12 @@ public final class ReplacedData {
 
     @SuppressWarnings("try") // the lock is only held
     void setAside() throws IOException {
+        if (EtcdFiles.in(data).exist() || EtcdFiles.holdsSegments(wal)) {
+            // The lock below does not show whether etcd runs.
+            throw new DataDirectoryException(
+                    "%s has data of etcd, which --set-aside does not move; stop etcd and move it away, or choose another data directory"
+                            .formatted(data));
+        }
         try (DirectoryLock lock = DirectoryLock.share(wal)) {
             moveAll();
             cleared = true;

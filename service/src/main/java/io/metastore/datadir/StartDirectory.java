@@ -156,6 +156,11 @@ public final class StartDirectory {
                 DirectoryNames.of(data).stream()
                         .filter(name -> isMember(data.resolve(name).resolve(MEMBER)))
                         .toList();
+        if (below.stream().anyMatch(name -> name.startsWith(ReplacedData.PREFIX))) {
+            throw new DataDirectoryException(
+                    "%s has only old data that a restore has set aside: %s. Restore again, or move that away to start without data"
+                            .formatted(data, names(below)));
+        }
         if (!below.isEmpty()) {
             String first = ShellWord.quote(data.resolve(below.get(0)).toString());
             throw new DataDirectoryException(

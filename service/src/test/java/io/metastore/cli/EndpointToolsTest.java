@@ -81,6 +81,40 @@ class EndpointToolsTest {
     }
 
     @Test
+    void an_empty_cluster_is_not_taken_for_a_promoted_standby() throws Exception {
+        try (var server = new SoloServer()) {
+            assertThat(
+                            tool.run(
+                                    "standby",
+                                    "promote",
+                                    "--accept-data-loss",
+                                    "--command-timeout=60s",
+                                    "--endpoints=" + server.endpoint()))
+                    .isOne();
+            assertThat(tool.err()).contains("is an empty cluster, and no standby");
+        }
+    }
+
+    @Test
+    void history_shows_the_id_and_the_origin() throws Exception {
+        try (var server = new SoloServer()) {
+            String endpoints = "--endpoints=" + server.endpoint();
+            assertThat(tool.run("endpoint", "history", "--command-timeout=60s", endpoints))
+                    .isZero();
+            assertThat(tool.out()).contains(", 0000000000000000, begun by a release before 0.6.0");
+            assertThat(
+                            tool.run(
+                                    "endpoint",
+                                    "history",
+                                    "--command-timeout=60s",
+                                    endpoints,
+                                    "-wjson"))
+                    .isZero();
+            assertThat(tool.out()).contains("\"cause\":\"upgraded\"");
+        }
+    }
+
+    @Test
     void status_has_a_further_column_while_snapshots_are_on_their_way() {
         var version = VersionResponse.newBuilder().setLevel(1);
         version.addSnapshotsBuilder()

@@ -1,6 +1,7 @@
 package io.metastore.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.metastore.app.config.NodeConfig;
@@ -12,6 +13,7 @@ import io.metastore.datadir.ClusterFile;
 import io.metastore.datadir.Conversion;
 import io.metastore.datadir.NewMember;
 import io.metastore.datadir.StartDirectory;
+import io.metastore.disk.DirectoryTree;
 import io.metastore.engine.Engine;
 import io.metastore.engine.TenantUsage;
 import io.metastore.engine.WriteBatch;
@@ -146,6 +148,31 @@ class RestoreForMemberTest {
         assertThat(new StartDirectory(data, wal).check(new Conversion(List.of()), Set.of()))
                 .isEmpty();
         assertThat(tool.run("check", data.toString())).as(tool.out()).isZero();
+    }
+
+    @Test
+    void the_data_of_etcd_is_not_set_aside() throws IOException {
+        Path database =
+                Files.createFile(
+                        Files.createDirectories(data.resolve("member/snap")).resolve("db"));
+
+        assertThat(restore(file(""), "--set-aside")).isEqualTo(ExitCode.FAILURE);
+        assertThat(tool.err()).contains("has data of etcd");
+        assertThat(database).exists();
+    }
+
+    @Test
+    void no_error_recommends_what_was_set_aside() throws IOException {
+        assertThat(restore(file(""))).isZero();
+        assertThat(restore(file(""), "--set-aside")).isZero();
+        Path member = data.resolve("member");
+        DirectoryTree.delete(member);
+
+        assertThatThrownBy(
+                        () ->
+                                new StartDirectory(data, member)
+                                        .check(new Conversion(List.of()), Set.of()))
+                .hasMessageContaining("Restore again");
     }
 
     @Test

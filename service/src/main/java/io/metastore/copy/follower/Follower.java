@@ -23,8 +23,12 @@ import org.jspecify.annotations.Nullable;
 /** Keeps a standby equal to its source, through all failures that can pass. Used by one thread. */
 public final class Follower {
 
-    private static final String REMEDY =
-            ". The standby keeps what it has. To follow again, start it with empty data directories";
+    private static final String REMEDY = ". To follow again, start it with empty data directories";
+    private static final String KEPT = ". The standby keeps what it has";
+
+    /** Comes before the remedy, which would delete what may be the last copy. */
+    private static final String ONLY_COPY =
+            ", which may be the only copy. If the primary has lost data, stop it, and run metastore standby promote (docs/running/lost.md)";
 
     private static final long RETRY_MILLIS = 250;
 
@@ -75,9 +79,6 @@ public final class Follower {
      */
     private boolean hasJustGivenUp;
 
-    /** Whether {@link #run} has returned false, so that the standby may be emptied. */
-    private boolean awaitsRemedy;
-
     private String remedy = REMEDY;
 
     /** The rest is for a tenant, whose follower runs only during visits. */
@@ -108,8 +109,7 @@ public final class Follower {
 
     /** The target is a tenant, which shares its data directories with others. */
     public void intoTenant() {
-        remedy =
-                ". The standby keeps what it has. To follow again, remove the tenant there and add it again";
+        remedy = ". To follow again, remove the tenant there and add it again";
     }
 
     /**
@@ -124,7 +124,7 @@ public final class Follower {
             platform.sleep(RETRY_MILLIS);
         }
         breaks = 0;
-        awaitsRemedy = end == End.BROKEN;
+
         return end == End.PROMOTED;
     }
 
@@ -170,7 +170,8 @@ public final class Follower {
             StandbyStatusResponse seen = paused == null ? Pairing.standbyAt(target) : paused;
             StandbyState state = seen.getState();
             status.seen(seen);
-            boolean emptied = awaitsRemedy && state.getEpoch() == 0;
+            // A promotion leaves an epoch. A standby that has lost its disks gets a new copy.
+            boolean emptied = !visited && state.getEpoch() == 0;
             if (state.getMode() == Mode.PRIMARY && wasStandby && !emptied) {
                 log.log(target + " is the primary now");
                 return End.PROMOTED;
@@ -273,7 +274,9 @@ public final class Follower {
         try {
             return Pairing.primaryOf(source, target, seen);
         } catch (Pairing.Mismatch e) {
-            if (visited || breaks == 0 || seen.getState().getMode() != Mode.STANDBY) {
+            boolean wasSource =
+                    breaks > 0 || seen.getState().getPrimary().equals(source.toString());
+            if (visited || !wasSource || seen.getState().getMode() != Mode.STANDBY) {
                 throw e;
             }
             // The flags were right, and the source has been replaced. The standby has to learn
@@ -311,14 +314,19 @@ public final class Follower {
             return "";
         } catch (Epoch.Rejected e) {
             boolean differs = String.valueOf(e.getMessage()).contains("does not follow from");
-            return (differs ? Obstacles.OTHER_HISTORY : "") + e.getMessage() + remedy;
+            return differs ? otherHistory(e) : e.getMessage() + KEPT + remedy;
         } catch (FeedBreak e) {
             return e.otherHistory
-                    ? Obstacles.OTHER_HISTORY + e.getMessage() + remedy
+                    ? otherHistory(e)
                     : e.getMessage()
+                            + KEPT
                             + remedy
                             + ", or name a continuous backup that has the rest with --backup";
         }
+    }
+
+    private String otherHistory(Exception difference) {
+        return Obstacles.OTHER_HISTORY + difference.getMessage() + KEPT + ONLY_COPY + remedy;
     }
 
     private void catchUp(Epoch epoch) throws FeedBreak, IOException {

@@ -79,6 +79,15 @@ class FollowerTest {
     }
 
     @Test
+    void a_standby_that_has_lost_its_disks_gets_a_new_copy() throws IOException {
+        start();
+        stage.work(3 * SECOND);
+        stage.standby.restore(null);
+
+        stage.assertFollowed(MINUTE);
+    }
+
+    @Test
     void a_first_copy_with_users_logs_no_failure() {
         start();
         assertThat(follower.lines).noneMatch(line -> line.contains("cannot"));
@@ -135,7 +144,9 @@ class FollowerTest {
         for (int starts = 0; starts < 2; starts++) {
             follower.start();
             stage.await("the end", MINUTE, follower::hasGivenUp);
-            assertThat(state().getObstacle()).startsWith("the source has another history");
+            assertThat(state().getObstacle())
+                    .startsWith("the source has another history")
+                    .containsSubsequence("standby promote", "empty data directories");
             assertThat(stage.standbyState()).isEqualTo(before);
         }
     }

@@ -82,7 +82,7 @@ public final class SnapshotRestoreCommand {
                 .explained(
 """
 The source is a snapshot of MetaStore or of etcd 3.4 to 3.7, the location of a continuous backup, or the data directory of any stopped member of etcd 3.5 to 3.7, even one that was killed. It is not changed. A snapshot at s3://bucket/key is first downloaded to the parent of the new data directory.
-Run this command once for each new member, with the same source, --initial-cluster and token, but a different --name, or with each member's own --config-file. The new cluster gets its own ID, so members of the old cluster cannot join it by mistake.
+Run this command once for each new member, with the same source, --initial-cluster and token, but a different --name, or with each member's own --config-file. The new cluster begins its own history, so members of the old cluster cannot join it by mistake.
 From a continuous backup (see backup run), it restores any time or revision, with all tenants. It then raises the revision by default, above that of all timelines.""")
                 .with(
                         Flag.text(

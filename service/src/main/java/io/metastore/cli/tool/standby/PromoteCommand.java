@@ -90,6 +90,11 @@ final class PromoteCommand {
             }
             // First, so that nothing is promoted while the primary responds.
             StandbyStatusResponse before = silent(site);
+            if (cluster.tenant().isEmpty() && isBlank(site, before)) {
+                throw new ToolFailure(
+                        site
+                                + " is an empty cluster, and no standby. If it was one, it has lost its data: restore a backup (docs/running/lost.md)");
+            }
             int exitCode = promote(site, before, cluster, console);
             List<String> missing = settleMissing(site);
             AllTenants.warn(
@@ -102,6 +107,13 @@ final class PromoteCommand {
             exitCode = promoteTenants(shared, cluster, before.getState());
             return missing.isEmpty() ? exitCode : ExitCode.FAILURE;
         }
+    }
+
+    private static boolean isBlank(ClusterClient site, StandbyStatusResponse status) {
+        return status.getState().getEpoch() == 0
+                && status.getRevision() == 1
+                && !status.getAuthEnabled()
+                && site.tenants().isEmpty();
     }
 
     private int promoteTenants(
@@ -282,7 +294,7 @@ final class PromoteCommand {
 
     private static ToolFailure stillResponds(String primary) {
         return new ToolFailure(
-                "the primary %s still responds. Use standby switch, which loses nothing, or add --allow-two-primaries"
+                "the primary %s still responds. Use standby switch, which loses nothing, or add --allow-two-primaries. If it has lost its data, stop it, and repeat this command"
                         .formatted(primary));
     }
 }
