@@ -14,6 +14,7 @@ import io.metastore.tls.member.Certificates;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import org.jboss.logging.Logger;
 
@@ -82,8 +83,11 @@ final class MemberIdentity {
 
     private static boolean isDescribedBy(NodeConfig config, DataOwner owner) {
         DataOwner described = NodeSettingsMapping.identity(config).owner();
+        // A restore stores the members in another order than the settings have.
         return described.getMemberId() == owner.getMemberId()
-                && described.getCluster().equals(owner.getCluster());
+                && described.getCluster().getClusterId() == owner.getCluster().getClusterId()
+                && Set.copyOf(described.getCluster().getMembersList())
+                        .equals(Set.copyOf(owner.getCluster().getMembersList()));
     }
 
     /** Records that the member was removed, so that its data is never used again. */

@@ -16,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 
 /**
  * The files of a stopped member that a restore replaces. They move to {@code replaced-<time>}
@@ -105,7 +106,7 @@ public final class ReplacedData {
         var move = new Move(entry, place.resolve(entry.getFileName()));
         DurableFiles.move(move.from(), move.to());
         moves.push(move);
-        DurableFiles.sync(move.from().getParent());
+        DurableFiles.sync(Objects.requireNonNull(entry.getParent()));
     }
 
     /** Undoes {@link #setAside}, unless the restore has completed. */

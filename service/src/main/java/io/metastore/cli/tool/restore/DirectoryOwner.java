@@ -10,6 +10,7 @@ import java.nio.file.attribute.PosixFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -34,14 +35,19 @@ final class DirectoryOwner {
         this.wal = wal.toAbsolutePath().normalize();
         this.owner = Files.readAttributes(nearestExisting(member), PosixFileAttributes.class);
         for (Path directory : List.of(this.wal, member)) {
-            for (Path above = directory; !Files.exists(above); above = above.getParent()) {
+            for (Path above = directory; !Files.exists(above); above = parentOf(above)) {
                 missing.add(above);
             }
         }
     }
 
     private static Path nearestExisting(Path path) {
-        return Files.exists(path) ? path : nearestExisting(path.getParent());
+        return Files.exists(path) ? path : nearestExisting(parentOf(path));
+    }
+
+    /** The root directory exists, so a missing path has a parent. */
+    private static Path parentOf(Path missing) {
+        return Objects.requireNonNull(missing.getParent());
     }
 
     /**
