@@ -22,9 +22,13 @@ advertise-client-urls: http://127.0.0.1:2379
 listen-peer-urls: http://127.0.0.1:2380
 initial-advertise-peer-urls: http://127.0.0.1:2380
 
-# All members of a new cluster, with the name and the peer URL of each. It only matters for the first start.
+# Metrics and health checks for Prometheus, without a certificate.
+#listen-metrics-urls: http://127.0.0.1:2381
+
+# All members of a new cluster, with the name and the peer URL of each. It matters for the first start and for a restore.
 # Three members: m1=http://10.0.0.1:2380,m2=http://10.0.0.2:2380,m3=http://10.0.0.3:2380
 initial-cluster: default=http://127.0.0.1:2380
+# Change this to "existing" once the cluster runs, so that members that lose their disks found no empty cluster.
 initial-cluster-state: new
 
 # Certificates, for URLs that start with https. The user "metastore" must be able to read the files.

@@ -103,3 +103,53 @@ tests:
             exp_annotations:
               summary: The latest changes of a tenant cannot be restored. The agent's /readyz names it.
               runbook_url: running/backup.md#watch-it
+  # No agent has run; then one reports to one member, and ends.
+  - interval: 1m
+    input_series:
+      - {series: 'metastore_reported_backup_ready{job="prod", instance="m1"}', values: 0+0x10 1+0x9 0+0x10}
+      - {series: 'metastore_reported_backup_ready{job="prod", instance="m2"}', values: 0+0x30}
+      - {series: 'metastore_standby_mode{job="prod", instance="m1", mode="primary"}', values: 1+0x30}
+      - {series: 'metastore_reported_backup_ready{job="standby", instance="m1"}', values: 0+0x30}
+      - {series: 'metastore_standby_mode{job="standby", instance="m1", mode="primary"}', values: 0+0x30}
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: MetaStoreBackupMissing
+        exp_alerts:
+          - exp_labels: {job: prod, severity: critical}
+            exp_annotations:
+              summary: The continuous backup of this cluster is old or missing. No agent reports one that is up to date.
+              runbook_url: running/production.md#backups
+      - {eval_time: 15m, alertname: MetaStoreBackupMissing}
+      - eval_time: 25m
+        alertname: MetaStoreBackupMissing
+        exp_alerts:
+          - exp_labels: {job: prod, severity: critical}
+            exp_annotations:
+              summary: The continuous backup of this cluster is old or missing. No agent reports one that is up to date.
+              runbook_url: running/production.md#backups
+  - interval: 1m
+    input_series:
+      - {series: 'metastore_backup_history_undecided{job="prod", instance="agent"}', values: 0+0x10 1+0x9 0+0x10}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: MetaStoreBackupHistoryUndecided}
+      - eval_time: 18m
+        alertname: MetaStoreBackupHistoryUndecided
+        exp_alerts:
+          - exp_labels: {job: prod, severity: critical}
+            exp_annotations:
+              summary: The cluster has another history than its backup. Restore the former one, or accept the new one.
+              runbook_url: running/backup.md#the-cluster-has-another-history
+      - {eval_time: 25m, alertname: MetaStoreBackupHistoryUndecided}
+  # This agent has never responded.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="metastore-prod", instance="m1"}', values: 0+0x10}
+      - {series: 'up{job="metastore-prod-backup", instance="b"}', values: 0+0x10}
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: MetaStoreBackupAgentGone
+        exp_alerts:
+          - exp_labels: {job: metastore-prod-backup, severity: critical}
+            exp_annotations:
+              summary: No agent of this backup responds.
+              runbook_url: running/backup.md#watch-it

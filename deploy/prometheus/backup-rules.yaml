@@ -3,6 +3,24 @@
 groups:
   - name: metastore-backup
     rules:
+      - alert: MetaStoreBackupMissing
+        # The members tell this, so it also fires if no agent has ever run or is scraped. Agents back up no standby.
+        expr: >-
+          max by (namespace, job) (metastore_reported_backup_ready) == 0
+          and max by (namespace, job) (metastore_standby_mode{mode="primary"}) == 1
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: The continuous backup of this cluster is old or missing. No agent reports one that is up to date.
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/production.md#backups"
+      - alert: MetaStoreBackupHistoryUndecided
+        expr: max by (namespace, job) (metastore_backup_history_undecided) == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: The cluster has another history than its backup. Restore the former one, or accept the new one.
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/backup.md#the-cluster-has-another-history"
       - alert: MetaStoreBackupBehind
         # An agent is also not ready while its location is damaged or cannot be read.
         expr: >-
@@ -16,11 +34,13 @@ groups:
           summary: The latest changes of the cluster cannot be restored. The agent's log says why.
           runbook_url: "{{ $externalLabels.metastore_docs }}running/backup.md#watch-it"
       - alert: MetaStoreBackupAgentGone
-        # After a day, it goes on for as long as Prometheus has a target for the job.
+        # After a day, it goes on for as long as Prometheus has a target for the job. A job whose agent has never
+        # responded is known by its name.
         expr: >-
           (count by (namespace, job) (count_over_time(metastore_backup_interval_seconds[1d]))
           or count by (namespace, job) (count_over_time(ALERTS{alertname="MetaStoreBackupAgentGone"}[1d]))
-          and count by (namespace, job) (up))
+          and count by (namespace, job) (up)
+          or count by (namespace, job) (up{job=~"metastore.*-backup|.*-backup-agent"}))
           unless count by (namespace, job) (metastore_backup_interval_seconds)
         for: 5m
         labels:

@@ -238,3 +238,162 @@ tests:
             exp_annotations:
               summary: The tenant acme serves nobody until it is restored, or until its first copy is complete.
               runbook_url: running/tenants.md#restore-one-tenant
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="prod", instance="m1"}', values: 1+0x10 0+0x1500 1+0x10}
+      - {series: 'metastore_cluster_level{job="prod", instance="m1"}', values: 9+0x10 stale}
+      - {series: 'up{job="other", instance="m1"}', values: 0+0x30}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: MetaStoreMemberDown}
+      - eval_time: 13m
+        alertname: MetaStoreMemberDown
+        exp_alerts:
+          - exp_labels: {job: prod, instance: m1, severity: critical}
+            exp_annotations:
+              summary: This member does not respond.
+              runbook_url: running/lost.md
+      - eval_time: 25h
+        alertname: MetaStoreMemberDown
+        exp_alerts:
+          - exp_labels: {job: prod, instance: m1, severity: critical}
+            exp_annotations:
+              summary: This member does not respond.
+              runbook_url: running/lost.md
+      - {eval_time: 1515m, alertname: MetaStoreMemberDown}
+  # Prometheus has never seen this cluster.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="metastore-prod", instance="m1"}', values: 0+0x10}
+      - {series: 'up{job="metastore-prod-backup", instance="b"}', values: 0+0x10}
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: MetaStoreMemberDown
+        exp_alerts:
+          - exp_labels: {job: metastore-prod, instance: m1, severity: critical}
+            exp_annotations:
+              summary: This member does not respond.
+              runbook_url: running/lost.md
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="metastore-prod", instance="m1"}', values: 0+0x10}
+      - {series: 'up{job="metastore-prod-backup", instance="b"}', values: 0+0x10}
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: MetaStoreNoLeader
+        exp_alerts:
+          - exp_labels: {job: metastore-prod, severity: critical}
+            exp_annotations:
+              summary: No member that responds has a leader, so reads and writes fail.
+              runbook_url: running/lost.md
+  - interval: 1m
+    input_series:
+      - {series: 'metastore_cluster_level{job="prod", instance="m1"}', values: 9+0x30}
+      - {series: 'etcd_server_has_leader{job="prod", instance="m1"}', values: 1+0x10 0+0x9 1+0x10}
+      - {series: 'etcd_server_has_leader{job="prod", instance="m2"}', values: 0+0x30}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: MetaStoreNoLeader}
+      - eval_time: 18m
+        alertname: MetaStoreNoLeader
+        exp_alerts:
+          - exp_labels: {job: prod, severity: critical}
+            exp_annotations:
+              summary: No member that responds has a leader, so reads and writes fail.
+              runbook_url: running/lost.md
+      - {eval_time: 25m, alertname: MetaStoreNoLeader}
+  - interval: 1m
+    input_series:
+      - {series: 'metastore_cluster_level{job="prod", instance="m1"}', values: 9+0x30}
+      - {series: 'etcd_network_active_peers{job="prod", instance="m1", Remote="b2"}', values: 1+0x10 0+0x9 1+0x10}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: MetaStoreMemberUnreachable}
+      - eval_time: 18m
+        alertname: MetaStoreMemberUnreachable
+        exp_alerts:
+          - exp_labels: {job: prod, Remote: b2, severity: warning}
+            exp_annotations:
+              summary: A member cannot reach the member b2.
+              runbook_url: running/members.md#inspect-the-cluster
+      - {eval_time: 25m, alertname: MetaStoreMemberUnreachable}
+  - interval: 1m
+    input_series:
+      - {series: 'metastore_disk_cluster_level{job="prod", instance="m1"}', values: 0+0x10 1+0x9 0+0x10}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: MetaStoreWritesRefused}
+      - eval_time: 18m
+        alertname: MetaStoreWritesRefused
+        exp_alerts:
+          - exp_labels: {job: prod, severity: critical}
+            exp_annotations:
+              summary: Writes are refused, because disks are full or the alarm CORRUPT is raised.
+              runbook_url: running/troubleshooting.md#writes-are-refused
+      - {eval_time: 25m, alertname: MetaStoreWritesRefused}
+  - interval: 1m
+    input_series:
+      - {series: 'metastore_disk_cluster_level{job="prod", instance="m1"}', values: 0+0x30}
+      - {series: 'etcd_debugging_server_alarms{job="prod", instance="m1", alarm_type="CORRUPT"}', values: 0+0x10 1+0x9 0+0x10}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: MetaStoreWritesRefused}
+      - eval_time: 18m
+        alertname: MetaStoreWritesRefused
+        exp_alerts:
+          - exp_labels: {job: prod, severity: critical}
+            exp_annotations:
+              summary: Writes are refused, because disks are full or the alarm CORRUPT is raised.
+              runbook_url: running/troubleshooting.md#writes-are-refused
+      - {eval_time: 25m, alertname: MetaStoreWritesRefused}
+  # Neither the first ID nor a restart is a change. Another ID after an outage is, also at another address.
+  - interval: 1m
+    input_series:
+      - {series: 'metastore_history_id{job="prod", instance="m1"}', values: 0 0 7+0x7 stale _x19 0 7+0x8 stale}
+      - {series: 'metastore_history_id{job="prod", instance="new"}', values: _x100 0 5+0x30}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: MetaStoreHistoryChanged}
+      - {eval_time: 35m, alertname: MetaStoreHistoryChanged}
+      - eval_time: 102m
+        alertname: MetaStoreHistoryChanged
+        exp_alerts:
+          - exp_labels: {job: prod, severity: critical}
+            exp_annotations:
+              summary: The cluster was emptied, restored, forced or promoted. If nobody meant that, stop it before its clients act on the data.
+              runbook_url: running/lost.md#before-you-begin
+      - {eval_time: 112m, alertname: MetaStoreHistoryChanged}
+  - interval: 1m
+    input_series:
+      - {series: 'metastore_history_foreign_members{job="prod", instance="m1"}', values: 0+0x10 1+0x9 0+0x10}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: MetaStoreHistoriesDiffer}
+      - eval_time: 18m
+        alertname: MetaStoreHistoriesDiffer
+        exp_alerts:
+          - exp_labels: {job: prod, severity: critical}
+            exp_annotations:
+              summary: Members have data of different histories. metastore endpoint history shows which.
+              runbook_url: running/histories.md
+      - {eval_time: 25m, alertname: MetaStoreHistoriesDiffer}
+  - interval: 1m
+    input_series:
+      - {series: 'metastore_history_id{job="prod", instance="m1"}', values: 7+0x30}
+      - {series: 'metastore_history_id{job="prod", instance="m2"}', values: 0+0x10 5+0x9 7+0x10}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: MetaStoreHistoriesDiffer}
+      - eval_time: 18m
+        alertname: MetaStoreHistoriesDiffer
+        exp_alerts:
+          - exp_labels: {job: prod, severity: critical}
+            exp_annotations:
+              summary: Members have data of different histories. metastore endpoint history shows which.
+              runbook_url: running/histories.md
+      - {eval_time: 25m, alertname: MetaStoreHistoriesDiffer}
+  - interval: 1m
+    input_series:
+      - {series: 'metastore_follower_other_history{job="prod", instance="s1"}', values: 0+0x10 1+0x9 0+0x10}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: MetaStoreStandbyOtherHistory}
+      - eval_time: 18m
+        alertname: MetaStoreStandbyOtherHistory
+        exp_alerts:
+          - exp_labels: {job: prod, severity: critical}
+            exp_annotations:
+              summary: The primary has another history. The standby keeps its data, and follows no further.
+              runbook_url: running/standby.md#when-the-follower-cannot-go-on
+      - {eval_time: 25m, alertname: MetaStoreStandbyOtherHistory}

@@ -1,9 +1,70 @@
-# Alerts for what etcd's rules do not know, for the rule_files of Prometheus or the spec of a PrometheusRule.
+# Alerts for members and followers, for the rule_files of Prometheus or the spec of a PrometheusRule.
 # They expect one job for the members of each cluster. Set the external label metastore_docs to the URL of the directory
 # docs, with a slash at its end, and each runbook_url becomes a link (docs/running/production.md).
 groups:
   - name: metastore
     rules:
+      - alert: MetaStoreMemberDown
+        # A job has members if one has responded within a day, if this alert has been active since, or if its name says so.
+        expr: >-
+          up == 0 and on (namespace, job)
+          (last_over_time(metastore_cluster_level[1d]) or last_over_time(ALERTS{alertname="MetaStoreMemberDown"}[1d])
+          or up{job=~"metastore.*", job!~".*(backup|agent|follower|operator).*"})
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: This member does not respond.
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/lost.md"
+      - alert: MetaStoreMemberUnreachable
+        # It also finds a member that is no target any more, such as a pod that cannot be scheduled.
+        expr: >-
+          min by (namespace, job, Remote)
+          (etcd_network_active_peers and on (namespace, job, instance) metastore_cluster_level) == 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: A member cannot reach the member {{ $labels.Remote }}.
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/members.md#inspect-the-cluster"
+      - alert: MetaStoreNoLeader
+        # If all targets vanish, as when a cluster is deleted, it ends after an hour.
+        expr: >-
+          count by (namespace, job) (last_over_time(metastore_cluster_level[1h]) or ALERTS{alertname="MetaStoreMemberDown"})
+          unless count by (namespace, job) (etcd_server_has_leader == 1)
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: No member that responds has a leader, so reads and writes fail.
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/lost.md"
+      - alert: MetaStoreWritesRefused
+        # A full quota has its own alerts.
+        expr: max by (namespace, job) (metastore_disk_cluster_level or etcd_debugging_server_alarms{alarm_type="CORRUPT"}) > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: Writes are refused, because disks are full or the alarm CORRUPT is raised.
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/troubleshooting.md#writes-are-refused"
+      - alert: MetaStoreHistoryChanged
+        # The inner query carries the last ID across an outage of up to a day. The alert lasts ten minutes.
+        expr: changes(last_over_time((max by (namespace, job) (metastore_history_id != 0))[1d:15s])[10m:15s]) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: The cluster was emptied, restored, forced or promoted. If nobody meant that, stop it before its clients act on the data.
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/lost.md#before-you-begin"
+      - alert: MetaStoreHistoriesDiffer
+        expr: >-
+          max by (namespace, job) (metastore_history_foreign_members) > 0
+          or max by (namespace, job) (metastore_history_id != 0) != min by (namespace, job) (metastore_history_id != 0)
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: Members have data of different histories. metastore endpoint history shows which.
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/histories.md"
       - alert: MetaStoreQuotaAlmostFull
         expr: >-
           max by (namespace, job)
@@ -104,6 +165,13 @@ groups:
         annotations:
           summary: The standby, or one of its tenants, is more than a minute behind its primary. metastore standby status --all-tenants says why.
           runbook_url: "{{ $externalLabels.metastore_docs }}running/standby.md"
+      - alert: MetaStoreStandbyOtherHistory
+        expr: max by (namespace, job) (metastore_follower_other_history) == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: The primary has another history. The standby keeps its data, and follows no further.
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/standby.md#when-the-follower-cannot-go-on"
       - alert: MetaStoreUpgradeUnfinished
         expr: max by (namespace, job) (metastore_highest_level) > max by (namespace, job) (metastore_cluster_level)
         for: 3d

@@ -27,8 +27,8 @@ RULES = sorted((REPOSITORY / "deploy/prometheus").glob("*-rules.yaml"))
 LOADED = [file for file in RULES if file.name != "operator-rules.yaml"]
 VARIABLES = {"$namespace": ".*", "$job": "members", "$backup": ".*", "$__rate_interval": "1m"}
 SECONDS_MAX = 90
-# It appears with the first alarm.
-NOT_ALWAYS_THERE = {"etcd_debugging_server_alarms"}
+# One appears with the first alarm, and the other is that of a follower.
+NOT_ALWAYS_THERE = {"etcd_debugging_server_alarms", "metastore_follower_other_history"}
 
 
 @contextlib.contextmanager
