@@ -1,0 +1,108 @@
+"""The cluster of production.md with a user and a tenant, and the keys that it must have."""
+
+import contextlib
+import re
+import ssl
+import urllib.error
+import urllib.request
+
+import alerts
+import machines
+from machines import ADDRESSES, HOME
+from manual import Page
+from members import Failure
+
+MEMBERS = ["m1", "m2", "m3"]
+# The files of their certificates. The second one leads to the tenant acme.
+CLIENTS = ["certs/root", "acme/app"]
+TENANT = """
+metastore cert ca --dir acme --name acme
+metastore cert client app --dir acme
+metastore cert client alice
+metastore user add alice --no-password
+metastore tenant add acme --authority acme/ca.crt
+"""
+FOLLOWER = """
+FROM=https://m1:2379,https://m2:2379,https://m3:2379
+ETCDCTL_ENDPOINTS=https://s1:2379
+ETCDCTL_CACERT=/etc/metastore/ca.crt
+ETCDCTL_CERT=/etc/metastore/root.crt
+ETCDCTL_KEY=/etc/metastore/root.key
+OPTIONS="--all-tenants --from-cacert=$ETCDCTL_CACERT --from-cert=$ETCDCTL_CERT --from-key=$ETCDCTL_KEY"
+"""
+
+
+def status_of(client: str, member: str, key: str, value: bytes | None = None) -> int:
+    """Reads or writes a key over HTTP."""
+    tls = ssl.create_default_context(cafile=HOME / "certs/ca.crt")
+    tls.load_cert_chain(HOME / f"{client}.crt", HOME / f"{client}.key")
+    opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=tls))
+    request = urllib.request.Request(f"https://{member}:2379/kv/{key}", value, method="PUT" if value else "GET")
+    try:
+        with opener.open(request, timeout=30) as response:
+            return int(response.status)
+    except urllib.error.HTTPError as refusal:
+        return refusal.code
+
+
+def agent_readiness() -> str:
+    """Returns "ok", or why the agent is not ready."""
+    with contextlib.suppress(OSError):
+        try:
+            alerts.DIRECT.open("http://backup:2382/readyz").close()
+        except urllib.error.HTTPError as refusal:
+            return refusal.read().decode()
+        return "ok"
+    return "it does not respond"
+
+
+class Example:
+    def __init__(self) -> None:
+        """Starts all but the agent."""
+        page = Page("production.md")
+        certificates, self.member_file, agent_file, start, users, self.agent_start = page.below("A complete example")
+        self.members = MEMBERS
+        # Whether each key that was written must exist.
+        self.keys: dict[str, bool] = {}
+        machines.run("backup", certificates.text)
+        for name in [*MEMBERS, "backup"]:
+            self.install(name)
+        (machines.settings("backup") / "backup.env").write_text(agent_file.text)
+        self.prometheus = alerts.Prometheus(page.below("Alerts")[0].text)
+        machines.run_together(start.machines(), start.text)
+        machines.run_together(users.machines(), users.text + TENANT)
+        self.write("first")
+
+    def install(self, name: str) -> None:
+        machines.run(name, "install -m 640 -g metastore certs/* /etc/metastore")
+        lines = [line if line.startswith("initial-cluster:") else line.replace("m1", name).replace(ADDRESSES["m1"], ADDRESSES[name])
+                 for line in self.member_file.text.splitlines(keepends=True)]
+        (machines.settings(name) / "metastore.yaml").write_text("".join(lines))
+
+    def start_agent(self) -> None:
+        machines.run_together(self.agent_start.machines(), self.agent_start.text)
+        alerts.wait_until("the agent is ready", lambda: agent_readiness() == "ok")
+
+    def start_standby(self) -> None:
+        machines.run("backup", "metastore cert member s1 --hosts s1")
+        self.install("s1")
+        file = machines.settings("s1") / "metastore.yaml"
+        file.write_text(re.sub(r"initial-cluster:.*", "initial-cluster: s1=https://s1:2380", file.read_text()))
+        (machines.settings("s1") / "standby.env").write_text(FOLLOWER)
+        machines.run("s1", "systemctl start metastore; systemctl start metastore-standby")
+
+    def write(self, key: str) -> None:
+        for client in CLIENTS:
+            if (status := status_of(client, self.members[0], key, b"value")) not in (200, 201, 204):
+                raise Failure(f"{client} gets {status} for a put of {key}")
+        self.keys[key] = True
+
+    def check(self) -> None:
+        """Each member has the right keys in both tenants, and refuses a user without a role."""
+        for member in self.members:
+            for client in CLIENTS:
+                for key, exists in self.keys.items():
+                    if (status := status_of(client, member, key)) != (200 if exists else 404):
+                        raise Failure(f"{client} gets {status} for {key} at {member}")
+            if (status := status_of("certs/alice", member, "first")) != 403:
+                raise Failure(f"a user without a role gets {status} at {member}")

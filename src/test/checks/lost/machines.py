@@ -1,0 +1,85 @@
+"""Machines with the Debian package, inside the namespaces that lost.sh has made.
+
+They share a network and /var/lib/metastore-backup. Each has its own name, /etc/metastore and /var/lib/metastore.
+"""
+
+import os
+import shutil
+import subprocess
+from collections.abc import Collection, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+from manual import REPOSITORY
+from members import Failure
+
+ADDRESSES = {"m1": "10.0.0.1", "m2": "10.0.0.2", "m3": "10.0.0.3", "backup": "10.0.0.4", "s1": "10.0.1.1"}
+LOGS = REPOSITORY / "target/lost"
+SYSTEMCTL = REPOSITORY / "src/test/checks/lost/systemctl.sh"
+# The working directory of all commands.
+HOME = Path("/run/lost")
+COMMAND_SECONDS_MAX = 300
+
+
+def shell(script: str) -> None:
+    subprocess.run(["bash", "-euc", script], cwd=REPOSITORY, check=True)
+
+
+def create() -> None:
+    if os.getpid() != 1:
+        raise Failure("start this with lost.sh, which gives it namespaces of its own")
+    shutil.rmtree(LOGS, ignore_errors=True)
+    LOGS.mkdir(parents=True)
+    shell(f"""
+        ip link set lo up
+        mount -t tmpfs -o mode=755 tmpfs /run
+        for directory in /etc /usr/lib/systemd /var/lib /var/cache /var/log; do
+            layer=/run/layers$directory
+            mkdir -p $layer/changes $layer/work
+            mount -t overlay overlay -o lowerdir=$directory,upperdir=$layer/changes,workdir=$layer/work $directory
+        done
+        sh deploy/debian/postinst configure
+        mkdir -p {HOME}/bin /etc/metastore /run/systemd/system /usr/lib/systemd/system
+        cp deploy/debian/*.service /usr/lib/systemd/system
+        ln -s "$PWD/metastore" {HOME}/bin/metastore
+        ln -s "{SYSTEMCTL}" {HOME}/bin/systemctl
+        echo 127.0.0.1 localhost >/etc/hosts""")
+    for name, address in ADDRESSES.items():
+        shell(f"""
+            ip address add {address}/32 dev lo
+            echo {address} {name} >>/etc/hosts
+            mkdir -p {HOME}/{name}/etc {HOME}/{name}/lib
+            chown --reference /var/lib/metastore {HOME}/{name}/lib""")
+    os.environ.update(PATH=f"{HOME}/bin:{os.environ['PATH']}", LOGS=str(LOGS), AWS_EC2_METADATA_DISABLED="true")
+
+
+def settings(machine: str) -> Path:
+    """Its /etc/metastore."""
+    return HOME / machine / "etc"
+
+
+def latest_log(machine: str) -> str:
+    """That of its member since the last start."""
+    return (LOGS / f"{machine}-metastore.log").read_text().rpartition("--- start")[2]
+
+
+def run(machine: str, script: str, codes: Collection[int] = (0,)) -> str:
+    """Runs a script as root until a command fails, and returns its output and its errors."""
+    entering = f"""
+        hostname {machine}
+        mount --bind {settings(machine)} /etc/metastore
+        mount --bind {HOME}/{machine}/lib /var/lib/metastore
+        """
+    ended = subprocess.run(["unshare", "--mount", "--uts", "bash", "-euo", "pipefail", "-c", entering + script], cwd=HOME, text=True,
+                           stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=COMMAND_SECONDS_MAX, check=False)
+    record = f"=== on {machine}, exit code {ended.returncode}:\n{script.strip()}\n---\n{ended.stdout}"
+    with (LOGS / "commands.log").open("a") as log:
+        log.write(record)
+    if ended.returncode not in codes:
+        raise Failure(record)
+    return ended.stdout
+
+
+def run_together(machines: Sequence[str], script: str, codes: Collection[int] = (0,)) -> str:
+    with ThreadPoolExecutor(len(machines)) as threads:
+        return "".join(threads.map(lambda machine: run(machine, script, codes), machines))
