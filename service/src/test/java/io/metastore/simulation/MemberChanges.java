@@ -108,7 +108,9 @@ final class MemberChanges implements Script {
     }
 
     private boolean knowsNobodyLeft(SimulatedMember member) {
-        Set<Long> others = ids(other -> other.getID() != member.id());
+        // A new member that has not started knows no more than this one.
+        Set<Long> others =
+                ids(other -> other.getID() != member.id() && other.getClientURLsCount() > 0);
         // Without the strict check, all others can be removed before a new member has started.
         boolean waits = !others.isEmpty() || member.engine().appliedIndex() == 0;
         return member.isListed() && waits && member.known().noneMatch(others::contains);
