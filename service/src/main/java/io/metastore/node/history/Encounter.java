@@ -195,7 +195,7 @@ record Encounter(Standing own, Standing other) {
                 "\"metastore member add %s --peer-urls %s%s\""
                         .formatted(word(name), word(String.join(",", peerUrls)), at);
         return ("%s: %s. Its data is kept."
-                        + " If the data of the others is right, move this data directory aside, run %s%s, and start with the settings that are printed."
+                        + " If the data of the others is right, move this data directory aside, run %s%s, and start with the settings that are printed, in the configuration file if there is one."
                         + " If the data here is right, stop the others, and start this member with --force-new-cluster. See docs/running/histories.md")
                 .formatted(
                         lists(other, own)
