@@ -110,10 +110,29 @@ spec:
             - message: "set either claimName or s3"
               rule: "has(self.claimName) != has(self.s3)"
           status:
+            default:
+              observedGeneration: -1
             properties:
               completedAt:
                 description: "Time at which the backup was complete."
                 type: "string"
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime:
+                      type: "string"
+                    message:
+                      type: "string"
+                    observedGeneration:
+                      type: "integer"
+                    reason:
+                      type: "string"
+                    status:
+                      type: "string"
+                    type:
+                      type: "string"
+                  type: "object"
+                type: "array"
               file:
                 description: "File name of the backup."
                 type: "string"
@@ -123,6 +142,9 @@ spec:
               message:
                 description: "What the backup is waiting for, or why it failed."
                 type: "string"
+              observedGeneration:
+                description: "Generation of the specification that this status describes."
+                type: "integer"
               phase:
                 enum:
                 - "Completed"

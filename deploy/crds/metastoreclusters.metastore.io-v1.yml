@@ -1382,6 +1382,8 @@ spec:
               rule: "!has(self.pool) || !has(self.backup) || !has(self.backup.continuous)\
                 \ || !has(self.backup.continuous.directory)"
           status:
+            default:
+              observedGeneration: -1
             properties:
               backup:
                 description: "The continuous backup."
@@ -1427,6 +1429,10 @@ spec:
                       type: "string"
                   type: "object"
                 type: "array"
+              expectedVoters:
+                description: "Number of voting members below which the cluster is\
+                  \ degraded."
+                type: "integer"
               image:
                 description: "Image for the members. Differs from the specification\
                   \ while that is not accepted."

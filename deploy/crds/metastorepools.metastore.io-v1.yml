@@ -58,6 +58,8 @@ spec:
             - "clusters"
             type: "object"
           status:
+            default:
+              observedGeneration: -1
             properties:
               clusters:
                 description: "The clusters that respond."

@@ -897,6 +897,8 @@ spec:
             - message: "quota must be a size such as 2Gi"
               rule: "!has(self.quota) || (isQuantity(self.quota) && quantity(self.quota).isGreaterThan(quantity('0')))"
           status:
+            default:
+              observedGeneration: -1
             properties:
               backup:
                 description: "The tenant's own continuous backup."

@@ -80,3 +80,40 @@ tests:
             exp_annotations:
               summary: No operator responds, so nothing repairs clusters, or begins backups and verifications.
               runbook_url: running/kubernetes.md#monitoring
+  # After ten minutes, one cluster loses its majority. Another one only restarts.
+  - interval: 1m
+    input_series:
+      - series: metastore_operator_cluster_available{cluster="lost", pod="a"}
+        values: 1+0x9 0+0x70
+      - series: metastore_operator_cluster_available{cluster="restarted", pod="a"}
+        values: 1+0x11 0 1
+      - series: metastore_operator_cluster_degraded{cluster="lost", pod="a"}
+        values: 0+0x9 1+0x70
+      - series: metastore_operator_cluster_degraded{cluster="restarted", pod="a"}
+        values: 0+0x24 1 0
+      - series: metastore_operator_cluster_ready{cluster="lost", pod="a"}
+        values: 1+0x9 0+0x70
+      - series: metastore_operator_cluster_ready{cluster="restarted", pod="a"}
+        values: 1+0x69 0 1
+    alert_rule_test:
+      - eval_time: 12m
+        alertname: MetaStoreClusterUnavailable
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: lost}
+            exp_annotations:
+              summary: The cluster takes no writes. Its condition Available says why.
+              runbook_url: running/kubernetes-status.md#reasons
+      - eval_time: 25m
+        alertname: MetaStoreClusterDegraded
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: lost}
+            exp_annotations:
+              summary: The cluster lacks a member, or worse. Its condition Degraded says why.
+              runbook_url: running/kubernetes-status.md#reasons
+      - eval_time: 70m
+        alertname: MetaStoreClusterNotReady
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: lost}
+            exp_annotations:
+              summary: The cluster is not as specified, or cannot be observed. Its condition Ready says why.
+              runbook_url: running/kubernetes-status.md#reasons

@@ -1,4 +1,4 @@
-# Alerts for the operator's view of backups, for the rule_files of Prometheus or the spec of a PrometheusRule.
+# Alerts for the operator's view of clusters and backups, for the rule_files of Prometheus or the spec of a PrometheusRule.
 # They expect a job whose name ends in metastore-operator, as the overlay "monitoring" gives it. member-rules.yaml explains
 # runbook_url.
 groups:
@@ -58,3 +58,27 @@ groups:
         annotations:
           summary: No operator responds, so nothing repairs clusters, or begins backups and verifications.
           runbook_url: "{{ $externalLabels.metastore_docs }}running/kubernetes.md#monitoring"
+      - alert: MetaStoreClusterUnavailable
+        expr: max without (instance, pod) (metastore_operator_cluster_available) == 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: The cluster takes no writes. Its condition Available says why.
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/kubernetes-status.md#reasons"
+      - alert: MetaStoreClusterDegraded
+        expr: max without (instance, pod) (metastore_operator_cluster_degraded) == 1
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: The cluster lacks a member, or worse. Its condition Degraded says why.
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/kubernetes-status.md#reasons"
+      - alert: MetaStoreClusterNotReady
+        expr: max without (instance, pod) (metastore_operator_cluster_ready) == 0
+        for: 60m
+        labels:
+          severity: warning
+        annotations:
+          summary: The cluster is not as specified, or cannot be observed. Its condition Ready says why.
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/kubernetes-status.md#reasons"

@@ -1,4 +1,4 @@
-# For spec.leaderZones: the zone of a member is a label of its node.
+# The node of a member tells its zone, and whether its machine is down.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

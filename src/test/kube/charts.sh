@@ -59,6 +59,9 @@ kubectl wait --for condition=Established crd/metastoreclusters.metastore.io >/de
 helm install shop "$cluster" --set-json 'spec.tls={}' >/dev/null
 expect '3 {}' msc shop -o 'jsonpath={.spec.replicas} {.spec.tls}'
 
+# With this, Helm 4 and Flux wait for a resource that no operator has seen.
+expect -1 msc shop -o 'jsonpath={.status.observedGeneration}'
+
 # As if an older chart had installed it.
 kubectl patch crd metastoreclusters.metastore.io --type merge -p '{"spec":{"names":{"shortNames":["old"]}}}' >/dev/null
 helm upgrade operator "$operator" --namespace stores --set replicas=1,image.prefix=example.com/,image.tag=9.9.9 >/dev/null

@@ -141,6 +141,7 @@ spec:
           periodSeconds: 2
           successThreshold: 1
           timeoutSeconds: 5
+        terminationMessagePolicy: "FallbackToLogsOnError"
         volumeMounts:
         - mountPath: "/var/lib/metastore"
           name: "data"

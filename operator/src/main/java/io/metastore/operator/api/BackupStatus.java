@@ -1,6 +1,8 @@
 package io.metastore.operator.api;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.kubernetes.api.model.Condition;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The progress of a backup. */
@@ -12,7 +14,14 @@ public record BackupStatus(
         @JsonPropertyDescription("Time at which the backup was complete.")
                 @Nullable String completedAt,
         @JsonPropertyDescription("What the backup is waiting for, or why it failed.")
-                @Nullable String message) {
+                @Nullable String message,
+        @JsonPropertyDescription("Generation of the specification that this status describes.")
+                @Nullable Long observedGeneration,
+        @Nullable List<Condition> conditions) {
+    public BackupStatus with(@Nullable Long generation, Condition ready) {
+        return new BackupStatus(
+                phase, file, location, completedAt, message, generation, List.of(ready));
+    }
 
     /** Whether the backup has completed or failed. */
     public boolean hasEnded() {

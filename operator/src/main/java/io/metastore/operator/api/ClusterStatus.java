@@ -15,6 +15,8 @@ public record ClusterStatus(
                 @Nullable Integer replicas,
         @JsonPropertyDescription("Number of healthy voting members.")
                 @Nullable Integer readyReplicas,
+        @JsonPropertyDescription("Number of voting members below which the cluster is degraded.")
+                @Nullable Integer expectedVoters,
         @LabelSelector @JsonPropertyDescription("Label selector for the pods.")
                 @Nullable String selector,
         @JsonPropertyDescription("ID of the cluster in hexadecimal.") @Nullable String clusterId,
@@ -57,6 +59,7 @@ public record ClusterStatus(
     public static ClusterStatus ofBackup(
             @Nullable ContinuousStatus backup, @Nullable List<Condition> conditions) {
         return new ClusterStatus(
+                null,
                 null,
                 null,
                 null,

@@ -1,6 +1,7 @@
 package io.metastore.operator.api;
 
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
+import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -31,4 +32,10 @@ public final class MetaStoreBackup extends CustomResource<BackupSpec, BackupStat
 
     /** The name of its job must fit into a label of 63 characters. */
     public static final int NAME_LENGTH_MAX = 56;
+
+    @Override
+    @Default(MetaStoreCluster.UNSEEN)
+    public BackupStatus getStatus() {
+        return super.getStatus();
+    }
 }

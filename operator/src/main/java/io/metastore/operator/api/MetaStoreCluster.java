@@ -1,6 +1,7 @@
 package io.metastore.operator.api;
 
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
+import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -8,6 +9,7 @@ import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Kind;
 import io.fabric8.kubernetes.model.annotation.ShortNames;
 import io.fabric8.kubernetes.model.annotation.Version;
+import java.util.Objects;
 
 /** A MetaStore cluster that the operator manages. */
 @Group(MetaStoreCluster.GROUP)
@@ -71,4 +73,18 @@ public final class MetaStoreCluster extends CustomResource<ClusterSpec, ClusterS
 
     /** Suffixes for pods, revisions and jobs must fit into a label of 63 characters. */
     public static final int NAME_LENGTH_MAX = 40;
+
+    /** The status of a new resource. Helm and Flux would take one without a status for ready. */
+    static final String UNSEEN = "{\"observedGeneration\":-1}";
+
+    /** Whether the operator has ever described this cluster in its status. */
+    public boolean wasObserved() {
+        return getStatus() != null && !Objects.equals(getStatus().observedGeneration(), -1L);
+    }
+
+    @Override
+    @Default(UNSEEN)
+    public ClusterStatus getStatus() {
+        return super.getStatus();
+    }
 }

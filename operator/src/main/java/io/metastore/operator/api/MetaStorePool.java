@@ -1,6 +1,7 @@
 package io.metastore.operator.api;
 
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
+import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -44,5 +45,11 @@ public final class MetaStorePool extends CustomResource<PoolSpec, PoolStatus>
                 : Objects.requireNonNull(getSpec().clusters()).stream()
                         .map(cluster -> String.valueOf(cluster.name()))
                         .toList();
+    }
+
+    @Override
+    @Default(MetaStoreCluster.UNSEEN)
+    public PoolStatus getStatus() {
+        return super.getStatus();
     }
 }

@@ -1,6 +1,7 @@
 package io.metastore.operator.api;
 
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
+import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -68,5 +69,11 @@ public final class MetaStoreTenant extends CustomResource<TenantSpec, TenantStat
 
     private TenantSpec.Cluster cluster() {
         return Objects.requireNonNull(getSpec().cluster());
+    }
+
+    @Override
+    @Default(MetaStoreCluster.UNSEEN)
+    public TenantStatus getStatus() {
+        return super.getStatus();
     }
 }

@@ -33,6 +33,7 @@ public final class MemberPods {
     private static final long USER = 10001;
     private static final long GRACE_SECONDS = 30;
     private static final int TEMPLATE_ID_BYTES = 8;
+    private static final String LAST_WORDS = "FallbackToLogsOnError";
 
     /** Pods are restarted when the digest changes, so it must not depend on the order of maps. */
     private static final ObjectWriter CANONICAL =
@@ -48,6 +49,11 @@ public final class MemberPods {
     /** The image of the member in a pod, which may have other containers too. */
     public static String image(PodSpec pod) {
         return member(pod).getImage();
+    }
+
+    /** Whether the status of such a pod gets the end of the log when its member fails. */
+    public static boolean keepsLastWords(PodSpec pod) {
+        return LAST_WORDS.equals(member(pod).getTerminationMessagePolicy());
     }
 
     /** The flags of the member in a pod, by their names. */
@@ -79,6 +85,8 @@ public final class MemberPods {
         template.getMetadata().setAnnotations(annotations);
         MemberProperties.addProperties(cluster.getSpec(), template);
         Standbys.addToken(cluster, template);
+        // No part of the digest, because it is not worth a restart.
+        member(template.getSpec()).setTerminationMessagePolicy(LAST_WORDS);
         return template;
     }
 

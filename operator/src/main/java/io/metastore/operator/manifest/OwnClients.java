@@ -31,7 +31,7 @@ public final class OwnClients {
      */
     public static boolean areRequired(MetaStoreCluster cluster) {
         ClusterStatus status = cluster.getStatus();
-        return areWanted(cluster.getSpec()) && (status == null || isSeparated(status));
+        return areWanted(cluster.getSpec()) && (!cluster.wasObserved() || isSeparated(status));
     }
 
     /** The DNS names in the certificate of a user. */

@@ -57,7 +57,8 @@ public final class GrpcMemberCalls implements MemberCalls {
     @Override
     public MemberResponse report(MemberAddress address) {
         try {
-            return new MemberResponse(Optional.of(at(address, GrpcMemberCalls::report)), false);
+            return new MemberResponse(
+                    Optional.of(at(address, channel -> report(channel, address))), false);
         } catch (StatusRuntimeException e) {
             return new MemberResponse(
                     Optional.empty(),
@@ -65,7 +66,7 @@ public final class GrpcMemberCalls implements MemberCalls {
         }
     }
 
-    private static MemberReport report(ManagedChannel channel) {
+    private static MemberReport report(ManagedChannel channel, MemberAddress address) {
         StatusResponse status =
                 MaintenanceGrpc.newBlockingStub(channel)
                         .withDeadlineAfter(QUESTION_MILLIS_MAX, TimeUnit.MILLISECONDS)
@@ -82,7 +83,8 @@ public final class GrpcMemberCalls implements MemberCalls {
                 status.getDbSize(),
                 status.getVersion(),
                 version.map(told -> levels),
-                duties(status, known));
+                duties(status, known),
+                Refusals.of(status, address.metrics()));
     }
 
     private static Optional<VersionResponse> version(ManagedChannel channel) {

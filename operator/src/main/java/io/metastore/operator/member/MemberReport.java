@@ -1,5 +1,6 @@
 package io.metastore.operator.member;
 
+import io.metastore.operator.plan.Refusal;
 import java.util.Optional;
 
 /**
@@ -17,4 +18,5 @@ public record MemberReport(
         long stateBytes,
         String version,
         Optional<MemberLevels> levels,
-        MemberDuties duties) {}
+        MemberDuties duties,
+        Refusal refusal) {}

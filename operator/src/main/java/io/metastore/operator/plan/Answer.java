@@ -8,8 +8,9 @@ import java.util.Set;
  * @param leaderId ID of the leader; 0 if there is none
  * @param corrupt IDs of the members that the alarm CORRUPT names; 0 for an alarm that names none
  */
-public record Answer(long memberId, long leaderId, long appliedIndex, Set<Long> corrupt) {
+public record Answer(
+        long memberId, long leaderId, long appliedIndex, Set<Long> corrupt, Refusal refusal) {
     public Answer(long memberId, long leaderId, long appliedIndex) {
-        this(memberId, leaderId, appliedIndex, Set.of());
+        this(memberId, leaderId, appliedIndex, Set.of(), Refusal.None);
     }
 }

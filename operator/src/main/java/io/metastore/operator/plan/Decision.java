@@ -17,7 +17,9 @@ public sealed interface Decision {
     /** The cluster is in its desired state. */
     record Settled(String text) implements Decision {}
 
-    /** Why there is no step. The names are used as reasons in conditions. */
+    /**
+     * Why there is no step, or what a cluster lacks. The names are used as reasons in conditions.
+     */
     enum Reason {
         Paused,
         Starting,
@@ -28,6 +30,12 @@ public sealed interface Decision {
         Electing,
         MemberDown,
         Corrupt,
+        NoSpace,
+        DisksFull,
+        WritesStuck,
+        MemberMissing,
+        Scaling,
+        Updating,
         Joining,
         CatchingUp,
         Restarting,

@@ -20,4 +20,8 @@ public record DesiredState(
             int replicas, String template, boolean paused, boolean rolls, boolean deletesVolumes) {
         this(replicas, template, paused, rolls, deletesVolumes, false);
     }
+
+    DesiredState withTemplate(String other) {
+        return new DesiredState(replicas, other, paused, rolls, deletesVolumes, placesLeader);
+    }
 }

@@ -1,4 +1,12 @@
 package io.metastore.operator.plan;
 
-/** The stateful set: its number of pods and the template for new ones. */
-public record Fleet(int replicas, String template) {}
+/**
+ * The stateful set: its number of pods and the template for new ones.
+ *
+ * @param incomplete whether the template lacks something that is not worth a restart
+ */
+public record Fleet(int replicas, String template, boolean incomplete) {
+    public Fleet(int replicas, String template) {
+        this(replicas, template, false);
+    }
+}

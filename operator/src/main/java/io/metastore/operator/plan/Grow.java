@@ -61,10 +61,11 @@ final class Grow {
                                 + " claim if the log says that the data belongs to a"
                                 + " removed member"
                         : "";
+        String cause = pod.map(present -> present.trouble().suffix()).orElse("");
         return new Wait(
                 Reason.Joining,
                 "member %x is joining in pod %d%s"
-                        .formatted(learner.id(), learner.ordinal(), trouble));
+                        .formatted(learner.id(), learner.ordinal(), cause + trouble));
     }
 
     private static boolean knowsOldList(Pod pod) {

@@ -121,4 +121,24 @@ public record ObservedState(
     boolean hasCurrentTemplate(Pod pod) {
         return pod.template().equals(desired.template());
     }
+
+    /** Whether the pod is being replaced by the next one, and nothing has failed so far. */
+    boolean isRestarting(int ordinal) {
+        return pod(ordinal).map(pod -> pod.has(Trouble.Kind.Restarting)).orElse(true);
+    }
+
+    /** The state to plan with while the desired template cannot be applied. */
+    public ObservedState keepingTemplate() {
+        String present = fleet.map(Fleet::template).orElse(desired.template());
+        return new ObservedState(
+                desired.withTemplate(present),
+                restore,
+                upgrade,
+                fleet.map(set -> new Fleet(set.replicas(), present)),
+                joinList,
+                pods,
+                volumes,
+                members,
+                peerUrl);
+    }
 }

@@ -41,6 +41,7 @@ public final class Planner {
                     // The last step, because a storage class that refuses to expand must not
                     // block others.
                     Grow::volumeSize,
+                    Repair::refusal,
                     Upgrade::heldImage);
 
     private Planner() {}

@@ -19,12 +19,39 @@ public record Pod(
         boolean outdated,
         boolean failed,
         boolean recovering,
-        Optional<Answer> answer) {
+        Optional<Answer> answer,
+        Trouble trouble) {
+    public Pod withTrouble(Trouble found) {
+        return new Pod(
+                ordinal,
+                uid,
+                template,
+                ready,
+                terminating,
+                outdated,
+                failed,
+                recovering,
+                answer,
+                found);
+    }
+
+    boolean has(Trouble.Kind kind) {
+        return trouble.kind() == kind;
+    }
 
     /** The same pod, whose template counts as another one. */
     public Pod withTemplate(String other) {
         return new Pod(
-                ordinal, uid, other, ready, terminating, outdated, failed, recovering, answer);
+                ordinal,
+                uid,
+                other,
+                ready,
+                terminating,
+                outdated,
+                failed,
+                recovering,
+                answer,
+                trouble);
     }
 
     /** Whether the pod serves nobody: it is not ready and tells the operator no status. */

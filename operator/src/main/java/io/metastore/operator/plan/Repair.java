@@ -79,6 +79,11 @@ final class Repair {
                                                 + " differs. The condition AutoRepair says whether the members repair that")));
     }
 
+    /** No step waits for the end of a refusal, because a change of the pods may be the remedy. */
+    static Optional<Decision> refusal(ObservedState state) {
+        return Health.refusal(state).map(problem -> new Blocked(problem.reason(), problem.text()));
+    }
+
     /** A pod that is not serving can be restarted with a new template, even without a quorum. */
     static Optional<Decision> brokenPod(ObservedState state) {
         String text = "restart pod %d, which is down, with the new template";
@@ -109,7 +114,7 @@ final class Repair {
                 .map(member -> down(state, member));
     }
 
-    private static Decision down(ObservedState state, Member member) {
+    static Decision down(ObservedState state, Member member) {
         String pod =
                 state.pod(member.ordinal())
                         .map(
@@ -117,10 +122,12 @@ final class Repair {
                                         p.terminating()
                                                 ? "ends"
                                                 : p.ready() ? "is ready" : "is not ready")
-                        .orElse("does not exist");
+                        .orElse(
+                                "does not exist; if that lasts, see the events of the stateful set");
+        String cause = state.pod(member.ordinal()).map(p -> p.trouble().suffix()).orElse("");
         return new Wait(
                 Reason.MemberDown,
                 "member %x is unhealthy; its pod %d %s"
-                        .formatted(member.id(), member.ordinal(), pod));
+                        .formatted(member.id(), member.ordinal(), pod + cause));
     }
 }

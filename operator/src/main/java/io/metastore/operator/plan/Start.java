@@ -79,6 +79,7 @@ final class Start {
     static Optional<Decision> template(ObservedState state) {
         boolean current =
                 state.fleet()
+                        .filter(fleet -> !fleet.incomplete())
                         .filter(fleet -> fleet.template().equals(state.desired().template()))
                         .isPresent();
         return current
@@ -98,10 +99,22 @@ final class Start {
         if (pods.isPresent()) {
             return pods;
         }
-        return Optional.of(
-                state.joinList().filter(JoinList::existing).isEmpty()
-                        ? new Wait(Reason.Starting, "waiting for the first member to start")
-                        : quorumLost(state));
+        return Optional.of(withoutMajority(state));
+    }
+
+    /** A sentence for each pod with a known trouble, to append to a message. */
+    static String causes(ObservedState state) {
+        return state.pods().stream()
+                .filter(pod -> !pod.trouble().text().isEmpty())
+                .map(pod -> ". Pod " + pod.ordinal() + pod.trouble().suffix())
+                .collect(Collectors.joining());
+    }
+
+    static Wait withoutMajority(ObservedState state) {
+        String causes = causes(state);
+        return state.joinList().filter(JoinList::existing).isEmpty()
+                ? new Wait(Reason.Starting, "waiting for the first member to start" + causes)
+                : new Wait(Reason.QuorumLost, quorumLost(state) + causes);
     }
 
     /** The join list contains the last known members. */
@@ -129,13 +142,14 @@ final class Start {
         return state.joinList().filter(list -> list.urls().contains(url)).isPresent();
     }
 
-    private static Decision quorumLost(ObservedState state) {
+    private static String quorumLost(ObservedState state) {
+        if (state.replicas() == 1 && state.isRestarting(0)) {
+            return "waiting for the only member to start again";
+        }
         String silent = ordinals(state, pod -> pod.answer().isEmpty() && !pod.recovering());
         String waiting = ordinals(state, Pod::recovering);
         if (silent.isEmpty() && waiting.isEmpty() && !state.pods().isEmpty()) {
-            return new Wait(
-                    Reason.QuorumLost,
-                    "the members have no majority, although their pods respond. If that lasts, see their logs, their load and the network between them");
+            return "the members have no majority, although their pods respond. If that lasts, see their logs, their load and the network between them";
         }
         String running =
                 waiting.isEmpty() ? "" : "pods that run and wait for it: " + waiting + "; ";
@@ -144,8 +158,7 @@ final class Start {
                         + " pods, by number: %s. If that lasts, restore them with their volumes. If the"
                         + " volumes are lost, create a new cluster from a backup"
                         + " with spec.restore";
-        return new Wait(
-                Reason.QuorumLost, text.formatted(running, silent.isEmpty() ? "none" : silent));
+        return text.formatted(running, silent.isEmpty() ? "none" : silent);
     }
 
     private static String ordinals(ObservedState state, Predicate<Pod> which) {

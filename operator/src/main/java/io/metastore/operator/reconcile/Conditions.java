@@ -14,6 +14,11 @@ public final class Conditions {
     public static final String AVAILABLE = "Available";
     public static final String PROGRESSING = "Progressing";
     public static final String DEGRADED = "Degraded";
+    public static final String READY = "Ready";
+    public static final String APPLIED = "Applied";
+
+    /** The reason why a cluster without a majority is not available. */
+    public static final String NO_QUORUM = "NoQuorum";
 
     private final Clock clock;
     private final List<Condition> before;
@@ -59,5 +64,13 @@ public final class Conditions {
         return conditions == null
                 ? Optional.empty()
                 : conditions.stream().filter(c -> type.equals(c.getType())).findFirst();
+    }
+
+    /** The reason why a cluster with a majority was last seen to take no writes. */
+    public static Optional<String> refusal(MetaStoreCluster cluster) {
+        return last(cluster, AVAILABLE)
+                .filter(condition -> condition.getStatus().equals("False"))
+                .map(Condition::getReason)
+                .filter(reason -> !reason.equals(NO_QUORUM));
     }
 }

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds out why a job does not start, or why it has failed. Any thread. */
+/** Finds out why a job or a pod does not start, or why it has failed. Any thread. */
 public final class JobTroubles {
     private static final String JOB_LABEL = "batch.kubernetes.io/job-name";
     private static final int MESSAGE_LENGTH_MAX = 500;
@@ -49,9 +49,30 @@ public final class JobTroubles {
         if ("Pending".equals(pod.getStatus().getPhase())) {
             return obstacle(pod).map(JobTroubles::start);
         }
-        Stream<ContainerStatus> statuses = pod.getStatus().getContainerStatuses().stream();
-        return printed(statuses.map(ContainerStatus::getLastState).filter(Objects::nonNull))
-                .map(JobTroubles::end);
+        Optional<ContainerStateTerminated> end = lastEnd(pod);
+        if (end.filter(last -> "OOMKilled".equals(last.getReason())).isPresent()) {
+            return Optional.of("it was killed for lack of memory; raise its memory limit");
+        }
+        return firstText(Stream.of(lastOutput(pod))).map(JobTroubles::end);
+    }
+
+    /** What a pod has printed before it last ended; empty if it has not. */
+    public static String lastOutput(Pod pod) {
+        return lastEnd(pod)
+                .map(ContainerStateTerminated::getMessage)
+                .map(JobTroubles::withoutJavaOptions)
+                .orElse("");
+    }
+
+    /** How the latest run of a pod's container has ended. */
+    public static Optional<ContainerStateTerminated> lastEnd(Pod pod) {
+        var earlier =
+                pod.getStatus().getContainerStatuses().stream().map(ContainerStatus::getLastState);
+        return Stream.concat(states(pod), earlier)
+                .filter(Objects::nonNull)
+                .map(ContainerState::getTerminated)
+                .filter(Objects::nonNull)
+                .findFirst();
     }
 
     private Optional<String> obstacle(Pod pod) {

@@ -147,6 +147,8 @@ final class OperatorIT {
         ClusterStatus status = lab.status(NAME);
         assertThat(KubeLab.condition(status, "Available").getStatus()).isEqualTo("True");
         assertThat(status.leader()).isEqualTo("demo-0");
+        assertThat(lab.kubectl("wait", "msc", NAME, "--for=condition=Ready"))
+                .contains("condition met");
         assertThat(lab.kubectl("get", "svc,pdb,networkpolicy,servicemonitor", "-o", "name"))
                 .contains(
                         "service/demo-peers",
@@ -965,7 +967,9 @@ final class OperatorIT {
     @Test
     @Order(34)
     void the_operator_was_refused_nothing_and_may_nothing_that_it_does_not_do() throws Exception {
-        assertThat(lab.rights().refused()).isEmpty();
+        // The operator for one namespace tries whether it was given the role for nodes.
+        assertThat(lab.rights().refused())
+                .isSubsetOf("system:serviceaccount:default:metastore-operator get nodes");
         assertThat(lab.rights().unused(lab.admin()))
                 .containsExactlyInAnyOrderElementsOf(ONLY_ASKED);
     }

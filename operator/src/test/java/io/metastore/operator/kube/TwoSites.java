@@ -97,7 +97,7 @@ record TwoSites(KubeLab lab, String first, String second) {
         lab.await(
                 "%s of %s".formatted(reason, cluster),
                 () ->
-                        lab.status(cluster) != null
+                        lab.status(cluster).conditions() != null
                                 && lab.status(cluster).conditions().stream()
                                         .anyMatch(
                                                 c ->

@@ -165,6 +165,7 @@ final class ConvergenceTest {
 
     private boolean round(Random random, double crash) {
         IntStream.rangeClosed(0, random.nextInt(3)).forEach(i -> cluster.tick());
+        checkHealth();
         Decision decision = Planner.next(cluster.observe());
         if (decision instanceof Decision.Act act && random.nextDouble() >= crash) {
             take(act.step());
@@ -174,6 +175,15 @@ final class ConvergenceTest {
             }
         }
         return decision instanceof Decision.Settled;
+    }
+
+    private void checkHealth() {
+        Health health = Health.of(cluster.observe(), 0);
+        if (!cluster.hasQuorum()) {
+            assertThat(health.unreadiness()).isPresent();
+        } else if (cluster.members.stream().anyMatch(m -> !m.learner && !cluster.isServing(m))) {
+            assertThat(health.degradation()).isPresent();
+        }
     }
 
     private void take(Step step) {

@@ -73,7 +73,8 @@ final class Scene {
                 false,
                 false,
                 false,
-                Optional.of(answer));
+                Optional.of(answer),
+                Trouble.UNKNOWN);
     }
 
     private static Volume volume(int ordinal, OptionalLong memberId, boolean terminating) {
@@ -160,7 +161,8 @@ final class Scene {
                                 pod.outdated(),
                                 false,
                                 recovering,
-                                Optional.empty()));
+                                Optional.empty(),
+                                Trouble.UNKNOWN));
     }
 
     Scene pod(int ordinal, String template) {
@@ -169,7 +171,15 @@ final class Scene {
 
     /** The leader reports the alarm CORRUPT for this ID. */
     Scene corrupt(long memberId) {
-        var answer = new Answer(id(0), id(0), INDEX, Set.of(memberId));
+        return leaderSays(Set.of(memberId), Refusal.None);
+    }
+
+    Scene troubled(int ordinal, Trouble.Kind kind) {
+        return replace(ordinal, pod -> pod.withTrouble(new Trouble(kind, "")));
+    }
+
+    Scene leaderSays(Set<Long> corrupt, Refusal refusal) {
+        var answer = new Answer(id(0), id(0), INDEX, corrupt, refusal);
         return replace(
                 0,
                 pod ->
@@ -182,7 +192,8 @@ final class Scene {
                                 false,
                                 false,
                                 false,
-                                Optional.of(answer)));
+                                Optional.of(answer),
+                                Trouble.UNKNOWN));
     }
 
     Scene crashing(int ordinal) {
@@ -198,7 +209,8 @@ final class Scene {
                                 false,
                                 true,
                                 false,
-                                Optional.empty()));
+                                Optional.empty(),
+                                Trouble.UNKNOWN));
     }
 
     Scene behind(int ordinal) {

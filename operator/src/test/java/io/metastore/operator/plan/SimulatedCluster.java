@@ -176,7 +176,8 @@ final class SimulatedCluster {
                 outdated,
                 pod.failed,
                 false,
-                answer);
+                answer,
+                Trouble.UNKNOWN);
     }
 
     private Member seen(SimulatedMember member) {

@@ -9,12 +9,15 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 
 /**
  * A Kubernetes API server that stores objects by their path. Supports get, list, create, delete and
@@ -35,6 +38,9 @@ public final class FakeApiServer implements AutoCloseable {
     private final HttpServer server;
     private int created;
 
+    /** Changes are refused if their path contains one of these. */
+    public final Set<String> rejected = new CopyOnWriteArraySet<>();
+
     public FakeApiServer(Clock clock) throws IOException {
         this.clock = clock;
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -54,6 +60,11 @@ public final class FakeApiServer implements AutoCloseable {
     private synchronized void handle(HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().getPath();
         byte[] body = exchange.getRequestBody().readAllBytes();
+        if (!exchange.getRequestMethod().equals("GET")
+                && rejected.stream().anyMatch(path::contains)) {
+            reject(exchange);
+            return;
+        }
         boolean dryRun = exchange.getRequestURI().toString().contains("dryRun=");
         ObjectNode answer =
                 switch (exchange.getRequestMethod()) {
@@ -66,6 +77,24 @@ public final class FakeApiServer implements AutoCloseable {
         exchange.getResponseHeaders().add("Content-Type", "application/json");
         exchange.sendResponseHeaders(
                 answer == null ? NOT_FOUND : 200, answer == null ? -1 : text.length);
+        exchange.getResponseBody().write(text);
+        exchange.close();
+    }
+
+    private static void reject(HttpExchange exchange) throws IOException {
+        int code = HttpURLConnection.HTTP_FORBIDDEN;
+        byte[] text =
+                JSON.writeValueAsBytes(
+                        Map.of(
+                                "apiVersion",
+                                "v1",
+                                "kind",
+                                "Status",
+                                "code",
+                                code,
+                                "message",
+                                "denied by a policy"));
+        exchange.sendResponseHeaders(code, text.length);
         exchange.getResponseBody().write(text);
         exchange.close();
     }

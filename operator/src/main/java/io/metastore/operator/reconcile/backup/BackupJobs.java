@@ -2,12 +2,14 @@ package io.metastore.operator.reconcile.backup;
 
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.metastore.operator.api.BackupPhase;
 import io.metastore.operator.api.BackupStatus;
 import io.metastore.operator.api.MetaStoreBackup;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.manifest.Backups;
 import io.metastore.operator.manifest.Images;
+import io.metastore.operator.reconcile.Failures;
 import io.metastore.operator.reconcile.JobState;
 import io.metastore.operator.reconcile.JobTroubles;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -72,7 +74,12 @@ public class BackupJobs {
         }
         // The specified image may have been rejected.
         String image = cluster.getStatus() == null ? null : cluster.getStatus().image();
-        client.resource(Backups.job(backup, cluster, images.pinnedTo(image))).create();
+        try {
+            client.resource(Backups.job(backup, cluster, images.pinnedTo(image))).create();
+        } catch (KubernetesClientException e) {
+            return status(
+                    backup, BackupPhase.Pending, null, "the job was rejected: " + Failures.text(e));
+        }
         return status(backup, BackupPhase.Running, null, null);
     }
 
@@ -102,6 +109,7 @@ public class BackupJobs {
             @Nullable String completedAt,
             @Nullable String message) {
         String file = Backups.file(backup);
-        return new BackupStatus(phase, file, backup.getSpec().location(file), completedAt, message);
+        return new BackupStatus(
+                phase, file, backup.getSpec().location(file), completedAt, message, null, null);
     }
 }

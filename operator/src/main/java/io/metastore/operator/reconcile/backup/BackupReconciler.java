@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
@@ -15,11 +16,15 @@ import io.metastore.operator.api.BackupStatus;
 import io.metastore.operator.api.MetaStoreBackup;
 import io.metastore.operator.manifest.Backups;
 import io.metastore.operator.manifest.Names;
+import io.metastore.operator.reconcile.Conditions;
+import io.metastore.operator.reconcile.ErrorStatus;
 import io.metastore.operator.reconcile.Events;
 import io.metastore.operator.reconcile.Retries;
 import io.metastore.operator.reconcile.StatusPatch;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 
 /** Reconciles a backup, which is created exactly once. */
 @ControllerConfiguration(name = BackupReconciler.NAME)
@@ -34,8 +39,10 @@ public final class BackupReconciler implements Reconciler<MetaStoreBackup> {
 
     private final BackupJobs jobs;
     private final Events events;
+    private final Clock clock;
 
-    BackupReconciler(BackupJobs jobs, Events events) {
+    BackupReconciler(BackupJobs jobs, Events events, Clock clock) {
+        this.clock = clock;
         this.jobs = jobs;
         this.events = events;
     }
@@ -61,13 +68,27 @@ public final class BackupReconciler implements Reconciler<MetaStoreBackup> {
         if (finished || backup.getMetadata().getDeletionTimestamp() != null) {
             return UpdateControl.noUpdate();
         }
-        BackupStatus status = jobs.advance(backup);
+        BackupStatus status = withReadiness(backup, jobs.advance(backup));
         if (status.equals(before)) {
             return UpdateControl.<MetaStoreBackup>noUpdate().rescheduleAfter(WHILE_UNFINISHED);
         }
         tell(backup, status);
         return UpdateControl.patchStatus(StatusPatch.of(new MetaStoreBackup(), backup, status))
                 .rescheduleAfter(WHILE_UNFINISHED);
+    }
+
+    private BackupStatus withReadiness(MetaStoreBackup backup, BackupStatus status) {
+        Long generation = backup.getMetadata().getGeneration();
+        BackupStatus before = backup.getStatus();
+        var conditions =
+                new Conditions(clock, before == null ? null : before.conditions(), generation);
+        return status.with(
+                generation,
+                conditions.of(
+                        Conditions.READY,
+                        status.phase() == BackupPhase.Completed,
+                        String.valueOf(status.phase()),
+                        Objects.requireNonNullElse(status.message(), "")));
     }
 
     private void tell(MetaStoreBackup backup, BackupStatus status) {
@@ -79,5 +100,12 @@ public final class BackupReconciler implements Reconciler<MetaStoreBackup> {
                                 backup.getSpec().clusterName(),
                                 status.message() == null ? "" : ": " + status.message());
         events.tell(backup, "Backup" + status.phase(), text, failed);
+    }
+
+    @Override
+    public ErrorStatusUpdateControl<MetaStoreBackup> updateErrorStatus(
+            MetaStoreBackup backup, Context<MetaStoreBackup> context, Exception failure) {
+        return new ErrorStatus(failure, clock)
+                .patch(new MetaStoreBackup(), backup, BackupStatus.class);
     }
 }

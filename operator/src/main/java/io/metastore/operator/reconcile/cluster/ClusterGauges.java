@@ -47,12 +47,21 @@ public class ClusterGauges {
 
     private record Shown(Instant at, Map<String, Double> values) {}
 
-    synchronized void show(MetaStoreCluster cluster, ClusterStatus status) {
+    void show(MetaStoreCluster cluster, ClusterStatus status) {
+        publish(cluster, values(cluster, status));
+    }
+
+    /** Without any gauge, the cluster would look deleted, and raise no alert. */
+    void showUnobserved(MetaStoreCluster cluster) {
+        publish(cluster, Map.of("ready", 0.0));
+    }
+
+    private synchronized void publish(MetaStoreCluster cluster, Map<String, Double> values) {
         Tags tags =
                 Tags.of(
                         "namespace", cluster.getMetadata().getNamespace(),
                         "cluster", cluster.getMetadata().getName());
-        clusters.put(tags, new Shown(clock.instant(), values(cluster, status)));
+        clusters.put(tags, new Shown(clock.instant(), values));
         clusters.values().removeIf(this::isOld);
         clusters.values().stream()
                 .flatMap(shown -> shown.values().keySet().stream())
@@ -71,6 +80,7 @@ public class ClusterGauges {
         values.put(
                 "members.healthy",
                 status.readyReplicas() == null ? 0.0 : status.readyReplicas().doubleValue());
+        values.put("ready", holds(status, Conditions.READY));
         values.put("available", holds(status, Conditions.AVAILABLE));
         values.put("progressing", holds(status, Conditions.PROGRESSING));
         values.put("degraded", holds(status, Conditions.DEGRADED));

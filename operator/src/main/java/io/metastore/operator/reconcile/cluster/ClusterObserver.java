@@ -11,6 +11,7 @@ import io.metastore.operator.api.ClusterSpec;
 import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.manifest.Images;
+import io.metastore.operator.manifest.MemberPods;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.member.MemberAddress;
 import io.metastore.operator.member.MemberEntry;
@@ -54,6 +55,7 @@ public class ClusterObserver {
     private final ImageGate imageGate;
     private final Clock clock;
     private final JobTroubles troubles;
+    private final MemberTroubles memberTroubles;
 
     ClusterObserver(
             KubernetesClient client,
@@ -67,6 +69,7 @@ public class ClusterObserver {
         this.imageGate = new ImageGate(client, images);
         this.clock = clock;
         this.troubles = new JobTroubles(client);
+        this.memberTroubles = new MemberTroubles(troubles, new Nodes(client, clock), clock);
     }
 
     Observation observe(MetaStoreCluster cluster) {
@@ -149,9 +152,10 @@ public class ClusterObserver {
 
     private ObservedState state(
             MetaStoreCluster cluster, Seen seen, String template, Upgrade upgrade) {
+        boolean accepted = upgrade.image().stage() == ImageVerdict.Stage.Accepted;
         boolean repairs =
                 seen.reports().values().stream().anyMatch(report -> report.duties().canRepair())
-                        && upgrade.image().stage() == ImageVerdict.Stage.Accepted;
+                        && accepted;
         Names names = Names.of(cluster);
         Map<Integer, Pod> pods = seen.pods();
         var objects = new ClusterObjects(client, names);
@@ -165,6 +169,9 @@ public class ClusterObserver {
         for (var pod : pods.entrySet()) {
             var response = Optional.ofNullable(seen.responses().get(pod.getKey()));
             var plain = Observations.pod(pod.getKey(), pod.getValue(), joinList, response);
+            if (plain.answer().isEmpty()) {
+                plain = plain.withTrouble(memberTroubles.of(pod.getValue()));
+            }
             observed.add(
                     plain.withTemplate(Repairs.template(pod.getValue().getMetadata(), repairs)));
         }
@@ -177,7 +184,7 @@ public class ClusterObserver {
                 desired(cluster, template),
                 restore(cluster, names),
                 upgrade,
-                seen.set().map(set -> fleet(set, repairs)),
+                seen.set().map(set -> fleet(set, repairs, accepted)),
                 joinList.map(Observations::joinList),
                 observed,
                 volumes,
@@ -222,11 +229,13 @@ public class ClusterObserver {
                 .filter(set -> set.getMetadata().getDeletionTimestamp() == null);
     }
 
-    private static Fleet fleet(StatefulSet set, boolean repairs) {
-
+    /** The template stays as it is until the image is accepted. */
+    private static Fleet fleet(StatefulSet set, boolean repairs, boolean accepted) {
+        var template = set.getSpec().getTemplate();
         return new Fleet(
                 set.getSpec().getReplicas(),
-                Repairs.template(set.getSpec().getTemplate().getMetadata(), repairs));
+                Repairs.template(template.getMetadata(), repairs),
+                accepted && !MemberPods.keepsLastWords(template.getSpec()));
     }
 
     private static <T extends HasMetadata> Map<Integer, T> byOrdinal(

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
@@ -26,7 +27,9 @@ import io.metastore.operator.api.Mode;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.member.MemberCallException;
 import io.metastore.operator.plan.Decision;
+import io.metastore.operator.plan.ObservedState;
 import io.metastore.operator.plan.Planner;
+import io.metastore.operator.reconcile.Failures;
 import io.metastore.operator.reconcile.Retries;
 import io.metastore.operator.reconcile.StatusPatch;
 import io.metastore.operator.reconcile.backup.BackupScheduler;
@@ -155,30 +158,28 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
         if (cluster.getMetadata().getDeletionTimestamp() != null) {
             return UpdateControl.noUpdate();
         }
-        Optional<String> volumes = security.keepVolumes(cluster);
+        var failures = new Failures();
+        security.keepVolumes(cluster).ifPresent(failures::add);
         if (!cluster.getSpec().isPaused()) {
-            context.managedWorkflowAndDependentResourceContext().reconcileManagedWorkflow();
+            failures.attempt(
+                    context.managedWorkflowAndDependentResourceContext()::reconcileManagedWorkflow);
         }
-        Optional<String> certificates = security.keepCertificates(cluster);
-        Observation observation = observer.observe(cluster);
-        if (settings.update(cluster, observation)) {
-            observation = observer.observe(cluster);
-        }
+        security.keepCertificates(cluster).ifPresent(failures::add);
+        Observation first = observer.observe(cluster);
+        boolean changed = failures.test(() -> settings.update(cluster, first));
+        Observation observation = changed ? observer.observe(cluster) : first;
         SiteState site = sites.keep(cluster, observation);
-        Outcome outcome =
-                planAndAct(cluster, observation)
-                        .and(stepTaker.checkImage(cluster, observation))
-                        .and(volumes)
-                        .and(certificates)
-                        // The users of a standby are those of its primary.
-                        .and(
-                                site.standby().isPresent()
-                                        ? Optional.empty()
-                                        : security.keepUsers(cluster, observation));
+        Outcome step = planAndAct(cluster, observation, failures);
+        stepTaker.checkImage(cluster, observation).ifPresent(failures::add);
+        // The users of a standby are those of its primary.
+        if (site.standby().isEmpty()) {
+            security.keepUsers(cluster, observation).ifPresent(failures::add);
+        }
         List<MetaStoreBackup> backups = backupScheduler.of(cluster);
         if (observation.entries().isPresent() && !cluster.getSpec().isPaused() && site.hasData()) {
-            backupScheduler.keep(cluster, backups);
+            failures.attempt(() -> backupScheduler.keep(cluster, backups));
         }
+        Outcome outcome = step.and(failures.summary());
         ClusterStatus status =
                 reporter.report(
                         cluster,
@@ -187,28 +188,41 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
                         new Surroundings(
                                 backupScheduler.state(cluster, backups, site.isPrimary()),
                                 security.separation(cluster),
-                                site));
+                                site,
+                                failures.finding()));
         // The follower and the backup agent depend on the mode in the status.
         boolean urgent = site.isSwitching() || mode(status) != mode(cluster.getStatus());
         return answer(cluster, status).rescheduleAfter(pause(outcome, urgent));
     }
 
-    private Outcome planAndAct(MetaStoreCluster cluster, Observation observation) {
-        Decision decision = Planner.next(observation.state());
-        return act(decision, cluster, observation)
-                .and(
-                        Planner.beside(decision, observation.state())
-                                .flatMap(step -> act(step, cluster, observation).failure()));
+    private Outcome planAndAct(
+            MetaStoreCluster cluster, Observation observation, Failures failures) {
+        ObservedState state = observation.state();
+        Outcome outcome = act(Planner.next(state), cluster, observation, failures);
+        if (outcome.isRejectedTemplate()) {
+            outcome = act(Planner.next(state.keepingTemplate()), cluster, observation, failures);
+        }
+        return outcome.and(
+                Planner.beside(outcome.decision(), state)
+                        .flatMap(step -> act(step, cluster, observation, failures).failure()));
     }
 
-    private Outcome act(Decision decision, MetaStoreCluster cluster, Observation observation) {
+    private Outcome act(
+            Decision decision,
+            MetaStoreCluster cluster,
+            Observation observation,
+            Failures failures) {
         if (!(decision instanceof Decision.Act act)) {
             return new Outcome(decision, Optional.empty());
         }
         try {
             stepTaker.take(act.step(), cluster, observation);
             return new Outcome(decision, Optional.empty());
-        } catch (MemberCallException | KubernetesClientException e) {
+        } catch (KubernetesClientException e) {
+            failures.add(Failures.text(e));
+            return new Outcome(decision, Optional.of(Failures.text(e)));
+        } catch (MemberCallException e) {
+            // Members refuse changes for a while after each one, so this is no rejected object.
             return new Outcome(decision, Optional.of(String.valueOf(e.getMessage())));
         }
     }
@@ -233,5 +247,12 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
             return AFTER_STEP;
         }
         return outcome.progresses() || urgent ? WHILE_WAITING : WHILE_SETTLED;
+    }
+
+    @Override
+    public ErrorStatusUpdateControl<MetaStoreCluster> updateErrorStatus(
+            MetaStoreCluster cluster, Context<MetaStoreCluster> context, Exception failure) {
+        return reporter.unobserved(cluster, failure)
+                .patch(new MetaStoreCluster(), cluster, ClusterStatus.class);
     }
 }

@@ -39,8 +39,6 @@ public class Journal {
             if (!failed) {
                 recordRepair(cluster, act.step());
             }
-        } else if (outcome.isDegraded() && isNew(cluster, outcome)) {
-            events.tell(cluster, outcome.reason(), outcome.text(), true);
         }
     }
 
@@ -104,11 +102,5 @@ public class Journal {
     private static boolean isSaid(MetaStoreCluster cluster, Outcome outcome) {
         @Nullable ClusterStatus before = cluster.getStatus();
         return before != null && outcome.text().equals(before.step());
-    }
-
-    private static boolean isNew(MetaStoreCluster cluster, Outcome outcome) {
-        return Conditions.last(cluster, Conditions.DEGRADED)
-                .filter(condition -> outcome.reason().equals(condition.getReason()))
-                .isEmpty();
     }
 }

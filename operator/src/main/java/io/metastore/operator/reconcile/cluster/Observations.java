@@ -8,12 +8,14 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.metastore.operator.manifest.JoinLists;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.member.MemberEntry;
+import io.metastore.operator.member.MemberReport;
 import io.metastore.operator.member.MemberResponse;
 import io.metastore.operator.plan.Answer;
 import io.metastore.operator.plan.JoinList;
 import io.metastore.operator.plan.Member;
 import io.metastore.operator.plan.Planner;
 import io.metastore.operator.plan.Pod;
+import io.metastore.operator.plan.Trouble;
 import io.metastore.operator.plan.Volume;
 import java.time.Instant;
 import java.util.Arrays;
@@ -60,14 +62,17 @@ public final class Observations {
                 created(pod).isBefore(written),
                 hasFailed(pod),
                 response.filter(MemberResponse::recovering).isPresent(),
-                response.flatMap(MemberResponse::report)
-                        .map(
-                                r ->
-                                        new Answer(
-                                                r.memberId(),
-                                                r.leaderId(),
-                                                r.appliedIndex(),
-                                                r.duties().corrupt())));
+                response.flatMap(MemberResponse::report).map(Observations::answer),
+                Trouble.UNKNOWN);
+    }
+
+    private static Answer answer(MemberReport report) {
+        return new Answer(
+                report.memberId(),
+                report.leaderId(),
+                report.appliedIndex(),
+                report.duties().corrupt(),
+                report.refusal());
     }
 
     /** The digest in a pod or in a template for pods. */

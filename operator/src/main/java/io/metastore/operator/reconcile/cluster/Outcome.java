@@ -1,7 +1,9 @@
 package io.metastore.operator.reconcile.cluster;
 
 import io.metastore.operator.plan.Decision;
+import io.metastore.operator.plan.Step;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The result of one reconciliation.
@@ -9,6 +11,13 @@ import java.util.Optional;
  * @param failure why the step failed; empty if it succeeded or there was no step
  */
 public record Outcome(Decision decision, Optional<String> failure) {
+    private static final Set<Decision.Reason> OBSTACLES =
+            Set.of(
+                    Decision.Reason.QuorumAtRisk,
+                    Decision.Reason.VolumeInTheWay,
+                    Decision.Reason.RestoreStuck,
+                    Decision.Reason.RestoreFailed);
+
     /** The same, with the failure of something else unless there was one already. */
     Outcome and(Optional<String> other) {
         return failure.isPresent() || other.isEmpty() ? this : new Outcome(decision, other);
@@ -36,6 +45,12 @@ public record Outcome(Decision decision, Optional<String> failure) {
                 .orElse(decision.text());
     }
 
+    boolean isRejectedTemplate() {
+        return failure.isPresent()
+                && decision instanceof Decision.Act act
+                && act.step() instanceof Step.ApplyTemplate;
+    }
+
     public boolean isSettled() {
         return decision instanceof Decision.Settled;
     }
@@ -45,17 +60,13 @@ public record Outcome(Decision decision, Optional<String> failure) {
         return decision instanceof Decision.Act || decision instanceof Decision.Wait;
     }
 
-    /** Whether the cluster tolerates fewer failures than it should. */
-    public boolean isDegraded() {
+    /**
+     * Whether the planner has met an obstacle that keeps the cluster from having all its members.
+     */
+    boolean isObstructed() {
         if (decision instanceof Decision.Wait wait) {
-            return switch (wait.reason()) {
-                case QuorumLost, MemberDown, Corrupt, QuorumAtRisk -> true;
-                default -> false;
-            };
+            return wait.reason() == Decision.Reason.QuorumAtRisk;
         }
-        return decision instanceof Decision.Blocked blocked
-                && blocked.reason() != Decision.Reason.Paused
-                && blocked.reason() != Decision.Reason.UpdatePending
-                && blocked.reason() != Decision.Reason.ImageRejected;
+        return decision instanceof Decision.Blocked blocked && OBSTACLES.contains(blocked.reason());
     }
 }

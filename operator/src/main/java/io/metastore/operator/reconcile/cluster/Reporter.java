@@ -2,7 +2,10 @@ package io.metastore.operator.reconcile.cluster;
 
 import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MetaStoreCluster;
+import io.metastore.operator.plan.Health;
+import io.metastore.operator.reconcile.ErrorStatus;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Optional;
 
 /** Reports the result of a reconciliation as events, gauges and the new status. */
 @ApplicationScoped
@@ -22,14 +25,27 @@ public class Reporter {
             Observation observation,
             Outcome outcome,
             Surroundings around) {
+        int expected =
+                Optional.ofNullable(cluster.getStatus())
+                        .map(ClusterStatus::expectedVoters)
+                        .orElse(0);
+        var findings =
+                new ClusterFindings(Health.of(observation.state(), expected), outcome, around);
         journal.record(cluster, outcome);
+        findings.all().forEach(finding -> journal.record(cluster, finding));
         journal.record(cluster, observation.image().verdict());
         around.site().findings().forEach(finding -> journal.record(cluster, finding));
         around.site().standby().ifPresent(standby -> journal.record(cluster, standby));
         around.backups().continuous().ifPresent(backup -> journal.record(cluster, backup));
         around.backups().verified().ifPresent(last -> journal.record(cluster, last.finding()));
-        ClusterStatus status = statuses.status(cluster, observation, outcome, around);
+        ClusterStatus status = statuses.status(cluster, observation, findings);
         gauges.show(cluster, status);
         return status;
+    }
+
+    /** Reports a cluster that could not be observed. */
+    ErrorStatus unobserved(MetaStoreCluster cluster, Exception failure) {
+        gauges.showUnobserved(cluster);
+        return statuses.unobserved(failure);
     }
 }

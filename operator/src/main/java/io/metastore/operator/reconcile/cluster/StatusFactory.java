@@ -8,11 +8,11 @@ import io.metastore.operator.api.UpgradeFinish;
 import io.metastore.operator.manifest.OwnClients;
 import io.metastore.operator.member.MemberEntry;
 import io.metastore.operator.member.MemberReport;
-import io.metastore.operator.plan.Decision;
 import io.metastore.operator.plan.ImageVerdict;
 import io.metastore.operator.plan.Member;
 import io.metastore.operator.plan.ObservedState;
 import io.metastore.operator.reconcile.Conditions;
+import io.metastore.operator.reconcile.ErrorStatus;
 import io.metastore.operator.reconcile.backup.BackupState;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
@@ -34,10 +34,8 @@ public class StatusFactory {
     }
 
     ClusterStatus status(
-            MetaStoreCluster cluster,
-            Observation observation,
-            Outcome outcome,
-            Surroundings around) {
+            MetaStoreCluster cluster, Observation observation, ClusterFindings findings) {
+        Surroundings around = findings.around();
         BackupState backups = around.backups();
         @Nullable ClusterStatus before = cluster.getStatus();
         Long generation = cluster.getMetadata().getGeneration();
@@ -45,8 +43,7 @@ public class StatusFactory {
                 new Conditions(clock, before == null ? null : before.conditions(), generation);
         List<MemberStatus> members = members(observation);
         Optional<Levels> levels = observation.levels();
-        List<Condition> all =
-                new ArrayList<>(of(outcome, observation.entries().isPresent(), conditions));
+        List<Condition> all = new ArrayList<>(findings.all().stream().map(conditions::of).toList());
         around.separation()
                 .map(
                         own ->
@@ -70,6 +67,7 @@ public class StatusFactory {
                 generation,
                 observation.state().pods().size(),
                 (int) members.stream().filter(m -> m.healthy() && !m.learner()).count(),
+                findings.health().expectedVoters(),
                 observation.names().selector().entrySet().stream()
                         .map(label -> label.getKey() + "=" + label.getValue())
                         .sorted()
@@ -85,7 +83,7 @@ public class StatusFactory {
                         .map(MemberStatus::name)
                         .findFirst()
                         .orElse(null),
-                outcome.text(),
+                findings.outcome().text(),
                 backups.last().orElse(null),
                 backups.status().orElse(null),
                 around.site().standby().orElse(null),
@@ -94,24 +92,8 @@ public class StatusFactory {
                 all);
     }
 
-    static List<Condition> of(Outcome outcome, boolean quorum, Conditions conditions) {
-        boolean corrupt = outcome.reason().equals(Decision.Reason.Corrupt.name());
-        boolean available = quorum && !corrupt;
-        String fine =
-                outcome.isSettled() ? outcome.text() : "a majority of the members is available";
-        String unserved = corrupt ? outcome.reason() : "NoQuorum";
-        String serving = available ? "QuorumServes" : unserved;
-        String reason = outcome.reason();
-        String text = outcome.text();
-        boolean degraded = outcome.isDegraded();
-        return List.of(
-                conditions.of(Conditions.AVAILABLE, available, serving, available ? fine : text),
-                conditions.of(Conditions.PROGRESSING, outcome.progresses(), reason, text),
-                conditions.of(
-                        Conditions.DEGRADED,
-                        degraded,
-                        degraded ? reason : "AsWanted",
-                        degraded ? text : ""));
+    ErrorStatus unobserved(Exception failure) {
+        return new ErrorStatus(failure, clock);
     }
 
     private static Condition of(ImageVerdict image, Conditions conditions) {

@@ -1,5 +1,6 @@
 package io.metastore.operator.reconcile.cluster;
 
+import io.metastore.operator.reconcile.Finding;
 import io.metastore.operator.reconcile.backup.BackupState;
 import java.util.Optional;
 
@@ -8,4 +9,5 @@ import java.util.Optional;
  *
  * @param separation empty without TLS
  */
-record Surroundings(BackupState backups, Optional<Separation> separation, SiteState site) {}
+record Surroundings(
+        BackupState backups, Optional<Separation> separation, SiteState site, Finding applied) {}

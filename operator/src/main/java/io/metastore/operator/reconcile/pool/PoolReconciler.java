@@ -12,6 +12,7 @@ import io.javaoperatorsdk.operator.api.reconciler.Cleaner;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.DeleteControl;
+import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
@@ -28,6 +29,7 @@ import io.metastore.operator.api.PoolStatus;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.manifest.Pools;
 import io.metastore.operator.reconcile.Conditions;
+import io.metastore.operator.reconcile.ErrorStatus;
 import io.metastore.operator.reconcile.Events;
 import io.metastore.operator.reconcile.Finding;
 import io.metastore.operator.reconcile.Retries;
@@ -112,7 +114,8 @@ public final class PoolReconciler implements Reconciler<MetaStorePool>, Cleaner<
         }
         List<PoolStatus.Cluster> responding = new ArrayList<>();
         List<String> silent = new ArrayList<>(pool.wantedClusters());
-        for (MetaStoreCluster cluster : clusters(pool)) {
+        List<MetaStoreCluster> clusters = clusters(pool);
+        for (MetaStoreCluster cluster : clusters) {
             String name = cluster.getMetadata().getName();
             Optional<ListTenantsResponse> listing = listing(cluster);
             if (listing.isPresent()) {
@@ -127,12 +130,12 @@ public final class PoolReconciler implements Reconciler<MetaStorePool>, Cleaner<
         String lack = "no response from %s; see %s".formatted(String.join(", ", silent), hint);
         Finding ready =
                 silent.isEmpty()
-                        ? Finding.holds(TenantPass.READY, "ClustersRespond", "all clusters respond")
-                        : Finding.lacks(TenantPass.READY, "ClusterUnavailable", lack);
+                        ? readiness(clusters)
+                        : Finding.lacks(Conditions.READY, "ClusterUnavailable", lack);
         Finding applied =
                 obstacles.isEmpty()
-                        ? Finding.holds(TenantPass.APPLIED, "Applied", "the pool is as specified")
-                        : obstacles.get(0).as(TenantPass.APPLIED);
+                        ? Finding.holds(Conditions.APPLIED, "Applied", "the pool is as specified")
+                        : obstacles.get(0).as(Conditions.APPLIED);
         List<Finding> findings = List.of(ready, applied);
         List<Condition> before = pool.getStatus() == null ? null : pool.getStatus().conditions();
         findings.stream()
@@ -150,6 +153,14 @@ public final class PoolReconciler implements Reconciler<MetaStorePool>, Cleaner<
                                 StatusPatch.of(new MetaStorePool(), pool, status));
         return control.rescheduleAfter(
                 silent.isEmpty() && obstacles.isEmpty() ? WHILE_SETTLED : WHILE_WAITING);
+    }
+
+    private static Finding readiness(List<MetaStoreCluster> responding) {
+        return responding.stream()
+                .flatMap(cluster -> TenantKeeper.refusal(cluster).stream())
+                .findFirst()
+                .map(refusal -> refusal.as(Conditions.READY))
+                .orElse(Finding.holds(Conditions.READY, "ClustersRespond", "all clusters respond"));
     }
 
     @Override
@@ -258,5 +269,11 @@ public final class PoolReconciler implements Reconciler<MetaStorePool>, Cleaner<
         }
         client.resource(cluster).delete();
         events.tell(pool, "ClusterDeleted", "the cluster %s had no tenants".formatted(name), false);
+    }
+
+    @Override
+    public ErrorStatusUpdateControl<MetaStorePool> updateErrorStatus(
+            MetaStorePool pool, Context<MetaStorePool> context, Exception failure) {
+        return new ErrorStatus(failure, clock).patch(new MetaStorePool(), pool, PoolStatus.class);
     }
 }

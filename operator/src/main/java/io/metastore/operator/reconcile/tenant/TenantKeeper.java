@@ -23,6 +23,7 @@ import io.metastore.operator.member.ClusterTls;
 import io.metastore.operator.member.MemberAddress;
 import io.metastore.operator.member.MemberCallException;
 import io.metastore.operator.member.TenantCalls;
+import io.metastore.operator.reconcile.Conditions;
 import io.metastore.operator.reconcile.MemberConnections;
 import io.metastore.operator.reconcile.PodReports;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -115,6 +116,14 @@ public class TenantKeeper {
                 .filter(level -> level < TenantsSpec.LEVEL)
                 .map(level -> text.formatted(TenantsSpec.LEVEL, level))
                 .map(cause -> new TenantObstacle("UpgradeNotFinished", cause));
+    }
+
+    /** Why a cluster that responds takes no writes. The details are for its administrator. */
+    public static Optional<TenantObstacle> refusal(MetaStoreCluster cluster) {
+        String text = "the cluster %s refuses writes for the reason %s; its status says more";
+        return Conditions.refusal(cluster)
+                .map(reason -> text.formatted(cluster.getMetadata().getName(), reason))
+                .map(cause -> new TenantObstacle("ClusterRefusesWrites", cause));
     }
 
     Link link(MetaStoreCluster cluster, MetaStoreTenant tenant) {

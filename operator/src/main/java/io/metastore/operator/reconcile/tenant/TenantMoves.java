@@ -12,6 +12,7 @@ import io.metastore.operator.api.MetaStoreTenant;
 import io.metastore.operator.manifest.Images;
 import io.metastore.operator.manifest.MoveJobs;
 import io.metastore.operator.manifest.MoveJobs.Action;
+import io.metastore.operator.reconcile.Conditions;
 import io.metastore.operator.reconcile.Events;
 import io.metastore.operator.reconcile.Finding;
 import io.metastore.operator.reconcile.JobState;
@@ -85,7 +86,7 @@ public class TenantMoves {
         }
 
         Progress isStuck(String reason, String message) {
-            return says(Finding.fails(TenantPass.APPLIED, reason, message));
+            return says(Finding.fails(Conditions.APPLIED, reason, message));
         }
     }
 
@@ -278,12 +279,12 @@ public class TenantMoves {
         String undoing = "the move to %s is being undone".formatted(target);
         return action == Action.MOVE
                 ? moving(move.source().name(), target)
-                : Finding.lacks(TenantPass.APPLIED, "Undoing", undoing);
+                : Finding.lacks(Conditions.APPLIED, "Undoing", undoing);
     }
 
     static Finding moving(String from, String to) {
         return Finding.lacks(
-                TenantPass.APPLIED, "Moving", "the tenant moves from %s to %s".formatted(from, to));
+                Conditions.APPLIED, "Moving", "the tenant moves from %s to %s".formatted(from, to));
     }
 
     private Progress end(Move move, String reason, String message) {

@@ -1,5 +1,8 @@
 package io.metastore.operator.reconcile.tenant;
 
+import static io.metastore.operator.reconcile.Conditions.APPLIED;
+import static io.metastore.operator.reconcile.Conditions.READY;
+
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.metastore.api.TenantPhase;
@@ -39,8 +42,6 @@ import org.jspecify.annotations.Nullable;
  * thread.
  */
 public final class TenantPass {
-    public static final String READY = "Ready";
-    public static final String APPLIED = "Applied";
 
     private final MetaStoreTenant tenant;
     private final TenantKeeper keeper;
@@ -297,6 +298,7 @@ public final class TenantPass {
         String proof = "a client has read with the secret " + secretName;
         return TenantObstacle.in(
                         () -> keeper.check(reached, certificates.root(Names.of(standIn)), address))
+                .or(() -> TenantKeeper.refusal(reached.cluster()))
                 .map(obstacle -> obstacle.as(READY))
                 .orElse(Finding.holds(READY, "SecretWorks", proof));
     }

@@ -5,6 +5,7 @@ import io.javaoperatorsdk.operator.api.reconciler.Cleaner;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.DeleteControl;
+import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
@@ -17,6 +18,8 @@ import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.MetaStoreTenant;
 import io.metastore.operator.api.TenantStatus;
 import io.metastore.operator.manifest.Names;
+import io.metastore.operator.reconcile.Conditions;
+import io.metastore.operator.reconcile.ErrorStatus;
 import io.metastore.operator.reconcile.Events;
 import io.metastore.operator.reconcile.Finding;
 import io.metastore.operator.reconcile.Retries;
@@ -95,6 +98,7 @@ public final class TenantReconciler
         return List.of(
                 cluster.getMetadata().getGeneration(),
                 status.map(ClusterStatus::level),
+                Conditions.refusal(cluster),
                 status.map(ClusterStatus::readyReplicas),
                 status.map(ClusterStatus::takesWrites));
     }
@@ -167,5 +171,12 @@ public final class TenantReconciler
             tools.places().deleteService(tenant);
         }
         return true;
+    }
+
+    @Override
+    public ErrorStatusUpdateControl<MetaStoreTenant> updateErrorStatus(
+            MetaStoreTenant tenant, Context<MetaStoreTenant> context, Exception failure) {
+        return new ErrorStatus(failure, clock)
+                .patch(new MetaStoreTenant(), tenant, TenantStatus.class);
     }
 }

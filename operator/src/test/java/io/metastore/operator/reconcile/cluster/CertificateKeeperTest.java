@@ -28,6 +28,7 @@ final class CertificateKeeperTest extends ReconcilerFixture {
 
     @Test
     void a_new_cluster_with_an_issuer_accepts_only_its_own_clients() {
+        cluster.setStatus(Serialization.unmarshal("observedGeneration: -1", ClusterStatus.class));
         specify("{replicas: 1, tls: {issuer: {name: company}}}");
 
         reconcile();

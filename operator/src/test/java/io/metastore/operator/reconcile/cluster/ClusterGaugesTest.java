@@ -76,6 +76,7 @@ final class ClusterGaugesTest {
                 null,
                 null,
                 null,
+                null,
                 last,
                 null,
                 null,

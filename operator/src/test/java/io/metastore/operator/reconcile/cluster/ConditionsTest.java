@@ -1,66 +1,144 @@
 package io.metastore.operator.reconcile.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
-import io.fabric8.kubernetes.api.model.Condition;
-import io.metastore.operator.plan.Decision;
-import io.metastore.operator.plan.Decision.Reason;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.AggregatedOperatorException;
+import io.metastore.operator.manifest.MemberPods;
+import io.metastore.operator.manifest.StatefulSets;
+import io.metastore.operator.plan.Refusal;
 import io.metastore.operator.reconcile.Conditions;
-import java.time.Clock;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-final class ConditionsTest {
-    private static final Instant EARLY = Instant.parse("2026-01-01T00:00:00Z");
-    private static final Instant LATE = Instant.parse("2026-01-01T01:00:00Z");
-
-    private static List<Condition> at(
-            Instant now, List<Condition> before, Decision decision, boolean available) {
-        var conditions = new Conditions(Clock.fixed(now, ZoneOffset.UTC), before, 4L);
-        return StatusFactory.of(new Outcome(decision, Optional.empty()), available, conditions);
+/** The conditions describe the cluster, also when the operator fails. */
+final class ConditionsTest extends ReconcilerFixture {
+    @BeforeEach
+    void run() {
+        settle();
     }
 
     @Test
-    void a_settled_cluster_is_available_and_nothing_else() {
-        assertThat(at(EARLY, List.of(), new Decision.Settled("3 members serve"), true))
-                .extracting(Condition::getType, Condition::getStatus, Condition::getReason)
+    void a_settled_cluster_is_ready_and_times_change_only_with_the_status() {
+        assertThat(
+                        Stream.of("Available", "Progressing", "Degraded", "Ready", "Applied")
+                                .map(this::stateOf))
                 .containsExactly(
-                        tuple("Available", "True", "QuorumServes"),
-                        tuple("Progressing", "False", "Settled"),
-                        tuple("Degraded", "False", "AsWanted"));
+                        "True QuorumServes",
+                        "False Settled",
+                        "False AsWanted",
+                        "True AsSpecified",
+                        "True Applied");
+        assertThat(conditionOf("Ready").getLastTransitionTime()).isEqualTo(clock.now.toString());
+        assertThat(conditionOf("Degraded").getLastTransitionTime())
+                .isEqualTo("2026-01-01T00:00:01Z");
     }
 
     @Test
-    void a_lost_quorum_says_what_to_do() {
-        List<Condition> lost =
-                at(EARLY, List.of(), new Decision.Wait(Reason.QuorumLost, "do this"), false);
+    void a_rejected_object_does_not_hide_an_outage() {
+        answers.put(
+                "reconcileManagedWorkflow",
+                () -> {
+                    throw new AggregatedOperatorException(
+                            "failed",
+                            Map.of("agent", new KubernetesClientException("request above limit")));
+                });
+        members.majority = false;
 
-        assertThat(lost)
-                .extracting(Condition::getStatus, Condition::getMessage)
-                .containsExactly(
-                        tuple("False", "do this"),
-                        tuple("True", "do this"),
-                        tuple("True", "do this"));
+        reconcile();
+        reconcile();
+
+        assertThat(conditionOf("Applied").getMessage()).isEqualTo("request above limit");
+        assertThat(Stream.of("Available", "Degraded", "Ready").map(this::stateOf))
+                .containsExactly("False NoQuorum", "True QuorumLost", "False QuorumLost");
+        assertThat(eventReasons()).containsOnlyOnce("Failed", "QuorumLost");
     }
 
     @Test
-    void a_pause_is_not_a_degradation() {
-        assertThat(at(EARLY, List.of(), new Decision.Blocked(Reason.Paused, "paused"), true))
-                .extracting(Condition::getStatus)
-                .containsExactly("True", "False", "False");
+    void a_rejected_template_does_not_hold_up_a_replacement() {
+        server.rejected.add("statefulsets");
+        specify("{replicas: 3, quota: 1Gi}");
+        members.stop(address(2));
+        changePod(2, "status: {conditions: []}");
+        client.resource(StatefulSets.claim(cluster, 2)).delete();
+        client.resource(StatefulSets.claim(cluster, 2)).create();
+
+        reconcile();
+        reconcile();
+
+        assertThat(members.list()).hasSize(2);
+        assertThat(stateOf("Degraded")).isEqualTo("True MemberMissing");
+        assertThat(conditionOf("Applied").getMessage()).isEqualTo("denied by a policy");
     }
 
     @Test
-    void times_change_only_with_the_status() {
-        List<Condition> before = at(EARLY, List.of(), new Decision.Wait(Reason.Joining, "a"), true);
-        List<Condition> after = at(LATE, before, new Decision.Settled("b"), true);
+    void an_alarm_ends_the_readiness() {
+        members.refusal = Refusal.NoSpace;
 
-        assertThat(after)
-                .extracting(Condition::getLastTransitionTime)
-                .containsExactly(EARLY.toString(), LATE.toString(), EARLY.toString());
+        reconcile();
+
+        assertThat(stateOf("Ready")).isEqualTo("False NoSpace");
+        assertThat(Conditions.refusal(cluster)).contains("NoSpace");
+        assertThat(cluster.getStatus().step()).contains("alarm disarm");
+    }
+
+    @Test
+    void each_cause_has_its_own_message() {
+        members.stop(address(1));
+
+        assertThat(
+                        messageFor(
+                                "status: {phase: Pending, conditions: [{type: PodScheduled, status: 'False', message: no node fits}]}"))
+                .endsWith("no node fits");
+        String ended =
+                "status: {phase: Running, containerStatuses: [{restartCount: 1, lastState: {terminated: {%s}}}]}";
+        assertThat(messageFor(ended.formatted("reason: OOMKilled"))).contains("lack of memory");
+        assertThat(messageFor(ended.formatted("message: unknown flag"))).endsWith("unknown flag");
+        assertThat(messageFor(ended.formatted("exitCode: 2")))
+                .contains("code 2", "--previous demo-1");
+        assertThat(messageFor("metadata: {deletionTimestamp: '2026-01-01T00:00:00Z'}"))
+                .contains("--force demo-1");
+        loseNodeOf(1);
+        assertThat(messageFor("{}")).contains("node dead is not ready");
+    }
+
+    private String messageFor(String pod) {
+        changePod(1, pod);
+        reconcile();
+        return conditionOf("Degraded").getMessage();
+    }
+
+    @Test
+    void a_cluster_that_cannot_be_observed_is_not_called_ready() {
+        var control =
+                reconciler.updateErrorStatus(
+                        cluster, context(), new IllegalStateException("no pods"));
+        cluster.setStatus(control.getResource().orElseThrow().getStatus());
+
+        assertThat(Stream.of("Available", "Degraded", "Ready").map(this::stateOf))
+                .containsOnly("Unknown NotObserved");
+        assertThat(cluster.getStatus().expectedVoters()).isEqualTo(3);
+        assertThat(metrics.get("metastore.operator.cluster.ready").gauge().value()).isZero();
+    }
+
+    @Test
+    void the_template_of_an_earlier_operator_is_completed_without_a_restart() {
+        StatefulSet set = statefulSet();
+        set.getSpec()
+                .getTemplate()
+                .getSpec()
+                .getContainers()
+                .get(0)
+                .setTerminationMessagePolicy("File");
+        client.resource(set).serverSideApply();
+
+        settle();
+
+        assertThat(MemberPods.keepsLastWords(statefulSet().getSpec().getTemplate().getSpec()))
+                .isTrue();
+        assertThat(eventReasons()).doesNotContain("RestartPod");
     }
 }

@@ -12,6 +12,7 @@ import io.metastore.operator.member.MemberLevels;
 import io.metastore.operator.member.MemberReport;
 import io.metastore.operator.member.MemberResponse;
 import io.metastore.operator.member.ModeReport;
+import io.metastore.operator.plan.Refusal;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -33,11 +34,13 @@ final class FakeMembers implements MemberCalls {
 
     @Nullable AuthSpec secured;
     int level;
+    boolean majority = true;
 
     /** The settings that the members can change; empty for programs that change none. */
     Set<String> reloadable = Set.of();
 
     MemberDuties duties = MemberDuties.NONE;
+    Refusal refusal = Refusal.None;
     ModeReport mode = ModeReport.UNSUPPORTED;
 
     /** The highest level of the program by the address of its pod. */
@@ -102,7 +105,8 @@ final class FakeMembers implements MemberCalls {
                                                 1,
                                                 "3.7.3",
                                                 levels,
-                                                duties));
+                                                duties,
+                                                refusal));
         return new MemberResponse(report, false);
     }
 
@@ -124,7 +128,9 @@ final class FakeMembers implements MemberCalls {
 
     @Override
     public synchronized Optional<List<MemberEntry>> members(MemberAddress address) {
-        return running.containsKey(address.target()) ? Optional.of(list()) : Optional.empty();
+        return majority && running.containsKey(address.target())
+                ? Optional.of(list())
+                : Optional.empty();
     }
 
     @Override

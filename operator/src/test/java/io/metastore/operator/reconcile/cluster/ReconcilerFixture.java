@@ -3,6 +3,7 @@ package io.metastore.operator.reconcile.cluster;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -36,10 +37,13 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
@@ -78,11 +82,15 @@ public abstract class ReconcilerFixture {
     private final Names names = Names.of(cluster);
     protected final FakeMembers members = new FakeMembers(names);
     protected final FakeTenants tenants = new FakeTenants();
-    private FakeApiServer server;
+    protected FakeApiServer server;
     public KubernetesClient client;
     public SimpleMeterRegistry metrics;
+
+    /** What methods of the SDK do for the cluster, by their names. */
+    final Map<String, Supplier<?>> answers = new HashMap<>();
+
     private PodReports reports;
-    private ClusterReconciler reconciler;
+    ClusterReconciler reconciler;
 
     @BeforeEach
     void start() throws IOException {
@@ -162,7 +170,7 @@ public abstract class ReconcilerFixture {
     protected void reconcile() {
         clock.now = clock.now.plusSeconds(1);
         reconciler
-                .reconcile(cluster, context())
+                .reconcile(cluster, context(answers))
                 .getResource()
                 .map(MetaStoreCluster::getStatus)
                 .ifPresent((ClusterStatus status) -> cluster.setStatus(status));
@@ -233,21 +241,63 @@ public abstract class ReconcilerFixture {
     }
 
     /** The SDK keeps the objects that do not depend on the state; here it has nothing to do. */
-    @SuppressWarnings("unchecked")
     protected static <R extends HasMetadata> Context<R> context() {
-        return (Context<R>) idle(Context.class);
+        return context(Map.of());
     }
 
-    private static Object idle(Class<?> type) {
+    @SuppressWarnings("unchecked")
+    private static <R extends HasMetadata> Context<R> context(Map<String, Supplier<?>> answers) {
+        return (Context<R>) idle(Context.class, answers);
+    }
+
+    private static Object idle(Class<?> type, Map<String, Supplier<?>> answers) {
+        if (type == Optional.class) {
+            return Optional.empty();
+        }
+        if (!type.isInterface()) {
+            return null;
+        }
         return Proxy.newProxyInstance(
                 type.getClassLoader(),
                 new Class<?>[] {type},
                 (proxy, method, arguments) ->
-                        method.getReturnType() == Optional.class
-                                ? Optional.empty()
-                                : method.getReturnType().isInterface()
-                                        ? idle(method.getReturnType())
-                                        : null);
+                        answers.containsKey(method.getName())
+                                ? answers.get(method.getName()).get()
+                                : idle(method.getReturnType(), answers));
+    }
+
+    /** Merges the fields into a member's pod. */
+    void changePod(int ordinal, String yaml) {
+        String patch = Serialization.asJson(Serialization.unmarshal("---\n" + yaml, Map.class));
+        client.pods()
+                .inNamespace("team")
+                .withName(names.pod(ordinal))
+                .patch(KubernetesSteps.MERGE, patch);
+    }
+
+    /** The member falls silent, and its node is not ready from now on. */
+    void loseNodeOf(int ordinal) {
+        members.stop(address(ordinal));
+        changePod(ordinal, "spec: {nodeName: dead}");
+        client.resource(
+                        new NodeBuilder()
+                                .withNewMetadata()
+                                .withName("dead")
+                                .endMetadata()
+                                .withNewStatus()
+                                .addNewCondition()
+                                .withType("Ready")
+                                .withStatus("Unknown")
+                                .withLastTransitionTime(clock.now.toString())
+                                .endCondition()
+                                .endStatus()
+                                .build())
+                .create();
+    }
+
+    /** The status and the reason of a condition. */
+    String stateOf(String type) {
+        return conditionOf(type).getStatus() + " " + conditionOf(type).getReason();
     }
 
     protected Condition conditionOf(String type) {

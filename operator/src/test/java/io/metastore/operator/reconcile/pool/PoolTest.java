@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.JobStatus;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantPlace;
+import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.MetaStorePool;
 import io.metastore.operator.api.MetaStoreTenant;
@@ -97,6 +98,21 @@ final class PoolTest extends ReconcilerFixture {
                 .startsWith(
                         new PoolStatus.Cluster("a", 1, "768Mi"),
                         new PoolStatus.Cluster("b", 0, "1Gi"));
+    }
+
+    @Test
+    void a_pool_is_not_ready_while_a_cluster_refuses_writes() {
+        MetaStoreCluster full = resource("b");
+        full.setStatus(
+                Serialization.unmarshal(
+                        "conditions: [{type: Available, status: 'False', reason: DisksFull}]",
+                        ClusterStatus.class));
+        client.resource(full).serverSideApply();
+
+        list("a", "b", "c");
+
+        assertThat(pool.getStatus().conditions().get(0).getReason())
+                .isEqualTo("ClusterRefusesWrites");
     }
 
     @Test

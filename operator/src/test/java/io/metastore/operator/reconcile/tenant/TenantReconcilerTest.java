@@ -376,6 +376,19 @@ final class TenantReconcilerTest extends ReconcilerFixture {
         assertThat(authorities()).hasSize(1);
     }
 
+    @Test
+    void a_tenant_is_not_ready_while_its_cluster_refuses_writes() {
+        cluster.setStatus(
+                Serialization.unmarshal(
+                        "conditions: [{type: Available, status: 'False', reason: DisksFull}]",
+                        ClusterStatus.class));
+        client.resource(cluster).serverSideApply();
+
+        ask("");
+
+        assertThat(reason("Ready")).isEqualTo("ClusterRefusesWrites");
+    }
+
     private void publish(String fields, int level) {
         specify("{replicas: 1, pod: {serviceAccountName: admin}, %s}".formatted(fields));
         cluster.setStatus(Serialization.unmarshal("level: " + level, ClusterStatus.class));

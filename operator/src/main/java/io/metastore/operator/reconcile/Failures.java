@@ -1,0 +1,72 @@
+package io.metastore.operator.reconcile;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.AggregatedOperatorException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.jboss.logging.Logger;
+
+/** Collects what fails in one reconciliation, so that the rest of it goes on. One thread. */
+public final class Failures {
+    private static final Logger LOG = Logger.getLogger(Failures.class);
+    private static final int TEXT_LENGTH_MAX = 1_000;
+
+    private final List<String> texts = new ArrayList<>();
+
+    public void attempt(Runnable work) {
+        var unused =
+                test(
+                        () -> {
+                            work.run();
+                            return true;
+                        });
+    }
+
+    /** Returns the result of the work, or false if it fails. */
+    public boolean test(BooleanSupplier work) {
+        try {
+            return work.getAsBoolean();
+        } catch (RuntimeException e) {
+            LOG.debug("a part of the reconciliation has failed", e);
+            add(text(e));
+            return false;
+        }
+    }
+
+    public void add(String text) {
+        texts.add(text);
+    }
+
+    /** All failures in one text; empty if there were none. */
+    public Optional<String> summary() {
+        return texts.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", texts));
+    }
+
+    /** The condition that says whether all objects are as specified. */
+    public Finding finding() {
+        return summary()
+                .map(text -> Finding.fails(Conditions.APPLIED, "Failed", text))
+                .orElse(Finding.holds(Conditions.APPLIED, "Applied", "nothing was rejected"));
+    }
+
+    /** What the API server has said, without the wrappings of the libraries. */
+    public static String text(Throwable failure) {
+        if (failure instanceof AggregatedOperatorException several) {
+            return several.getAggregatedExceptions().values().stream()
+                    .map(Failures::text)
+                    .sorted()
+                    .collect(Collectors.joining("; "));
+        }
+        String text = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof KubernetesClientException refused && refused.getStatus() != null) {
+                text = Objects.requireNonNullElse(refused.getStatus().getMessage(), text);
+            }
+        }
+        return text.substring(0, Math.min(text.length(), TEXT_LENGTH_MAX));
+    }
+}
