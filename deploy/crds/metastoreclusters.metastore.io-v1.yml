@@ -951,6 +951,29 @@ spec:
                 maxLength: 32
                 minLength: 1
                 type: "string"
+              recover:
+                description: "Continues from one member when the majority is lost,\
+                  \ once. Writes that this member lacks are lost."
+                properties:
+                  from:
+                    description: "Name of the pod whose member is left."
+                    maxLength: 63
+                    minLength: 1
+                    type: "string"
+                  skipSnapshot:
+                    description: "Whether to go on without saving a snapshot first."
+                    type: "boolean"
+                required:
+                - "from"
+                type: "object"
+                x-kubernetes-validations:
+                - message: "from cannot be changed; remove recover first"
+                  rule: "self.from == oldSelf.from"
+              replaceAfter:
+                description: "How long a node may be down before its member is replaced\
+                  \ and its volume given up, such as 30m (default: for ever)."
+                pattern: "^[1-9][0-9]{0,4}[smh]$"
+                type: "string"
               replicas:
                 default: 3
                 description: "Number of members: 1, 3, 5 or 7."
@@ -1072,6 +1095,14 @@ spec:
                   rule: "!(has(self.toTime) && has(self.toRevision))"
                 - message: "toTime must have a date and a zone, such as 2027-01-05T09:41:07Z"
                   rule: "!has(self.toTime) || self.toTime.matches('^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9]([.][0-9]+)?(Z|[+-][01][0-9]:[0-5][0-9])$')"
+              spread:
+                description: "Nodes requires a node for each member, and Zones also\
+                  \ an even spread over at least three zones (default: Preferred)."
+                enum:
+                - "Nodes"
+                - "Preferred"
+                - "Zones"
+                type: "string"
               standby:
                 description: "Keeps this cluster equal to another one, until it is\
                   \ promoted."

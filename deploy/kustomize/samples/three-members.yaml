@@ -4,6 +4,8 @@ metadata:
   name: three-members
 spec:
   replicas: 3
+  # Needs three nodes. Use Zones if you have three zones, and Preferred for a trial on one node.
+  spread: Nodes
   storage:
     engine: rocksdb
     size: 10Gi

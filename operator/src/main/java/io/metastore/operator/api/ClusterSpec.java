@@ -10,8 +10,10 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.model.annotation.SpecReplicas;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The desired state of a cluster. */
@@ -129,6 +131,19 @@ public record ClusterSpec(
                         "Whether a member with wrong or damaged data is replaced by a fresh copy."
                                 + " The damaged data stays on its volume.")
                 @Nullable Boolean autoRepair,
+        @Pattern("^[1-9][0-9]{0,4}[smh]$")
+                @JsonPropertyDescription(
+                        "How long a node may be down before its member is replaced and its"
+                                + " volume given up, such as 30m (default: for ever).")
+                @Nullable String replaceAfter,
+        @JsonPropertyDescription(
+                        "Continues from one member when the majority is lost, once."
+                                + " Writes that this member lacks are lost.")
+                @Nullable RecoverSpec recover,
+        @JsonPropertyDescription(
+                        "Nodes requires a node for each member, and Zones also an even"
+                                + " spread over at least three zones (default: Preferred).")
+                @Nullable Spread spread,
         @Default("false")
                 @JsonPropertyDescription("Whether the operator makes no changes to the cluster.")
                 @Nullable Boolean paused,
@@ -153,7 +168,7 @@ public record ClusterSpec(
         var tls = new TlsSpec(null, null);
         return new ClusterSpec(
                 null, image, null, null, null, quota, null, pod, null, null, null, tls, null,
-                backup, null, null, null, null, null, null, null);
+                backup, null, null, null, null, null, null, null, null, null, null);
     }
 
     public TenantsSpec tenantsOrDefault() {
@@ -192,6 +207,11 @@ public record ClusterSpec(
 
     public List<String> leaderZonesOrEmpty() {
         return leaderZones == null ? List.of() : leaderZones;
+    }
+
+    /** How long a member waits for its node; empty for ever. */
+    public Optional<Duration> nodeDownMax() {
+        return Optional.ofNullable(replaceAfter).map(time -> Duration.parse("PT" + time));
     }
 
     public boolean repairs() {

@@ -150,6 +150,9 @@ final class MemberContainer {
         env.add(fromJoinList("JOIN_MEMBERS", JoinLists.MEMBERS, joinList));
         env.add(fromJoinList("JOIN_STATE", JoinLists.STATE, joinList));
         env.addAll(userEnv(pod));
+        if (RecoveryRequest.of(cluster).filter(RecoveryRequest::forcing).isPresent()) {
+            env.add(new EnvVar("ETCD_FORCE_NEW_CLUSTER", "true", null));
+        }
         return env;
     }
 

@@ -19,6 +19,7 @@ import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.PodOverrides;
+import io.metastore.operator.api.Spread;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
@@ -33,6 +34,8 @@ public final class MemberPods {
     private static final long USER = 10001;
     private static final long GRACE_SECONDS = 30;
     private static final int TEMPLATE_ID_BYTES = 8;
+    private static final String NODE_LABEL = "kubernetes.io/hostname";
+    private static final int ZONES_MIN = 3;
     private static final String LAST_WORDS = "FallbackToLogsOnError";
 
     /** Pods are restarted when the digest changes, so it must not depend on the order of maps. */
@@ -135,6 +138,7 @@ public final class MemberPods {
                         .withImagePullSecrets(pod.imagePullSecrets())
                         .endSpec()
                         .build();
+        requireSpread(cluster.getSpec().spread(), names, template.getSpec());
         MemberProperties.addChosen(cluster.getSpec(), template);
         return template;
     }
@@ -173,13 +177,41 @@ public final class MemberPods {
                 .build();
     }
 
+    /** Adds to the preferences, or to the user's own rules. */
+    private static void requireSpread(@Nullable Spread spread, Names names, PodSpec pod) {
+        if (spread == Spread.Nodes || spread == Spread.Zones) {
+            pod.setAffinity(
+                    new AffinityBuilder(pod.getAffinity())
+                            .editOrNewPodAntiAffinity()
+                            .addNewRequiredDuringSchedulingIgnoredDuringExecution()
+                            .withTopologyKey(NODE_LABEL)
+                            .withNewLabelSelector()
+                            .withMatchLabels(names.selector())
+                            .endLabelSelector()
+                            .endRequiredDuringSchedulingIgnoredDuringExecution()
+                            .endPodAntiAffinity()
+                            .build());
+        }
+        if (spread == Spread.Zones) {
+            var rules = new ArrayList<>(pod.getTopologySpreadConstraints());
+            rules.removeIf(rule -> Names.ZONE_LABEL.equals(rule.getTopologyKey()));
+            rules.add(
+                    overZones(names)
+                            .edit()
+                            .withWhenUnsatisfiable("DoNotSchedule")
+                            .withMinDomains(ZONES_MIN)
+                            .build());
+            pod.setTopologySpreadConstraints(rules);
+        }
+    }
+
     private static Affinity apart(Names names) {
         return new AffinityBuilder()
                 .withNewPodAntiAffinity()
                 .addNewPreferredDuringSchedulingIgnoredDuringExecution()
                 .withWeight(100)
                 .withNewPodAffinityTerm()
-                .withTopologyKey("kubernetes.io/hostname")
+                .withTopologyKey(NODE_LABEL)
                 .withNewLabelSelector()
                 .withMatchLabels(names.selector())
                 .endLabelSelector()
@@ -192,7 +224,7 @@ public final class MemberPods {
     private static TopologySpreadConstraint overZones(Names names) {
         return new TopologySpreadConstraintBuilder()
                 .withMaxSkew(1)
-                .withTopologyKey("topology.kubernetes.io/zone")
+                .withTopologyKey(Names.ZONE_LABEL)
                 .withWhenUnsatisfiable("ScheduleAnyway")
                 .withNewLabelSelector()
                 .withMatchLabels(names.selector())

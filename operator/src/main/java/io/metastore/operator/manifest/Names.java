@@ -16,6 +16,7 @@ public record Names(String namespace, String cluster, boolean tls) {
     public static final String MANAGED_BY_LABEL = "app.kubernetes.io/managed-by";
     public static final String COMPONENT_LABEL = "app.kubernetes.io/component";
     public static final String NAME_LABEL = "app.kubernetes.io/name";
+    public static final String ZONE_LABEL = "topology.kubernetes.io/zone";
 
     /** On pods: digest of the template that they were created from. */
     public static final String TEMPLATE_ANNOTATION = "metastore.io/template";

@@ -34,6 +34,8 @@ public sealed interface Decision {
         DisksFull,
         WritesStuck,
         MemberMissing,
+        Recovering,
+        RecoveryBlocked,
         Scaling,
         Updating,
         Joining,

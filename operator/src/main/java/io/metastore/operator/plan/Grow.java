@@ -120,6 +120,11 @@ final class Grow {
                     Reason.Restarting,
                     "deleting volume %d of a removed member".formatted(volume.ordinal()));
         }
+        if (state.hasOtherHistory(volume.ordinal())) {
+            String text =
+                    "volume %d has data of another history; if you do not need it, delete its claim and its pod";
+            return new Blocked(Reason.VolumeInTheWay, text.formatted(volume.ordinal()));
+        }
         return state.desired().deletesVolumes()
                 ? new Act(
                         new Step.DeleteVolume(volume),

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
  * The state of a cluster at one point in time, and its desired state.
  *
  * @param restore only relevant until the cluster exists
+ * @param recovery empty unless the user has asked for one that has not ended
  * @param fleet empty if there is no stateful set
  * @param joinList empty if it does not exist
  * @param members the linearizable member list; empty if there is no quorum
@@ -23,6 +24,7 @@ public record ObservedState(
         DesiredState desired,
         Restore restore,
         Upgrade upgrade,
+        Optional<Recovery> recovery,
         Optional<Fleet> fleet,
         Optional<JoinList> joinList,
         List<Pod> pods,
@@ -134,11 +136,16 @@ public record ObservedState(
                 desired.withTemplate(present),
                 restore,
                 upgrade,
+                recovery,
                 fleet.map(set -> new Fleet(set.replicas(), present)),
                 joinList,
                 pods,
                 volumes,
                 members,
                 peerUrl);
+    }
+
+    boolean hasOtherHistory(int ordinal) {
+        return pod(ordinal).filter(pod -> pod.has(Trouble.Kind.OtherHistory)).isPresent();
     }
 }

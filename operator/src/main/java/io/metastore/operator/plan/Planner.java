@@ -21,15 +21,20 @@ public final class Planner {
             List.of(
                     Start::paused,
                     Start::create,
+                    Recovery::force,
                     Start::template,
                     Repair::brokenPod,
+                    Recovery::prepare,
                     Start::quorum,
                     MetadataSync::learnersVolume,
                     MetadataSync::joinList,
                     MetadataSync::volumeMark,
                     MetadataSync::missingPods,
+                    Losses::emptiedVolume,
                     Repair::lostVolume,
                     Repair::alarm,
+                    Losses::memberOnDeadNode,
+                    Losses::podOnDeadNode,
                     Shrink::surplusMember,
                     Shrink::surplusPod,
                     Shrink::surplusVolume,
@@ -58,16 +63,11 @@ public final class Planner {
     }
 
     /**
-     * The step to take while a decision waits for a member: one whose disk is full may come back
-     * only with a larger volume. It does not replace the decision, which reports the outage.
+     * The step to take while a decision waits: a member whose disk is full may come back only with
+     * a larger volume. It does not replace the decision, which reports the outage.
      */
     public static Optional<Decision> beside(Decision decision, ObservedState state) {
-        return waitsForMember(decision) ? Grow.volumeSize(state) : Optional.empty();
-    }
-
-    private static boolean waitsForMember(Decision decision) {
-        return decision instanceof Decision.Wait wait
-                && (wait.reason() == Decision.Reason.MemberDown
-                        || wait.reason() == Decision.Reason.QuorumLost);
+        boolean waits = !(decision instanceof Decision.Act) && !state.desired().paused();
+        return waits ? Grow.volumeSize(state) : Optional.empty();
     }
 }

@@ -58,4 +58,8 @@ public record Pod(
     boolean isDown() {
         return !ready && answer.isEmpty();
     }
+
+    boolean isOnDeadNode() {
+        return has(Trouble.Kind.NodeDown) || has(Trouble.Kind.NodeLost);
+    }
 }

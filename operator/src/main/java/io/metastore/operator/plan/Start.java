@@ -156,7 +156,8 @@ final class Start {
         String text =
                 "the members have no majority; %sunresponsive"
                         + " pods, by number: %s. If that lasts, restore them with their volumes. If the"
-                        + " volumes are lost, create a new cluster from a backup"
+                        + " volumes are lost, continue from a member that is left with spec.recover,"
+                        + " or create a new cluster from a backup"
                         + " with spec.restore";
         return text.formatted(running, silent.isEmpty() ? "none" : silent);
     }

@@ -20,6 +20,9 @@ public sealed interface Step {
     /** Marks a volume with the ID of its member. */
     record MarkVolume(Volume volume, long memberId) implements Step {}
 
+    /** Records that a volume no longer has the data of its member. */
+    record UnmarkVolume(Volume volume) implements Step {}
+
     record DeleteVolume(Volume volume) implements Step {}
 
     record GrowVolume(Volume volume) implements Step {}
@@ -30,6 +33,12 @@ public sealed interface Step {
 
     /** Deletes the pod; the stateful set creates it again from the current template. */
     record RestartPod(Pod pod) implements Step {}
+
+    /** Deletes the pod without waiting for its node to confirm the end. */
+    record AbandonPod(Pod pod) implements Step {}
+
+    /** Starts the job that saves a snapshot of the last member on its volume. */
+    record SaveSnapshot(int ordinal) implements Step {}
 
     record AddLearner(int ordinal, String peerUrl) implements Step {}
 

@@ -1,18 +1,29 @@
 package io.metastore.operator.plan;
 
+import java.util.OptionalLong;
+
 /**
  * What Kubernetes knows about a pod whose member does not respond.
  *
  * @param text the cause and the remedy for the user; empty if none is known
+ * @param withoutData the member that has said that its data is missing on the volume
  */
-public record Trouble(Kind kind, String text) {
+public record Trouble(Kind kind, String text, OptionalLong withoutData) {
     public static final Trouble UNKNOWN = new Trouble(Kind.Other, "");
+
+    public Trouble(Kind kind, String text) {
+        this(kind, text, OptionalLong.empty());
+    }
 
     /** The causes that rules tell apart. */
     public enum Kind {
         /** The pod is ending or has just begun, and nothing has failed. */
         Restarting,
         NodeDown,
+        /** The node has been down for longer than the user wants to wait. */
+        NodeLost,
+        /** The member has stopped because of its history, and may have the only good data. */
+        OtherHistory,
         Other
     }
 

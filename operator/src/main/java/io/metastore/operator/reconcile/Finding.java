@@ -28,6 +28,11 @@ public record Finding(String type, String status, String reason, String message,
         return new Finding(type, "Unknown", reason, message, false);
     }
 
+    public static Finding unchanged(Condition last) {
+        return new Finding(
+                last.getType(), last.getStatus(), last.getReason(), last.getMessage(), false);
+    }
+
     /** Whether it is a warning that these conditions do not have yet. */
     public boolean isNewWarning(@Nullable List<Condition> before) {
         return warning

@@ -189,6 +189,11 @@ final class KubeLab implements AutoCloseable {
         return resources.stream().map(resource -> resource.getMetadata().getUid()).toList();
     }
 
+    /** Ends the process of a pod, which starts again after a few seconds. */
+    void kill(String pod) {
+        kubelet.with(NAMESPACE + "/" + pod, StandInPod::end);
+    }
+
     String addressOf(String pod) {
         Pod present = admin.pods().inNamespace(NAMESPACE).withName(pod).get();
         String ip = present == null ? null : present.getStatus().getPodIP();

@@ -364,13 +364,14 @@ final class StandInKubelet implements AutoCloseable {
                                 + "\"conditions\":[{\"type\":\"Ready\",\"status\":\"%2$s\"}],"
                                 + "\"containerStatuses\":[{\"name\":\"metastore\",\"ready\":false,"
                                 + "\"image\":\"-\",\"imageID\":\"-\",\"restartCount\":%3$d,"
-                                + "\"state\":%4$s}]}}")
+                                + "\"state\":%4$s,\"lastState\":%6$s}]}}")
                         .formatted(
                                 running.address(),
                                 ready ? "True" : "False",
                                 running.restarts(),
                                 Serialization.asJson(running.state()),
-                                running.phase());
+                                running.phase(),
+                                Serialization.asJson(running.lastState()));
         if (status.equals(reported.put(running.uid(), status))) {
             return;
         }

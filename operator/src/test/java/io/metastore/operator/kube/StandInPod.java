@@ -28,6 +28,9 @@ final class StandInPod {
     private static final Duration END_MAX = Duration.ofSeconds(10);
     private static final int PROBE_MILLIS_MAX = 1_000;
 
+    /** So much of a log does the kubelet put into the status. */
+    private static final int LAST_WORDS_MAX = 2_048;
+
     private final Pod pod;
     private final String address;
     private final List<String> program;
@@ -35,6 +38,7 @@ final class StandInPod {
     private final Path log;
     private @Nullable Process process;
     private int restarts;
+    private ContainerState lastState = new ContainerState();
     private long startAtNanos = System.nanoTime();
 
     StandInPod(Pod pod, String address, List<String> program, Map<String, Path> mounts, Path log) {
@@ -73,6 +77,13 @@ final class StandInPod {
         if (process != null && startAtNanos == 0) {
             startAtNanos = System.nanoTime() + RESTART_PAUSE.toNanos();
             restarts++;
+            lastState =
+                    new ContainerStateBuilder()
+                            .withNewTerminated()
+                            .withExitCode(process.exitValue())
+                            .withMessage(lastWords())
+                            .endTerminated()
+                            .build();
         }
         if (startAtNanos == 0 || System.nanoTime() - startAtNanos >= 0) {
             startAtNanos = 0;
@@ -110,6 +121,20 @@ final class StandInPod {
                     .build();
         }
         return state.withNewWaiting().withReason("CrashLoopBackOff").endWaiting().build();
+    }
+
+    /** How the container has ended before its last restart. */
+    ContainerState lastState() {
+        return lastState;
+    }
+
+    private String lastWords() {
+        try {
+            String all = Files.readString(log);
+            return all.substring(Math.max(0, all.length() - LAST_WORDS_MAX));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private String lastLine() {

@@ -91,11 +91,19 @@ final class ConvergenceTest {
 
     private void disturb(Random random) {
         DesiredState now = cluster.desired;
-        switch (random.nextInt(5)) {
+        switch (random.nextInt(8)) {
             case 0 -> cluster.desired = desired(1 + 2 * random.nextInt(4), now.template());
             case 1 -> cluster.desired = desired(now.replicas(), "t" + random.nextInt(100));
             case 2 -> cluster.desired = desired(now.replicas(), SimulatedCluster.BROKEN);
             case 3 -> any(random).ifPresent(cluster.pods::remove);
+            case 4 ->
+                    stopSpare(random)
+                            .ifPresent(
+                                    pod ->
+                                            cluster.volumes.get(pod.ordinal).data =
+                                                    OptionalLong.empty());
+            case 5 -> stopSpare(random).ifPresent(pod -> pod.nodeLost = true);
+            case 6 -> cluster.pods.values().forEach(pod -> pod.nodeLost = false);
             default -> loseVolume(random);
         }
     }
@@ -106,6 +114,18 @@ final class ConvergenceTest {
 
     private Optional<Integer> any(Random random) {
         return cluster.pods.keySet().stream().skip(random.nextInt(8)).findFirst();
+    }
+
+    /** Stops a member without which a majority is left. */
+    private Optional<SimulatedPod> stopSpare(Random random) {
+        Optional<SimulatedPod> chosen =
+                any(random).map(cluster.pods::get).filter(pod -> pod.serving);
+        chosen.ifPresent(pod -> pod.serving = false);
+        if (cluster.hasQuorum()) {
+            return chosen;
+        }
+        chosen.ifPresent(pod -> pod.serving = true);
+        return Optional.empty();
     }
 
     /** Only when a majority is left: what more is lost no operator brings back. */

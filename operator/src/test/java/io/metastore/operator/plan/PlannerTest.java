@@ -14,17 +14,17 @@ import org.junit.jupiter.api.Test;
 
 /** One state each, and the one step that follows. */
 final class PlannerTest {
-    private static <T extends Step> T step(Scene scene, Class<T> kind) {
+    static <T extends Step> T step(Scene scene, Class<T> kind) {
         Step step = expect(scene, Act.class).step();
         assertThat(step).isInstanceOf(kind);
         return kind.cast(step);
     }
 
-    private static Reason waits(Scene scene) {
+    static Reason waits(Scene scene) {
         return expect(scene, Wait.class).reason();
     }
 
-    private static Reason blocked(Scene scene) {
+    static Reason blocked(Scene scene) {
         return expect(scene, Blocked.class).reason();
     }
 

@@ -23,6 +23,7 @@ final class Scene {
 
     private Restore restore = new Restore(Restore.Stage.NotWanted);
     private Upgrade upgrade = NO_UPGRADE;
+    private Optional<Recovery> recovery = Optional.empty();
     private DesiredState desired;
     private Optional<Fleet> fleet;
     private Optional<JoinList> joinList;
@@ -233,6 +234,21 @@ final class Scene {
         return replace(new Volume(ordinal, "new", OptionalLong.empty(), false, false, true));
     }
 
+    Scene recovers(int ordinal, Recovery.Stage stage) {
+        recovery = Optional.of(new Recovery(ordinal, stage, ""));
+        return this;
+    }
+
+    /** The last words in the pod were that this member lacks its data. */
+    Scene missesData(int ordinal, long memberId) {
+        var trouble = new Trouble(Trouble.Kind.Other, "", OptionalLong.of(memberId));
+        return replace(ordinal, pod -> pod.withTrouble(trouble));
+    }
+
+    Scene deletedVolumeOf(int ordinal) {
+        return replace(volume(ordinal, OptionalLong.of(id(ordinal)), true));
+    }
+
     Scene smallVolumeOf(int ordinal) {
         return replace(
                 new Volume(
@@ -281,6 +297,15 @@ final class Scene {
 
     ObservedState state() {
         return new ObservedState(
-                desired, restore, upgrade, fleet, joinList, pods, volumes, members, Scene::url);
+                desired,
+                restore,
+                upgrade,
+                recovery,
+                fleet,
+                joinList,
+                pods,
+                volumes,
+                members,
+                Scene::url);
     }
 }

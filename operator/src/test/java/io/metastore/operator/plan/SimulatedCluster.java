@@ -38,6 +38,7 @@ final class SimulatedCluster {
     /** One round of everything that is not the operator. */
     void tick() {
         lastIndex += 10;
+        pods.values().removeIf(pod -> pod.terminating && !pod.nodeLost);
         volumes.values().removeIf(v -> v.terminating && !pods.containsKey(v.ordinal));
         fleet.ifPresent(this::keepPods);
         pods.values().forEach(this::run);
@@ -67,7 +68,20 @@ final class SimulatedCluster {
         }
     }
 
+    /** A pod on a lost node stays, because nobody confirms its end. */
+    void deletePod(int ordinal) {
+        SimulatedPod pod = pods.get(ordinal);
+        if (pod != null && pod.nodeLost) {
+            pod.terminating = true;
+        } else {
+            pods.remove(ordinal);
+        }
+    }
+
     private void run(SimulatedPod pod) {
+        if (pod.nodeLost) {
+            return;
+        }
         pod.roundsServed += pod.serving ? 1 : 0;
         pod.serving = pod.serving || starts(pod);
         pod.failed = !pod.serving;
@@ -97,6 +111,11 @@ final class SimulatedCluster {
     private boolean joins(SimulatedPod pod, SimulatedVolume volume) {
         Optional<SimulatedMember> self =
                 members.stream().filter(m -> m.ordinal == pod.ordinal && !m.started).findFirst();
+        pod.withoutData =
+                members.stream()
+                        .filter(m -> m.ordinal == pod.ordinal && m.started)
+                        .mapToLong(m -> m.id)
+                        .findFirst();
         if (self.isEmpty() || !hasQuorum() || !pod.told.urls().equals(urls())) {
             return false;
         }
@@ -147,6 +166,7 @@ final class SimulatedCluster {
                 desired,
                 new Restore(Restore.Stage.NotWanted),
                 Scene.NO_UPGRADE,
+                Optional.empty(),
                 fleet,
                 joinList,
                 pods.values().stream().map(this::seen).toList(),
@@ -172,12 +192,15 @@ final class SimulatedCluster {
                 pod.uid,
                 pod.template,
                 answer.isPresent(),
-                false,
+                pod.terminating,
                 outdated,
                 pod.failed,
                 false,
                 answer,
-                Trouble.UNKNOWN);
+                new Trouble(
+                        pod.nodeLost ? Trouble.Kind.NodeLost : Trouble.Kind.Other,
+                        "",
+                        pod.withoutData));
     }
 
     private Member seen(SimulatedMember member) {

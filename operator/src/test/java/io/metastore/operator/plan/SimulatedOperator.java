@@ -31,6 +31,10 @@ final class SimulatedOperator {
             cluster.volumes.putIfAbsent(create.ordinal(), volume);
         } else if (step instanceof Step.MarkVolume mark) {
             cluster.volumes.get(mark.volume().ordinal()).mark = OptionalLong.of(mark.memberId());
+        } else if (step instanceof Step.UnmarkVolume unmark) {
+            cluster.volumes.get(unmark.volume().ordinal()).mark = OptionalLong.empty();
+        } else if (step instanceof Step.AbandonPod abandon) {
+            cluster.pods.values().removeIf(pod -> pod.uid.equals(abandon.pod().uid()));
         } else if (step instanceof Step.DeleteVolume delete) {
             deleteVolume(delete.volume());
         } else if (step instanceof Step.ApplyTemplate) {
@@ -66,7 +70,7 @@ final class SimulatedOperator {
     private void deletePod(Pod pod) {
         SimulatedPod present = cluster.pods.get(pod.ordinal());
         if (present != null && present.uid.equals(pod.uid())) {
-            cluster.pods.remove(pod.ordinal());
+            cluster.deletePod(pod.ordinal());
         }
     }
 
@@ -74,7 +78,7 @@ final class SimulatedOperator {
         SimulatedVolume present = cluster.volumes.get(volume.ordinal());
         if (present != null && present.uid.equals(volume.uid())) {
             present.terminating = true;
-            cluster.pods.remove(volume.ordinal());
+            cluster.deletePod(volume.ordinal());
         }
     }
 

@@ -1,5 +1,7 @@
 package io.metastore.operator.plan;
 
+import java.util.OptionalLong;
+
 /** A pod of {@link SimulatedCluster}, and the process in it. */
 final class SimulatedPod {
     final int ordinal;
@@ -8,6 +10,9 @@ final class SimulatedPod {
     final JoinList told;
     boolean serving;
     boolean failed;
+    boolean nodeLost;
+    boolean terminating;
+    OptionalLong withoutData = OptionalLong.empty();
     int roundsServed;
 
     SimulatedPod(int ordinal, String uid, String template, JoinList told) {

@@ -55,6 +55,7 @@ public class ClusterObserver {
     private final ImageGate imageGate;
     private final Clock clock;
     private final JobTroubles troubles;
+    private final Nodes nodes;
     private final MemberTroubles memberTroubles;
 
     ClusterObserver(
@@ -69,7 +70,8 @@ public class ClusterObserver {
         this.imageGate = new ImageGate(client, images);
         this.clock = clock;
         this.troubles = new JobTroubles(client);
-        this.memberTroubles = new MemberTroubles(troubles, new Nodes(client, clock), clock);
+        this.nodes = new Nodes(client, clock);
+        this.memberTroubles = new MemberTroubles(troubles, nodes, clock);
     }
 
     Observation observe(MetaStoreCluster cluster) {
@@ -108,7 +110,15 @@ public class ClusterObserver {
                         .orElse(OptionalInt.empty());
         ObservedState state =
                 state(cluster, seen, image.template(), new Upgrade(image.verdict(), due));
-        return new Observation(names, state, addresses, reports, seen.entries(), image, levels);
+        return new Observation(
+                names,
+                state,
+                addresses,
+                reports,
+                seen.entries(),
+                image,
+                levels,
+                Spreading.of(state, pods, nodes));
     }
 
     /** The pods and what their members have said, by ordinal. */
@@ -170,7 +180,7 @@ public class ClusterObserver {
             var response = Optional.ofNullable(seen.responses().get(pod.getKey()));
             var plain = Observations.pod(pod.getKey(), pod.getValue(), joinList, response);
             if (plain.answer().isEmpty()) {
-                plain = plain.withTrouble(memberTroubles.of(pod.getValue()));
+                plain = plain.withTrouble(memberTroubles.of(pod.getValue(), cluster.getSpec()));
             }
             observed.add(
                     plain.withTemplate(Repairs.template(pod.getValue().getMetadata(), repairs)));
@@ -184,6 +194,7 @@ public class ClusterObserver {
                 desired(cluster, template),
                 restore(cluster, names),
                 upgrade,
+                Recoveries.observe(client, cluster),
                 seen.set().map(set -> fleet(set, repairs, accepted)),
                 joinList.map(Observations::joinList),
                 observed,

@@ -10,6 +10,7 @@ import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.manifest.Images;
 import io.metastore.operator.manifest.JoinLists;
 import io.metastore.operator.manifest.Names;
+import io.metastore.operator.manifest.RecoveryRequest;
 import io.metastore.operator.manifest.Restores;
 import io.metastore.operator.manifest.StatefulSets;
 import io.metastore.operator.plan.JoinList;
@@ -57,6 +58,9 @@ public class KubernetesSteps {
                     "\"annotations\":{\"%s\":\"%x\"}"
                             .formatted(Names.MEMBER_ANNOTATION, mark.memberId()),
                     "{}");
+        } else if (step instanceof Step.UnmarkVolume unmark) {
+            String none = "\"annotations\":{\"%s\":null}".formatted(Names.MEMBER_ANNOTATION);
+            patchClaim(objects, unmark.volume(), none, "{}");
         } else if (step instanceof Step.DeleteVolume delete) {
             deleteVolume(objects, delete.volume());
         } else if (step instanceof Step.GrowVolume grow) {
@@ -73,6 +77,10 @@ public class KubernetesSteps {
                     .patch(MERGE, "{\"spec\":{\"replicas\":%d}}".formatted(set.replicas()));
         } else if (step instanceof Step.RestartPod restart) {
             delete(objects.pod(restart.pod().ordinal()), restart.pod().uid());
+        } else if (step instanceof Step.AbandonPod abandon) {
+            abandon(objects, abandon);
+        } else if (step instanceof Step.SaveSnapshot save) {
+            saveSnapshot(cluster, observation, save.ordinal());
         } else {
             throw new IllegalStateException("unknown step " + step);
         }
@@ -91,6 +99,20 @@ public class KubernetesSteps {
         }
         String size = cluster.getSpec().storageOrDefault().sizeOrDefault();
         apply(StatefulSets.of(cluster, chosen(observation), create.replicas(), size));
+    }
+
+    private void saveSnapshot(MetaStoreCluster cluster, Observation observation, int ordinal) {
+        var survivor = ClusterObjects.of(client, cluster).pod(ordinal).require();
+        RecoveryRequest request = RecoveryRequest.of(cluster).orElseThrow();
+        apply(request.job(cluster, chosen(observation), ordinal, survivor.getSpec().getNodeName()));
+    }
+
+    private static void abandon(ClusterObjects objects, Step.AbandonPod step) {
+        var resource = objects.pod(step.pod().ordinal());
+        var present = resource.get();
+        if (present != null && step.pod().uid().equals(present.getMetadata().getUid())) {
+            resource.withGracePeriod(0).delete();
+        }
     }
 
     private Images chosen(Observation observation) {

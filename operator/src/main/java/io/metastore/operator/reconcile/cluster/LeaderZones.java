@@ -1,5 +1,7 @@
 package io.metastore.operator.reconcile.cluster;
 
+import static io.metastore.operator.manifest.Names.ZONE_LABEL;
+
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -21,8 +23,6 @@ import java.util.TreeMap;
  */
 record LeaderZones(KubernetesClient client) {
     static final String CONDITION = "LeaderInZone";
-
-    private static final String ZONE_LABEL = "topology.kubernetes.io/zone";
 
     /** Returns nothing for a cluster without such zones. */
     Optional<Finding> keep(MetaStoreCluster cluster, Observation observation) {

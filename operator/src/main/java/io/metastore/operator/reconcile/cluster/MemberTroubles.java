@@ -1,6 +1,7 @@
 package io.metastore.operator.reconcile.cluster;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.metastore.operator.api.ClusterSpec;
 import io.metastore.operator.plan.Trouble;
 import io.metastore.operator.plan.Trouble.Kind;
 import io.metastore.operator.reconcile.JobTroubles;
@@ -8,16 +9,26 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Finds out why the member in a pod does not serve. Any thread. */
 record MemberTroubles(JobTroubles pods, Nodes nodes, Clock clock) {
     /** For so long, a new pod that has not failed counts as restarting. */
     private static final Duration START_MAX = Duration.ofMinutes(5);
 
-    Trouble of(Pod pod) {
+    private static final Pattern WITHOUT_DATA =
+            Pattern.compile(
+                    "member ([0-9a-f]{1,16}) has already been bootstrapped; its data is missing here");
+
+    /** Each message about another history ends with this page. */
+    private static final String OTHER_HISTORY = "histories.md";
+
+    Trouble of(Pod pod, ClusterSpec spec) {
         Optional<Instant> down = nodes.downSince(pod);
         if (down.isPresent()) {
-            return ofNode(pod, down.get());
+            return ofNode(pod, down.get(), spec);
         }
         String deadline = pod.getMetadata().getDeletionTimestamp();
         if (deadline != null) {
@@ -30,7 +41,7 @@ record MemberTroubles(JobTroubles pods, Nodes nodes, Clock clock) {
         }
         Optional<String> cause = pods.of(pod).or(() -> exit(pod));
         if (cause.isPresent()) {
-            return new Trouble(Kind.Other, cause.get());
+            return ofFailure(pod, cause.get());
         }
         Instant created = Instant.parse(pod.getMetadata().getCreationTimestamp());
         return hasPassed(created.plus(START_MAX))
@@ -38,12 +49,33 @@ record MemberTroubles(JobTroubles pods, Nodes nodes, Clock clock) {
                 : new Trouble(Kind.Restarting, "");
     }
 
-    private Trouble ofNode(Pod pod, Instant since) {
-        String text =
-                "node %s is not ready (since %s). If it stays off, delete the pod's claim and run %s";
+    private static Trouble ofFailure(Pod pod, String cause) {
+        if (hasOtherHistory(pod)) {
+            return new Trouble(Kind.OtherHistory, cause);
+        }
+        Matcher empty = WITHOUT_DATA.matcher(JobTroubles.lastOutput(pod));
+        return empty.find()
+                ? new Trouble(
+                        Kind.Other,
+                        "its data is missing on its volume",
+                        OptionalLong.of(Long.parseUnsignedLong(empty.group(1), 16)))
+                : new Trouble(Kind.Other, cause);
+    }
+
+    private static boolean hasOtherHistory(Pod pod) {
+        return JobTroubles.lastOutput(pod).contains(OTHER_HISTORY);
+    }
+
+    private Trouble ofNode(Pod pod, Instant since, ClusterSpec spec) {
+        Optional<Instant> due =
+                hasOtherHistory(pod) ? Optional.empty() : spec.nodeDownMax().map(since::plus);
+        String remedy =
+                due.map(time -> "If the others have a majority, its member is replaced at " + time)
+                        .orElse("If it stays down, delete the pod and its claim");
         return new Trouble(
-                Kind.NodeDown,
-                text.formatted(pod.getSpec().getNodeName(), since, forcedDeletion(pod)));
+                due.filter(this::hasPassed).isPresent() ? Kind.NodeLost : Kind.NodeDown,
+                "node %s is not ready (since %s). %s"
+                        .formatted(pod.getSpec().getNodeName(), since, remedy));
     }
 
     private static String forcedDeletion(Pod pod) {

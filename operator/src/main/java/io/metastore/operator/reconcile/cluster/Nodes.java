@@ -1,10 +1,12 @@
 package io.metastore.operator.reconcile.cluster;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.metastore.operator.manifest.Names;
 import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Duration;
@@ -35,6 +37,15 @@ final class Nodes {
                 .findFirst()
                 .map(NodeCondition::getLastTransitionTime)
                 .map(Instant::parse);
+    }
+
+    /** Newer versions of Kubernetes copy the label of the node to the pod. */
+    Optional<String> zone(Pod pod) {
+        return label(pod).or(() -> of(pod).flatMap(Nodes::label));
+    }
+
+    private static Optional<String> label(HasMetadata object) {
+        return Optional.ofNullable(object.getMetadata().getLabels().get(Names.ZONE_LABEL));
     }
 
     private Optional<Node> of(Pod pod) {

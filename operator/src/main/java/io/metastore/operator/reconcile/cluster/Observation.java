@@ -5,6 +5,7 @@ import io.metastore.operator.member.MemberAddress;
 import io.metastore.operator.member.MemberEntry;
 import io.metastore.operator.member.MemberReport;
 import io.metastore.operator.plan.ObservedState;
+import io.metastore.operator.reconcile.Finding;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param reports status reports of the members, by ordinal
  * @param entries the member list; empty if there is no quorum
  * @param levels empty if no member has ever told the level
+ * @param spreading empty while the cluster lacks voters
  */
 record Observation(
         Names names,
@@ -25,7 +27,8 @@ record Observation(
         Map<Integer, MemberReport> reports,
         Optional<List<MemberEntry>> entries,
         ImageChoice image,
-        Optional<Levels> levels) {
+        Optional<Levels> levels,
+        Optional<Finding> spreading) {
 
     /** The address of a member that responds, for requests that every member can execute. */
     Optional<MemberAddress> anyAddress() {

@@ -107,6 +107,9 @@ public final class Observations {
         Map<String, String> annotations = claim.getMetadata().getAnnotations();
         String mark = annotations == null ? null : annotations.get(Names.MEMBER_ANNOTATION);
         Quantity asked = claim.getSpec().getResources().getRequests().get("storage");
+        // Kubernetes expands a claim only when it has a volume.
+        boolean unbound =
+                claim.getStatus() != null && "Pending".equals(claim.getStatus().getPhase());
         return new Volume(
                 ordinal,
                 claim.getMetadata().getUid(),
@@ -114,7 +117,7 @@ public final class Observations {
                         ? OptionalLong.empty()
                         : OptionalLong.of(Long.parseUnsignedLong(mark, 16)),
                 claim.getMetadata().getDeletionTimestamp() != null,
-                Quantity.getAmountInBytes(asked).longValue() < bytesWanted,
+                !unbound && Quantity.getAmountInBytes(asked).longValue() < bytesWanted,
                 pod.filter(p -> created(p).isBefore(created(claim))).isPresent());
     }
 

@@ -202,6 +202,10 @@ public final class PoolReconciler implements Reconciler<MetaStorePool>, Cleaner<
                     "BadTemplate",
                     "spec.template: restore would give each cluster the same tenants; remove it");
         }
+        if (pool.getSpec().template() != null && pool.getSpec().template().has("recover")) {
+            throw new TenantObstacle(
+                    "BadTemplate", "spec.template: set recover in the cluster that needs it");
+        }
         var wanted =
                 client.genericKubernetesResources(
                                 ResourceDefinitionContext.fromResourceType(MetaStoreCluster.class))

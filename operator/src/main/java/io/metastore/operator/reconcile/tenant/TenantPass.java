@@ -3,7 +3,6 @@ package io.metastore.operator.reconcile.tenant;
 import static io.metastore.operator.reconcile.Conditions.APPLIED;
 import static io.metastore.operator.reconcile.Conditions.READY;
 
-import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.metastore.api.TenantPhase;
 import io.metastore.api.tenant.TenantInfo;
@@ -291,7 +290,7 @@ public final class TenantPass {
             return cause.warning() && !isHere(reached)
                     ? Finding.lacks(READY, cause.reason(), cause.message())
                     : Conditions.find(tenant.statusOrNone().conditions(), READY)
-                            .map(last -> unchanged(last))
+                            .map(Finding::unchanged)
                             .orElseGet(() -> Finding.lacks(READY, cause.reason(), cause.message()));
         }
         TenantAddress address = TenantAddress.of(tenant, reached.cluster());
@@ -301,10 +300,6 @@ public final class TenantPass {
                 .or(() -> TenantKeeper.refusal(reached.cluster()))
                 .map(obstacle -> obstacle.as(READY))
                 .orElse(Finding.holds(READY, "SecretWorks", proof));
-    }
-
-    private static Finding unchanged(Condition last) {
-        return new Finding(READY, last.getStatus(), last.getReason(), last.getMessage(), false);
     }
 
     private Finding applied() {

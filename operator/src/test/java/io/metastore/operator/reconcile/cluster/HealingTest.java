@@ -1,0 +1,110 @@
+package io.metastore.operator.reconcile.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.metastore.operator.manifest.Names;
+import io.metastore.operator.manifest.StatefulSets;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** How the fields and the objects of Kubernetes reach the rules for losses. */
+final class HealingTest extends ReconcilerFixture {
+    private static final String RECOVER =
+            "{replicas: 3, recover: {from: demo-0, skipSnapshot: true}}";
+
+    @Test
+    void a_member_is_replaced_when_its_node_has_been_down_for_the_specified_time() {
+        specify("{replicas: 3, replaceAfter: 10m}");
+        settle();
+        loseNodeOf(1);
+        clock.now = clock.now.plus(Duration.ofMinutes(9));
+        reconcile();
+        assertThat(members.list()).hasSize(3);
+
+        clock.now = clock.now.plus(Duration.ofMinutes(1));
+        crash(1, "See docs/running/histories.md");
+        reconcile();
+        assertThat(members.list()).hasSize(3);
+
+        crash(1, "an accident");
+        reconcile();
+        assertThat(members.list()).hasSize(2);
+    }
+
+    private void crash(int ordinal, String words) {
+        changePod(
+                ordinal,
+                "status: {containerStatuses: [{restartCount: 1, lastState: {terminated: {message: '%s'}}}]}"
+                        .formatted(words));
+    }
+
+    @Test
+    void a_recovery_happens_once_and_only_if_it_is_asked_for_during_the_outage() {
+        specify(RECOVER);
+        settle();
+        loseMajority();
+        assertThat(stateOf("Recovered")).isEqualTo("False Refused");
+        assertThat(forces()).isFalse();
+
+        specify("{replicas: 3}");
+        reconcile();
+        specify(RECOVER);
+        loseMajority();
+        assertThat(forces()).isTrue();
+
+        members.majority = true;
+        reconcile();
+        loseMajority();
+        assertThat(stateOf("Recovered")).isEqualTo("True Recovered");
+        assertThat(forces()).isFalse();
+    }
+
+    private void loseMajority() {
+        members.majority = false;
+        client.persistentVolumeClaims()
+                .inNamespace("team")
+                .list()
+                .getItems()
+                .forEach(claim -> client.resource(claim).delete());
+        client.resource(StatefulSets.claim(cluster, 0, 1)).create();
+        for (int round = 0; round < 3; round++) {
+            reconcile();
+        }
+    }
+
+    private boolean forces() {
+        return Serialization.asJson(statefulSet()).contains("FORCE_NEW_CLUSTER");
+    }
+
+    @Test
+    void members_are_kept_apart_and_a_majority_in_one_place_is_reported() {
+        specify("{replicas: 3, spread: Zones}");
+        settle();
+        var pod = statefulSet().getSpec().getTemplate().getSpec();
+        assertThat(
+                        pod.getAffinity()
+                                .getPodAntiAffinity()
+                                .getRequiredDuringSchedulingIgnoredDuringExecution())
+                .hasSize(1);
+        assertThat(pod.getTopologySpreadConstraints())
+                .singleElement()
+                .matches(rule -> rule.getWhenUnsatisfiable().equals("DoNotSchedule"));
+
+        assertThat(spreadOver("a1", "a1", "b1")).isEqualTo("False MajorityOnNode");
+        assertThat(spreadOver("a1", "a2", "b1")).isEqualTo("False MajorityInZone");
+        assertThat(spreadOver("a1", "b1", "c1")).isEqualTo("True Spread");
+    }
+
+    /** The first letter of a node is its zone. */
+    private String spreadOver(String... nodes) {
+        for (int ordinal = 0; ordinal < nodes.length; ordinal++) {
+            changePod(
+                    ordinal,
+                    "{metadata: {labels: {%s: %s}}, spec: {nodeName: %s}}"
+                            .formatted(Names.ZONE_LABEL, nodes[ordinal].charAt(0), nodes[ordinal]));
+        }
+        reconcile();
+        return stateOf("Spread");
+    }
+}
