@@ -28,6 +28,9 @@ while (($#)); do
     shift 2
 done
 
+# The Java in the images is that of this machine, and Jib would always take the base for x86.
+[[ $(uname -m) != aarch64 ]] || options+=(-Djib.from.platforms=linux/arm64)
+
 archive=$packages/metastore-$("$root/deploy/version.sh")-linux-$(uname -m).tar.gz
 [[ -f $archive ]] || "$root/deploy/package.sh" --output "$packages"
 work=$(mktemp -d)

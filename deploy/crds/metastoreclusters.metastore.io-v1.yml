@@ -357,6 +357,72 @@ spec:
                   rule: "has(self.claimName) != has(self.s3)"
                 - message: "set schedule, continuous or both"
                   rule: "has(self.schedule) || has(self.continuous)"
+              clients:
+                description: "Who may connect, and to which member."
+                properties:
+                  from:
+                    description: "Who the network policy admits to the ports for clients\
+                      \ and metrics, besides the operator and its pods (default: everybody)."
+                    items:
+                      properties:
+                        ipBlock:
+                          properties:
+                            cidr:
+                              type: "string"
+                            except:
+                              items:
+                                type: "string"
+                              type: "array"
+                          type: "object"
+                        namespaceSelector:
+                          properties:
+                            matchExpressions:
+                              items:
+                                properties:
+                                  key:
+                                    type: "string"
+                                  operator:
+                                    type: "string"
+                                  values:
+                                    items:
+                                      type: "string"
+                                    type: "array"
+                                type: "object"
+                              type: "array"
+                            matchLabels:
+                              additionalProperties:
+                                type: "string"
+                              type: "object"
+                          type: "object"
+                        podSelector:
+                          properties:
+                            matchExpressions:
+                              items:
+                                properties:
+                                  key:
+                                    type: "string"
+                                  operator:
+                                    type: "string"
+                                  values:
+                                    items:
+                                      type: "string"
+                                    type: "array"
+                                type: "object"
+                              type: "array"
+                            matchLabels:
+                              additionalProperties:
+                                type: "string"
+                              type: "object"
+                          type: "object"
+                      type: "object"
+                    maxItems: 64
+                    type: "array"
+                  trafficDistribution:
+                    description: "As in a service: PreferClose leads clients to a\
+                      \ member in their zone."
+                    pattern: "^Prefer(Close|SameZone|SameNode)$"
+                    type: "string"
+                type: "object"
               image:
                 description: "Image of the members (default: set by the operator)."
                 maxLength: 512
@@ -1285,10 +1351,6 @@ spec:
                 - message: "size must be a quantity of at least 64Mi"
                   rule: "!has(self.size) || (isQuantity(self.size) && quantity(self.size).compareTo(quantity('64Mi'))\
                     \ >= 0)"
-                - message: "size cannot be reduced"
-                  rule: "!has(self.size) || !has(oldSelf.size) || !isQuantity(self.size)\
-                    \ || !isQuantity(oldSelf.size) || quantity(self.size).compareTo(quantity(oldSelf.size))\
-                    \ >= 0"
               tenants:
                 description: "Who may ask for a MetaStoreTenant (default: only this\
                   \ namespace)."
@@ -1583,6 +1645,10 @@ spec:
               version:
                 description: "Oldest version among the members."
                 type: "string"
+              volumeSize:
+                description: "Largest size that the claim of a member requests."
+                maxLength: 32
+                type: "string"
             type: "object"
         type: "object"
         x-kubernetes-validations:
@@ -1593,6 +1659,11 @@ spec:
           rule: "has(self.spec)"
         - message: "the maximum length of the name is 40"
           rule: "size(self.metadata.name) <= 40"
+        - message: "storage.size cannot be reduced below status.volumeSize, which\
+            \ a claim has"
+          rule: "!has(self.spec) || !isQuantity(self.spec.storage.size) || quantity(self.spec.storage.size).compareTo(quantity(oldSelf.spec.storage.size))\
+            \ >= 0 || (has(oldSelf.status) && has(oldSelf.status.volumeSize) && quantity(self.spec.storage.size).compareTo(quantity(oldSelf.status.volumeSize))\
+            \ >= 0)"
     served: true
     storage: true
     subresources:

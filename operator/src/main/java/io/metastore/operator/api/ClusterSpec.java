@@ -112,6 +112,8 @@ public record ClusterSpec(
                         "Whether to create a network policy that allows only"
                                 + " members and the operator to connect to the peer port.")
                 @Nullable Boolean networkPolicy,
+        @JsonPropertyDescription("Who may connect, and to which member.")
+                @Nullable ClientsSpec clients,
         @JsonPropertyDescription("Encrypts all connections; {} is enough.") @Nullable TlsSpec tls,
         @JsonPropertyDescription("Turns authentication on, with these users and roles.")
                 @Nullable AuthSpec auth,
@@ -167,12 +169,16 @@ public record ClusterSpec(
             @Nullable BackupSchedule backup) {
         var tls = new TlsSpec(null, null);
         return new ClusterSpec(
-                null, image, null, null, null, quota, null, pod, null, null, null, tls, null,
+                null, image, null, null, null, quota, null, pod, null, null, null, null, tls, null,
                 backup, null, null, null, null, null, null, null, null, null, null);
     }
 
     public TenantsSpec tenantsOrDefault() {
         return tenants == null ? TenantsSpec.DEFAULT : tenants;
+    }
+
+    public ClientsSpec clientsOrDefault() {
+        return clients == null ? ClientsSpec.DEFAULT : clients;
     }
 
     public int replicasOrDefault() {

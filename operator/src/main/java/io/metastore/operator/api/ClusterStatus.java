@@ -1,6 +1,7 @@
 package io.metastore.operator.api;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Size;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.model.annotation.LabelSelector;
 import io.fabric8.kubernetes.model.annotation.StatusReplicas;
@@ -17,6 +18,9 @@ public record ClusterStatus(
                 @Nullable Integer readyReplicas,
         @JsonPropertyDescription("Number of voting members below which the cluster is degraded.")
                 @Nullable Integer expectedVoters,
+        @Size(max = 32)
+                @JsonPropertyDescription("Largest size that the claim of a member requests.")
+                @Nullable String volumeSize,
         @LabelSelector @JsonPropertyDescription("Label selector for the pods.")
                 @Nullable String selector,
         @JsonPropertyDescription("ID of the cluster in hexadecimal.") @Nullable String clusterId,
@@ -59,6 +63,7 @@ public record ClusterStatus(
     public static ClusterStatus ofBackup(
             @Nullable ContinuousStatus backup, @Nullable List<Condition> conditions) {
         return new ClusterStatus(
+                null,
                 null,
                 null,
                 null,

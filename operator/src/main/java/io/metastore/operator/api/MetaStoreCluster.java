@@ -26,6 +26,13 @@ import java.util.Objects;
 @ValidationRule(
         value = "size(self.metadata.name) <= " + MetaStoreCluster.NAME_LENGTH_MAX,
         message = "the maximum length of the name is " + MetaStoreCluster.NAME_LENGTH_MAX)
+@ValidationRule(
+        value =
+                "!has(self.spec) || !isQuantity(self.spec.storage.size) ||"
+                        + " quantity(self.spec.storage.size).compareTo(quantity(oldSelf.spec.storage.size)) >= 0 ||"
+                        + " (has(oldSelf.status) && has(oldSelf.status.volumeSize) &&"
+                        + " quantity(self.spec.storage.size).compareTo(quantity(oldSelf.status.volumeSize)) >= 0)",
+        message = "storage.size cannot be reduced below status.volumeSize, which a claim has")
 @AdditionalPrinterColumn(
         name = "Desired",
         jsonPath = ".spec.replicas",

@@ -18,12 +18,6 @@ import org.jspecify.annotations.Nullable;
                 "!has(self.size) || (isQuantity(self.size) &&"
                         + " quantity(self.size).compareTo(quantity('64Mi')) >= 0)",
         message = "size must be a quantity of at least 64Mi")
-@ValidationRule(
-        value =
-                "!has(self.size) || !has(oldSelf.size) || !isQuantity(self.size) ||"
-                        + " !isQuantity(oldSelf.size) ||"
-                        + " quantity(self.size).compareTo(quantity(oldSelf.size)) >= 0",
-        message = "size cannot be reduced")
 public record StorageSpec(
         @Default("memory")
                 @JsonPropertyDescription(

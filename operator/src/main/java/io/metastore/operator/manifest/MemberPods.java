@@ -71,7 +71,8 @@ public final class MemberPods {
         return flags;
     }
 
-    private static Container member(PodSpec pod) {
+    /** The container of the member in a pod. */
+    public static Container member(PodSpec pod) {
         return pod.getContainers().stream()
                 .filter(container -> MemberContainer.NAME.equals(container.getName()))
                 .findFirst()

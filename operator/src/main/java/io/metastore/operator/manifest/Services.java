@@ -39,6 +39,7 @@ public final class Services {
                 .withNewSpec()
                 .withType("ClusterIP")
                 .withSelector(names.selector())
+                .withTrafficDistribution(cluster.getSpec().clientsOrDefault().trafficDistribution())
                 .withPorts(port("client", Ports.CLIENT))
                 .endSpec()
                 .build();

@@ -26,6 +26,7 @@ import io.metastore.api.etcdserverpb.MoveLeaderRequest;
 import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.operator.api.AuthSpec;
+import io.metastore.operator.plan.Usage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -81,6 +82,7 @@ public final class GrpcMemberCalls implements MemberCalls {
                 status.getIsLearner(),
                 status.getRaftAppliedIndex(),
                 status.getDbSize(),
+                new Usage(status.getDbSizeInUse(), status.getDbSizeQuota()),
                 status.getVersion(),
                 version.map(told -> levels),
                 duties(status, known),

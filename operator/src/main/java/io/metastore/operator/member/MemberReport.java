@@ -1,6 +1,7 @@
 package io.metastore.operator.member;
 
 import io.metastore.operator.plan.Refusal;
+import io.metastore.operator.plan.Usage;
 import java.util.Optional;
 
 /**
@@ -16,6 +17,7 @@ public record MemberReport(
         boolean learner,
         long appliedIndex,
         long stateBytes,
+        Usage usage,
         String version,
         Optional<MemberLevels> levels,
         MemberDuties duties,

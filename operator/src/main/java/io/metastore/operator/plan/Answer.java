@@ -9,8 +9,13 @@ import java.util.Set;
  * @param corrupt IDs of the members that the alarm CORRUPT names; 0 for an alarm that names none
  */
 public record Answer(
-        long memberId, long leaderId, long appliedIndex, Set<Long> corrupt, Refusal refusal) {
+        long memberId,
+        long leaderId,
+        long appliedIndex,
+        Set<Long> corrupt,
+        Refusal refusal,
+        Usage usage) {
     public Answer(long memberId, long leaderId, long appliedIndex) {
-        this(memberId, leaderId, appliedIndex, Set.of(), Refusal.None);
+        this(memberId, leaderId, appliedIndex, Set.of(), Refusal.None, Usage.UNKNOWN);
     }
 }

@@ -44,6 +44,7 @@ public sealed interface Decision {
         QuorumAtRisk,
         VolumeInTheWay,
         UpdatePending,
+        UpdateHarms,
         CheckingImage,
         ImageRejected
     }

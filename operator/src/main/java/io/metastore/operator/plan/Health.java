@@ -129,6 +129,7 @@ public record Health(
         return switch (image.stage()) {
             case Accepted -> Optional.empty();
             case Checking -> problem(Reason.CheckingImage, image.text());
+            case Queued -> problem(Reason.Updating, image.text());
             case Rejected -> problem(Reason.ImageRejected, image.text());
         };
     }

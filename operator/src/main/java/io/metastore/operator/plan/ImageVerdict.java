@@ -9,6 +9,8 @@ public record ImageVerdict(Stage stage, String text) {
     /** How far the check has come. */
     public enum Stage {
         Accepted,
+        /** Other clusters get it first. */
+        Queued,
         Checking,
         Rejected
     }

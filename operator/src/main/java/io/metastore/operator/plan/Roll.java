@@ -37,7 +37,23 @@ final class Roll {
                                 Comparator.comparing(state::isLeader)
                                         .thenComparing(Member::ordinal, Comparator.reverseOrder()))
                         .orElseThrow();
-        return Optional.of(restart(state, next));
+        return harm(state, next).or(() -> Optional.of(restart(state, next)));
+    }
+
+    /** An alarm alone stops nothing, because the update may bring the memory that ends it. */
+    private static Optional<Decision> harm(ObservedState state, Member next) {
+        Usage before = state.answer(next).map(Answer::usage).orElse(Usage.UNKNOWN);
+        String text =
+                "the update has stopped, because it leaves pod %d no room for the data; raise the memory limit or spec.quota";
+        return state.pods().stream()
+                .filter(state::hasCurrentTemplate)
+                .filter(
+                        pod ->
+                                pod.answer()
+                                        .filter(now -> now.usage().isWorseThan(before))
+                                        .isPresent())
+                .findFirst()
+                .map(pod -> new Blocked(Reason.UpdateHarms, text.formatted(pod.ordinal())));
     }
 
     private static Decision restart(ObservedState state, Member member) {

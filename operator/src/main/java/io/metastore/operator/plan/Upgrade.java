@@ -29,6 +29,7 @@ public record Upgrade(ImageVerdict image, OptionalInt levelDue) {
         return switch (image.stage()) {
             case Accepted -> Optional.empty();
             case Checking -> Optional.of(new Wait(Reason.CheckingImage, image.text()));
+            case Queued -> Optional.of(new Blocked(Reason.UpdatePending, image.text()));
             case Rejected -> Optional.of(new Blocked(Reason.ImageRejected, image.text()));
         };
     }

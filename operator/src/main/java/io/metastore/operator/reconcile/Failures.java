@@ -16,6 +16,7 @@ public final class Failures {
     private static final int TEXT_LENGTH_MAX = 1_000;
 
     private final List<String> texts = new ArrayList<>();
+    private String reason = "Failed";
 
     public void attempt(Runnable work) {
         var unused =
@@ -41,6 +42,12 @@ public final class Failures {
         texts.add(text);
     }
 
+    /** Adds a failure that has a reason of its own. */
+    public void add(String itsReason, String text) {
+        reason = itsReason;
+        add(text);
+    }
+
     /** All failures in one text; empty if there were none. */
     public Optional<String> summary() {
         return texts.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", texts));
@@ -49,7 +56,7 @@ public final class Failures {
     /** The condition that says whether all objects are as specified. */
     public Finding finding() {
         return summary()
-                .map(text -> Finding.fails(Conditions.APPLIED, "Failed", text))
+                .map(text -> Finding.fails(Conditions.APPLIED, reason, text))
                 .orElse(Finding.holds(Conditions.APPLIED, "Applied", "nothing was rejected"));
     }
 

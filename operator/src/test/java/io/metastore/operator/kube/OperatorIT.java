@@ -212,6 +212,9 @@ final class OperatorIT {
         assertThat(lab.patch(NAME, "{\"replicas\":9}")).contains("less than or equal to 7");
         assertThat(lab.patch(NAME, "{\"storage\":{\"size\":\"512Mi\"}}"))
                 .contains("cannot be reduced");
+        // No claim has a volume here, so none is expanded.
+        assertThat(lab.patch(NAME, "{\"storage\":{\"size\":\"100Ti\"}}")).contains("patched");
+        assertThat(lab.patch(NAME, "{\"storage\":{\"size\":\"1Gi\"}}")).contains("patched");
         assertThat(lab.patch(NAME, "{\"storage\":{\"storageClassName\":\"other\"}}"))
                 .contains("storageClassName cannot be changed");
         assertThat(lab.patch(NAME, "{\"options\":{\"name\":\"x\"}}"))

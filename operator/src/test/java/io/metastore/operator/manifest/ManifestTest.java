@@ -136,7 +136,7 @@ final class ManifestTest {
                 Arguments.of("client-service", Services.clients(small)),
                 Arguments.of("metrics-service", Services.metrics(small)),
                 Arguments.of("disruption-budget", Protections.disruptionBudget(small)),
-                Arguments.of("network-policy", Protections.networkPolicy(small)),
+                Arguments.of("network-policy", Protections.networkPolicy(small, "operators")),
                 Arguments.of("service-monitor", Monitoring.serviceMonitor(small)),
                 Arguments.of(
                         "join-list",
@@ -498,5 +498,24 @@ final class ManifestTest {
         assertThat(flags.get()).doesNotContain("--all-tenants");
         standby.setStatus(Serialization.unmarshal("level: 7", ClusterStatus.class));
         assertThat(flags.get()).contains("--all-tenants");
+    }
+
+    @Test
+    void a_list_of_clients_always_admits_the_operator_and_its_pods() {
+        var closed =
+                cluster(
+                        SMALL.replace(
+                                "3}", "3, clients: {from: [], trafficDistribution: PreferClose}}"));
+
+        assertThat(
+                        Protections.networkPolicy(closed, "operators")
+                                .getSpec()
+                                .getIngress()
+                                .get(1)
+                                .getFrom())
+                .flatMap(peer -> peer.getNamespaceSelector().getMatchLabels().values())
+                .containsExactly("team", "operators");
+        assertThat(Services.clients(closed).getSpec().getTrafficDistribution())
+                .isEqualTo("PreferClose");
     }
 }

@@ -338,4 +338,13 @@ final class PlannerTest {
         assertThat(step(scene.crashing(2), Step.RestartPod.class).pod().ordinal()).isEqualTo(2);
         assertThat(step(scene.withoutQuorum(), Step.RestartPod.class).pod().ordinal()).isOne();
     }
+
+    @Test
+    void an_update_stops_at_the_first_member_that_it_leaves_without_room() {
+        Scene scene = Scene.settled(3).wantsTemplate("u").pod(2, "u").uses(1, new Usage(50, 180));
+
+        step(scene.uses(2, new Usage(50, 80)), Step.RestartPod.class);
+        assertThat(blocked(scene.uses(2, new Usage(50, 32)))).isEqualTo(Reason.UpdateHarms);
+        step(scene.uses(1, new Usage(50, 32)), Step.RestartPod.class);
+    }
 }

@@ -64,7 +64,10 @@ final class Scene {
     }
 
     private static Pod serving(int ordinal, String template, long index) {
-        Answer answer = new Answer(id(ordinal), id(0), index);
+        return serving(ordinal, template, new Answer(id(ordinal), id(0), index));
+    }
+
+    private static Pod serving(int ordinal, String template, Answer answer) {
         return new Pod(
                 ordinal,
                 "p" + ordinal,
@@ -180,7 +183,7 @@ final class Scene {
     }
 
     Scene leaderSays(Set<Long> corrupt, Refusal refusal) {
-        var answer = new Answer(id(0), id(0), INDEX, corrupt, refusal);
+        var answer = new Answer(id(0), id(0), INDEX, corrupt, refusal, Usage.UNKNOWN);
         return replace(
                 0,
                 pod ->
@@ -195,6 +198,11 @@ final class Scene {
                                 false,
                                 Optional.of(answer),
                                 Trouble.UNKNOWN));
+    }
+
+    Scene uses(int ordinal, Usage usage) {
+        var answer = new Answer(id(ordinal), id(0), INDEX, Set.of(), Refusal.None, usage);
+        return replace(ordinal, pod -> serving(ordinal, pod.template(), answer));
     }
 
     Scene crashing(int ordinal) {

@@ -2,6 +2,7 @@ package io.metastore.operator.reconcile.cluster;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.metastore.operator.api.Issuer;
@@ -15,12 +16,14 @@ import io.metastore.operator.manifest.Names;
 import io.metastore.operator.manifest.Pools;
 import io.metastore.operator.manifest.TenantAddress;
 import io.metastore.operator.manifest.TlsSecrets;
+import io.metastore.operator.manifest.VolumeOwners;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -34,13 +37,15 @@ public class CertificateKeeper {
     private static final Duration PAUSE = Duration.ofMinutes(10);
 
     /**
-     * On the secret of an authority that has no owner, and that the next cluster of its name takes.
+     * On the secret of an authority that may have no owner, and that the next cluster of its name
+     * takes.
      */
     private static final String RETAINED = "metastore.io/retained";
 
-    private static final String RETAIN =
-            "{\"metadata\":{\"ownerReferences\":[],\"annotations\":{\"%s\":\"true\"}}}"
-                    .formatted(RETAINED);
+    /** Values of that annotation. Only what was retained for the volumes goes with them again. */
+    private static final String FOR_TENANTS = "true";
+
+    private static final String FOR_VOLUMES = "volumes";
 
     private final KubernetesClient client;
     private final Clock clock;
@@ -61,6 +66,7 @@ public class CertificateKeeper {
         Issuer issuer = tls.issuer();
         if (issuer == null) {
             issue(cluster);
+            keepAuthorityWithVolumes(cluster);
         } else {
             request(cluster, issuer);
         }
@@ -142,10 +148,40 @@ public class CertificateKeeper {
      * place.
      */
     public void retainAuthority(MetaStoreCluster cluster) {
+        authorityWithoutTenants(cluster)
+                .ifPresent(secret -> setOwners(secret, List.of(), FOR_TENANTS));
+    }
+
+    /** Clients must still trust a cluster that starts again from its volumes. */
+    private void keepAuthorityWithVolumes(MetaStoreCluster cluster) {
+        boolean goes = cluster.getSpec().storageOrDefault().deletesWhenDeleted();
+        authorityWithoutTenants(cluster)
+                .filter(secret -> secret.hasOwnerReferenceFor(cluster) != goes)
+                .ifPresent(
+                        secret ->
+                                setOwners(
+                                        secret,
+                                        VolumeOwners.of(
+                                                cluster, secret.getMetadata().getOwnerReferences()),
+                                        FOR_VOLUMES));
+    }
+
+    private Optional<Secret> authorityWithoutTenants(MetaStoreCluster cluster) {
         Names names = Names.of(cluster);
-        find(names.namespace(), names.authoritySecret())
-                .filter(secret -> secret.hasOwnerReferenceFor(cluster))
-                .ifPresent(secret -> client.resource(secret).patch(KubernetesSteps.MERGE, RETAIN));
+        return find(names.namespace(), names.authoritySecret())
+                .filter(
+                        secret ->
+                                secret.hasOwnerReferenceFor(cluster)
+                                        || FOR_VOLUMES.equals(
+                                                secret.getMetadata()
+                                                        .getAnnotations()
+                                                        .get(RETAINED)));
+    }
+
+    private void setOwners(Secret secret, List<OwnerReference> owners, String purpose) {
+        var metadata = Map.of("ownerReferences", owners, "annotations", Map.of(RETAINED, purpose));
+        String patch = client.getKubernetesSerialization().asJson(Map.of("metadata", metadata));
+        client.resource(secret).patch(KubernetesSteps.MERGE, patch);
     }
 
     /** Empty if the secret lacks the certificate of a CA, or its key. */

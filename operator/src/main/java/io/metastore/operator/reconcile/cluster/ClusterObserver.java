@@ -2,6 +2,7 @@ package io.metastore.operator.reconcile.cluster;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -74,7 +75,7 @@ public class ClusterObserver {
         this.memberTroubles = new MemberTroubles(troubles, nodes, clock);
     }
 
-    Observation observe(MetaStoreCluster cluster) {
+    Observation observe(MetaStoreCluster cluster, ImageQueue queue) {
         Names names = Names.of(cluster);
         var objects = new ClusterObjects(client, names);
         Map<Integer, Pod> pods = byOrdinal(objects.pods(), names.cluster());
@@ -92,7 +93,8 @@ public class ClusterObserver {
                         responses,
                         reports,
                         podReports.members(addresses, reports),
-                        statefulSet(objects));
+                        statefulSet(objects),
+                        byOrdinal(objects.claims(), names.claims()));
         Optional<ClusterStatus> before = Optional.ofNullable(cluster.getStatus());
         int level = Levels.level(before, reports.values()).orElse(0);
         ImageChoice image =
@@ -100,7 +102,8 @@ public class ClusterObserver {
                         cluster,
                         level,
                         seen.set().map(set -> set.getSpec().getTemplate()),
-                        seen.capableOf(level));
+                        seen.capableOf(level),
+                        queue);
         Instant now = clock.instant();
         boolean complete = seen.isComplete(names, image.template());
         Optional<Levels> levels = Levels.of(before, reports.values(), image.image(), complete, now);
@@ -118,7 +121,8 @@ public class ClusterObserver {
                 seen.entries(),
                 image,
                 levels,
-                Spreading.of(state, pods, nodes));
+                Spreading.of(state, pods, nodes),
+                Sizes.of(cluster, seen.set(), seen.claims().values()));
     }
 
     /** The pods and what their members have said, by ordinal. */
@@ -127,7 +131,8 @@ public class ClusterObserver {
             Map<Integer, MemberResponse> responses,
             Map<Integer, MemberReport> reports,
             Optional<List<MemberEntry>> entries,
-            Optional<StatefulSet> set) {
+            Optional<StatefulSet> set,
+            Map<Integer, PersistentVolumeClaim> claims) {
         List<Pod> capableOf(int level) {
             return reports.entrySet().stream()
                     .filter(
@@ -186,7 +191,7 @@ public class ClusterObserver {
                     plain.withTemplate(Repairs.template(pod.getValue().getMetadata(), repairs)));
         }
         List<Volume> volumes = new ArrayList<>();
-        for (var claim : byOrdinal(objects.claims(), names.claims()).entrySet()) {
+        for (var claim : seen.claims().entrySet()) {
             var pod = Optional.ofNullable(pods.get(claim.getKey()));
             volumes.add(Observations.volume(claim.getKey(), claim.getValue(), bytes, pod));
         }

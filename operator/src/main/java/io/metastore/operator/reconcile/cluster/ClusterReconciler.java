@@ -165,9 +165,10 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
                     context.managedWorkflowAndDependentResourceContext()::reconcileManagedWorkflow);
         }
         security.keepCertificates(cluster).ifPresent(failures::add);
-        Observation first = observer.observe(cluster);
+        var queue = new ImageQueue(() -> context.getPrimaryCache().list());
+        Observation first = observer.observe(cluster, queue);
         boolean changed = failures.test(() -> settings.update(cluster, first));
-        Observation observation = changed ? observer.observe(cluster) : first;
+        Observation observation = changed ? observer.observe(cluster, queue) : first;
         SiteState site = sites.keep(cluster, observation);
         Outcome step = planAndAct(cluster, observation, failures);
         stepTaker.checkImage(cluster, observation).ifPresent(failures::add);
@@ -197,7 +198,10 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
 
     private Outcome planAndAct(
             MetaStoreCluster cluster, Observation observation, Failures failures) {
-        ObservedState state = observation.state();
+        Optional<String> tooSmall = observation.sizes().memoryObstacle();
+        tooSmall.ifPresent(text -> failures.add("MemoryTooSmall", text));
+        ObservedState state =
+                tooSmall.isPresent() ? observation.state().keepingTemplate() : observation.state();
         Outcome outcome = act(Planner.next(state), cluster, observation, failures);
         if (outcome.isRejectedTemplate()) {
             outcome = act(Planner.next(state.keepingTemplate()), cluster, observation, failures);

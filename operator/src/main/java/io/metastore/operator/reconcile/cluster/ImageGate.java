@@ -40,7 +40,8 @@ final class ImageGate {
             MetaStoreCluster cluster,
             int level,
             Optional<PodTemplateSpec> fleet,
-            List<Pod> capable) {
+            List<Pod> capable,
+            ImageQueue queue) {
         String wanted = images.of(cluster.getSpec());
         String template = MemberPods.templateId(cluster, images);
         var accepted =
@@ -53,16 +54,27 @@ final class ImageGate {
         if (present.equals(wanted)) {
             return accepted;
         }
-        Job check = ImageChecks.job(cluster, images, level);
-        Optional<Job> job = Optional.ofNullable(client.resource(check).get());
-        if (job.map(JobState::of).filter(JobState.COMPLETE::equals).isPresent()) {
-            return accepted;
-        }
         // The other changes of the pods wait too, because they may be meant for the new program.
         String held =
                 fleet.filter(pods -> MemberPods.image(pods.getSpec()).equals(present))
                         .map(pods -> Observations.template(pods.getMetadata()))
                         .orElseGet(() -> MemberPods.templateId(cluster, images.pinnedTo(present)));
+        Optional<String> ahead = queue.ahead(cluster, wanted);
+        if (ahead.isPresent()) {
+            String text =
+                    "image %s waits until cluster %s is ready with it; set spec.version to go first";
+            return new ImageChoice(
+                    present,
+                    held,
+                    new ImageVerdict(Stage.Queued, text.formatted(wanted, ahead.get())),
+                    Optional.empty());
+        }
+        Job check = ImageChecks.job(cluster, images, level);
+        Optional<Job> job = Optional.ofNullable(client.resource(check).get());
+        if (job.map(JobState::of).filter(JobState.COMPLETE::equals).isPresent()) {
+            return accepted;
+        }
+
         Optional<Job> toCreate = job.isEmpty() ? Optional.of(check) : Optional.empty();
         return new ImageChoice(present, held, verdict(job, wanted, level), toCreate);
     }

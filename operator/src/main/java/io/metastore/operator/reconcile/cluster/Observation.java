@@ -28,7 +28,8 @@ record Observation(
         Optional<List<MemberEntry>> entries,
         ImageChoice image,
         Optional<Levels> levels,
-        Optional<Finding> spreading) {
+        Optional<Finding> spreading,
+        Sizes sizes) {
 
     /** The address of a member that responds, for requests that every member can execute. */
     Optional<MemberAddress> anyAddress() {

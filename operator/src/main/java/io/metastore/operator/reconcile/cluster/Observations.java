@@ -72,7 +72,8 @@ public final class Observations {
                 report.leaderId(),
                 report.appliedIndex(),
                 report.duties().corrupt(),
-                report.refusal());
+                report.refusal(),
+                report.usage());
     }
 
     /** The digest in a pod or in a template for pods. */

@@ -68,6 +68,7 @@ public class StatusFactory {
                 observation.state().pods().size(),
                 (int) members.stream().filter(m -> m.healthy() && !m.learner()).count(),
                 findings.health().expectedVoters(),
+                observation.sizes().largestClaim().orElse(null),
                 observation.names().selector().entrySet().stream()
                         .map(label -> label.getKey() + "=" + label.getValue())
                         .sorted()
@@ -100,7 +101,7 @@ public class StatusFactory {
         String status =
                 switch (image.stage()) {
                     case Accepted -> "True";
-                    case Checking -> "Unknown";
+                    case Queued, Checking -> "Unknown";
                     case Rejected -> "False";
                 };
         return conditions.of(ImageChoice.CONDITION, status, image.stage().name(), image.text());

@@ -77,6 +77,7 @@ final class ClusterGaugesTest {
                 null,
                 null,
                 null,
+                null,
                 last,
                 null,
                 null,

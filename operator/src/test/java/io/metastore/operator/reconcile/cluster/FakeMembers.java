@@ -13,6 +13,7 @@ import io.metastore.operator.member.MemberReport;
 import io.metastore.operator.member.MemberResponse;
 import io.metastore.operator.member.ModeReport;
 import io.metastore.operator.plan.Refusal;
+import io.metastore.operator.plan.Usage;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ final class FakeMembers implements MemberCalls {
 
     @Nullable AuthSpec secured;
     int level;
+    long dataBytes = 1;
     boolean majority = true;
 
     /** The settings that the members can change; empty for programs that change none. */
@@ -102,7 +104,8 @@ final class FakeMembers implements MemberCalls {
                                                 leader,
                                                 entry.learner(),
                                                 1,
-                                                1,
+                                                dataBytes,
+                                                Usage.UNKNOWN,
                                                 "3.7.3",
                                                 levels,
                                                 duties,

@@ -44,6 +44,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
@@ -87,7 +88,7 @@ public abstract class ReconcilerFixture {
     public SimpleMeterRegistry metrics;
 
     /** What methods of the SDK do for the cluster, by their names. */
-    final Map<String, Supplier<?>> answers = new HashMap<>();
+    final Map<String, Supplier<?>> answers = new HashMap<>(Map.of("list", Stream::empty));
 
     private PodReports reports;
     ClusterReconciler reconciler;

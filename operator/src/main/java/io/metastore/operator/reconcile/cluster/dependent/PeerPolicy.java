@@ -14,6 +14,6 @@ public final class PeerPolicy
         extends CRUDKubernetesDependentResource<NetworkPolicy, MetaStoreCluster> {
     @Override
     protected NetworkPolicy desired(MetaStoreCluster cluster, Context<MetaStoreCluster> context) {
-        return Protections.networkPolicy(cluster);
+        return Protections.networkPolicy(cluster, context.getClient().getNamespace());
     }
 }

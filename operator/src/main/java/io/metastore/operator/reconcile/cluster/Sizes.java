@@ -1,0 +1,32 @@
+package io.metastore.operator.reconcile.cluster;
+
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.metastore.operator.api.MetaStoreCluster;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Optional;
+
+/**
+ * What the data and the volumes allow the specification to ask for.
+ *
+ * @param memoryObstacle why the specified memory is too little
+ * @param largestClaim the largest size that a claim requests
+ */
+record Sizes(Optional<String> memoryObstacle, Optional<String> largestClaim) {
+    static Sizes of(
+            MetaStoreCluster cluster,
+            Optional<StatefulSet> set,
+            Collection<PersistentVolumeClaim> claims) {
+        return new Sizes(
+                set.flatMap(
+                        present ->
+                                MemoryFit.obstacle(
+                                        cluster, present.getSpec().getTemplate().getSpec())),
+                claims.stream()
+                        .map(claim -> claim.getSpec().getResources().getRequests().get("storage"))
+                        .max(Comparator.comparing(Quantity::getAmountInBytes))
+                        .map(Quantity::toString));
+    }
+}

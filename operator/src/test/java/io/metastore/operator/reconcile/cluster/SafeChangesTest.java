@@ -1,0 +1,76 @@
+package io.metastore.operator.reconcile.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.metastore.operator.api.MetaStoreCluster;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Changes that must wait, or must not be final. */
+final class SafeChangesTest extends ReconcilerFixture {
+    @Test
+    void a_memory_limit_waits_until_the_data_fits() {
+        members.dataBytes = 50L << 20;
+        specify("{replicas: 1}");
+        settle();
+
+        specify("{replicas: 1, resources: {limits: {memory: 256Mi}}}");
+        reconcile();
+        assertThat(stateOf("Ready")).isEqualTo("False MemoryTooSmall");
+        assertThat(cluster.getStatus().step()).contains("346Mi");
+        assertThat(eventReasons()).doesNotContain("ApplyTemplate");
+
+        members.dataBytes = 20L << 20;
+        settle();
+        assertThat(eventReasons()).contains("RestartPod");
+    }
+
+    @Test
+    void the_authority_lives_as_long_as_the_volumes_or_the_clients_of_tenants() {
+        assertThat(authorityGoesWith("Retain")).isFalse();
+        assertThat(authorityGoesWith("Delete")).isTrue();
+        assertThat(authorityGoesWith("Retain")).isFalse();
+        new CertificateKeeper(client, clock).retainAuthority(cluster);
+        assertThat(authorityGoesWith("Delete")).isFalse();
+    }
+
+    private boolean authorityGoesWith(String policy) {
+        specify("{replicas: 1, tls: {}, storage: {whenDeleted: %s}}".formatted(policy));
+        reconcile();
+        return client.secrets()
+                .inNamespace("team")
+                .withName("demo-ca")
+                .get()
+                .hasOwnerReferenceFor(cluster);
+    }
+
+    @Test
+    void the_default_image_waits_until_the_earlier_clusters_are_ready_with_it() {
+        members.level = 1;
+        specify("{replicas: 1, image: 'level:1'}");
+        settle();
+        specify("{replicas: 1}");
+
+        assertThat(beside("a", "{}", "old", "True")).isEqualTo("Queued");
+        assertThat(beside("a", "{}", "metastore:1", "False")).isEqualTo("Queued");
+        assertThat(beside("a", "{}", "metastore:1", "True")).isEqualTo("Checking");
+        assertThat(beside("a", "{version: old}", "old", "False")).isEqualTo("Checking");
+        assertThat(beside("z", "{}", "old", "True")).isEqualTo("Checking");
+    }
+
+    private String beside(String name, String spec, String image, String ready) {
+        String yaml =
+                """
+                metadata: {name: %s, namespace: team}
+                spec: %s
+                status: {image: '%s', conditions: [{type: Ready, status: '%s'}]}
+                """;
+        var other =
+                Serialization.unmarshal(
+                        yaml.formatted(name, spec, image, ready), MetaStoreCluster.class);
+        answers.put("list", () -> Stream.of(other, cluster));
+        reconcile();
+        return conditionOf("ImageAccepted").getReason();
+    }
+}
