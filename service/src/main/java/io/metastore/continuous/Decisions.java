@@ -47,7 +47,7 @@ public final class Decisions {
     /** Says what is to be decided, and how. */
     public static String question(String location, long held, long newest) {
         return ("the cluster has another history since timeline %2$d, which is kept until you decide. If data was lost, stop all members, and run for each (docs/running/lost.md):"
-                        + " metastore backup restore %1$s --timeline %2$d --config-file FILE --set-aside. If the cluster is as it should be, run: metastore backup accept %1$s --timeline %3$d")
+                        + " metastore backup restore %1$s --timeline %2$d --config-file FILE --set-aside. If the cluster is as it should be, run: metastore backup accept %1$s --timeline %3$d (both with your --key-file, if any)")
                 .formatted(location, held, newest);
     }
 }

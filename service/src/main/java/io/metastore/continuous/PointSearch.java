@@ -32,7 +32,10 @@ public final class PointSearch {
                 catalog.chapters().stream()
                         .filter(chapter -> timeline == 0 || chapter.getTimeline() == timeline)
                         .toList(),
-                timeline == 0 ? "there is no base yet" : "there is no timeline " + timeline);
+                timeline == 0
+                        ? "there is no base yet"
+                        : "there is no timeline %d; see backup list. Each tenant numbers its own timelines"
+                                .formatted(timeline));
     }
 
     private PointSearch(Catalog catalog, List<SegmentHeader> chapters, String ifEmpty) {

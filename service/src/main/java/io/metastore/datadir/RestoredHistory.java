@@ -40,7 +40,10 @@ public final class RestoredHistory {
         RestoredState figures = RestoredState.of(state);
         String source =
                 "revision %d, keys: %d, tenants: %d"
-                        .formatted(figures.revision(), figures.keys(), figures.tenants());
+                        .formatted(
+                                figures.revision(),
+                                figures.keys() + figures.tenantKeys(),
+                                figures.tenants());
         return HistoryInfo.newBuilder()
                 .setId(id)
                 .setRootId(id)

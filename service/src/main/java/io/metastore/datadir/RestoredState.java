@@ -23,6 +23,7 @@ import java.util.function.IntFunction;
  * @param keys the number of live keys
  * @param alarms the types of the alarms that are raised
  * @param tenants how many there are besides "default", which the other figures are about
+ * @param tenantKeys the number of their live keys
  * @param awaiting the names of those that have no data
  * @param leaving the names of those that another cluster may have taken over
  * @param full those that take no writes
@@ -33,6 +34,7 @@ public record RestoredState(
         long keys,
         List<AlarmType> alarms,
         int tenants,
+        long tenantKeys,
         List<String> awaiting,
         List<String> leaving,
         List<FullTenant> full) {
@@ -50,6 +52,7 @@ public record RestoredState(
                 engine.count(Keyspace.LATEST, new byte[0], null),
                 alarms.toList(),
                 tenants.size(),
+                engine.count(Keyspace.TENANT_LATEST, new byte[0], null),
                 awaiting(engine),
                 tenants.stream()
                         .filter(tenant -> tenant.getPlace() == TenantPlace.LEAVING)

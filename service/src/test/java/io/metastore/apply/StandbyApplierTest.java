@@ -181,6 +181,6 @@ final class StandbyApplierTest {
                                         BaseEnd.getDescriptor())
                                 .map(message -> message.getFields().size()))
                 .as("below the level of a new field, ImportCheck must reject it")
-                .containsExactly(6, 11, 2, 1, 2, 1, 2, 6);
+                .containsExactly(6, 12, 2, 1, 2, 1, 2, 6);
     }
 }

@@ -23,12 +23,13 @@ import org.jspecify.annotations.Nullable;
 /** Keeps a standby equal to its source, through all failures that can pass. Used by one thread. */
 public final class Follower {
 
-    private static final String REMEDY = ". To follow again, start it with empty data directories";
+    private static final String REMEDY =
+            ". To follow again, start the standby with empty data directories";
     private static final String KEPT = ". The standby keeps what it has";
 
     /** Comes before the remedy, which would delete what may be the last copy. */
     private static final String ONLY_COPY =
-            ", which may be the only copy. If the primary has lost data, stop it, and run metastore standby promote (docs/running/lost.md)";
+            ", which may be the only copy. If the primary has lost data, stop it, and run metastore standby promote --all-tenants --accept-data-loss (docs/running/lost.md)";
 
     private static final long RETRY_MILLIS = 250;
 

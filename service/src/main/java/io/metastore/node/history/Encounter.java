@@ -194,16 +194,21 @@ record Encounter(Standing own, Standing other) {
         String addition =
                 "\"metastore member add %s --peer-urls %s%s\""
                         .formatted(word(name), word(String.join(",", peerUrls)), at);
-        return ("%s: %s. Its data is kept."
-                        + " If the data of the others is right, move this data directory aside, run %s%s, and start with the settings that are printed, in the configuration file if there is one."
-                        + " If the data here is right, stop the others, and start this member with --force-new-cluster. See docs/running/histories.md")
-                .formatted(
-                        lists(other, own)
-                                ? "this member stops, because a majority has other data"
-                                : "this member stops, because its cluster has gone on without it",
-                        difference(),
-                        removal,
-                        addition);
+        String why =
+                lists(other, own)
+                        ? "a majority has other data"
+                        : "its cluster has gone on without it";
+        String rejoin =
+                "move this data directory aside, run %s%s, and start with the settings that are printed"
+                        .formatted(removal, addition);
+        // A member without data would become an empty cluster by force.
+        String ways =
+                own.getLineage().hasHistory()
+                        ? "Its data is kept. If the data of the others is right, %s. If the data here is right, stop the others, and start this member with --force-new-cluster"
+                                .formatted(rejoin)
+                        : "To join, " + rejoin;
+        return "this member stops, because %s: %s. %s. A member with a configuration file takes its settings only from there. See docs/running/histories.md"
+                .formatted(why, difference(), ways);
     }
 
     /** Quotes a text if a shell would change it. */

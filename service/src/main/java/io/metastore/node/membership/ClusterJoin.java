@@ -98,6 +98,11 @@ public final class ClusterJoin {
                     throw bootstrapped(member.getID());
                 }
             }
+            if (cluster.getClusterId() == clusterId && hasRemoved(cluster, memberId)) {
+                throw new IllegalStateException(
+                        "this member has no data, and its settings would found a cluster that already runs. Run \"metastore member add\" unless you have done so,"
+                                + " and set initial-cluster-state to existing and initial-cluster to the list that it prints, in the configuration file if there is one");
+            }
         }
         List<ClusterResponse> waiting =
                 answers.stream().filter(ClusterJoin::waitsWithData).toList();
@@ -108,6 +113,13 @@ public final class ClusterJoin {
                                     + " See docs/running/lost.md")
                             .formatted(HistoryText.of(waiting.get(0).getWaitingHistory())));
         }
+    }
+
+    /** Each list has all founders that were not removed. */
+    private static boolean hasRemoved(ClusterResponse cluster, long founderId) {
+        return cluster.getMembersCount() > 0
+                && cluster.getMembersList().stream()
+                        .noneMatch(member -> member.getID() == founderId);
     }
 
     private boolean hasOwnUrl(Member member) {

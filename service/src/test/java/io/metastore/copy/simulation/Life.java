@@ -149,7 +149,7 @@ final class Life {
 
     private void beginStandbyAgain() {
         String obstacle = stage.standby.status().getState().getObstacle();
-        assertThat(obstacle).contains("start it with empty data directories");
+        assertThat(obstacle).contains("start the standby with empty data directories");
         stage.note("* the standby is emptied");
         count(
                 obstacle.contains("another history")

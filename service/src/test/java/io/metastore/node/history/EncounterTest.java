@@ -123,6 +123,17 @@ final class EncounterTest {
     }
 
     @Test
+    void a_member_without_data_is_not_advised_to_force() {
+        var encounter =
+                new Encounter(
+                        member(2, FIRST, 1, 2).clearLineage().build(),
+                        member(1, FORCED, 1).setRemovedOther(true).build());
+        assertThat(encounter.explanation("b", List.of("http://p2")))
+                .contains("member add")
+                .doesNotContain("stop the others");
+    }
+
+    @Test
     void the_advice_removes_whoever_has_the_address() {
         Encounter lost =
                 wins(member(1, FIRST, 1, 2, 13).setHasMajority(true), member(3, FIRST, 1, 2, 3));

@@ -106,6 +106,13 @@ final class ClusterJoinTest {
                 .hasMessageContaining("7 has already been bootstrapped");
     }
 
+    @Test
+    void a_member_that_was_added_again_is_told_to_join() {
+        answers.add(cluster(ONE, member(7, "", "http://two:2380")));
+        assertThatThrownBy(() -> asking().requireNew(9, 2))
+                .hasMessageContaining("initial-cluster-state to existing");
+    }
+
     private Identity join() {
         return asking().join(() -> rounds++);
     }

@@ -97,7 +97,9 @@ record Recovery(Site site, List<Machine> machines, Model model) {
             // The error has no command, or the member only waits.
             site.act("members replaced as the manual says", machine);
             replace(machine, guide);
-        } else if (mayPreferIt && site.random().nextInt(4) == 0) {
+        } else if (mayPreferIt
+                && words.contains("Its data is kept")
+                && site.random().nextInt(4) == 0) {
             assertThat(words)
                     .contains("stop the others, and start this member with --force-new-cluster");
             site.act("advice to force followed", machine);

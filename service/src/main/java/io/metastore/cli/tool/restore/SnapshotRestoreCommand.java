@@ -342,10 +342,11 @@ From a continuous backup (see backup run), it restores any time or revision, wit
         if (restored.tenants() > 0) {
             context.console()
                     .print(
-                            "Tenants besides that: %d, of which %d have their data.%n"
+                            "Tenants besides that: %d, of which %d have their data. Their keys: %d.%n"
                                     .formatted(
                                             restored.tenants(),
-                                            restored.tenants() - restored.awaiting().size()));
+                                            restored.tenants() - restored.awaiting().size(),
+                                            restored.tenantKeys()));
         }
         if (etcd != null) {
             printEnd(etcd);

@@ -17,8 +17,13 @@ import javax.net.ssl.SSLException;
  * Whether a member of a certain cluster runs at an address.
  *
  * @param status the default instance if it has given none
+ * @param otherCluster whether a member of another cluster has answered
  */
-record Probe(Endpoint endpoint, Presence presence, StatusResponse status) {
+record Probe(Endpoint endpoint, Presence presence, StatusResponse status, boolean otherCluster) {
+    Probe(Endpoint endpoint, Presence presence, StatusResponse status) {
+        this(endpoint, presence, status, false);
+    }
+
     enum Presence {
         /** It answers, if only to reject the request or the certificate. */
         RUNNING,
@@ -36,7 +41,7 @@ record Probe(Endpoint endpoint, Presence presence, StatusResponse status) {
                             .status(StatusRequest.getDefaultInstance());
             return status.getHeader().getClusterId() == clusterId
                     ? new Probe(endpoint, Presence.RUNNING, status)
-                    : new Probe(endpoint, Presence.GONE, StatusResponse.getDefaultInstance());
+                    : new Probe(endpoint, Presence.GONE, StatusResponse.getDefaultInstance(), true);
         } catch (StatusRuntimeException e) {
             return new Probe(
                     endpoint, presence(e.getStatus()), StatusResponse.getDefaultInstance());

@@ -268,6 +268,12 @@ final class PromoteCommand {
         for (String url : urls) {
             ConnectionOptions there = optionsFor(cluster, Endpoint.parse(url));
             Probe probe = Probe.of(there, there.endpoints().get(0), state.getPrimaryClusterId());
+            if (probe.otherCluster() && cluster.tenant().isEmpty()) {
+                context.console()
+                        .error(
+                                "warning: another cluster answers at %s, the address of the old primary. If that has started again empty, stop it: clients could use it"
+                                        .formatted(url));
+            }
             if (!probe.isRunning()) {
                 gone.add(url);
             } else if (probe.mayTakeWrites() && !isStandby(there)) {
