@@ -1,6 +1,5 @@
 package io.metastore.app;
 
-import java.security.Key;
 import io.metastore.connection.ConnectionLimits;
 import io.metastore.peer.PeerListener;
 import io.metastore.settings.Setting;
