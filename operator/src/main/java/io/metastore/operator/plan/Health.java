@@ -127,9 +127,9 @@ public record Health(
         }
         ImageVerdict image = state.upgrade().image();
         return switch (image.stage()) {
-            case Accepted -> Optional.empty();
+            case Accepted, Queued -> Optional.empty();
             case Checking -> problem(Reason.CheckingImage, image.text());
-            case Queued -> problem(Reason.Updating, image.text());
+
             case Rejected -> problem(Reason.ImageRejected, image.text());
         };
     }

@@ -92,7 +92,8 @@ public record Recovery(int ordinal, Stage stage, String cause) {
                     "volume %d has no data to recover from; remove spec.recover"
                             .formatted(ordinal));
         }
-        return state.upgrade().image().stage() == ImageVerdict.Stage.Accepted
+        ImageVerdict.Stage image = state.upgrade().image().stage();
+        return (image == ImageVerdict.Stage.Accepted || image == ImageVerdict.Stage.Queued)
                 ? Optional.empty()
                 : blocked("the recovery needs an accepted image; specify the one in status.image");
     }

@@ -120,7 +120,7 @@ public final class JobTroubles {
     /** Java prints the options from its variables, which can contain passwords. */
     private static String withoutJavaOptions(String output) {
         return output.lines()
-                .filter(line -> !line.contains("Picked up "))
+                .filter(line -> !line.contains("Picked up ") && !line.strip().matches("-[DX].*"))
                 .collect(Collectors.joining("\n"));
     }
 

@@ -53,7 +53,7 @@ final class JobTroublesTest extends ReconcilerFixture {
         createPodOfRestore(
                 """
                 {phase: Failed, containerStatuses: [{state: {terminated:
-                  {message: "Picked up _JAVA_OPTIONS: -Dpassword=hush\\nno such object"}}}]}
+                  {message: "Picked up _JAVA_OPTIONS: -Dpassword=hush\\n  -Dother=hush\\nno such object"}}}]}
                 """);
 
         reconcile();

@@ -63,9 +63,10 @@ final class ImageGate {
         if (ahead.isPresent()) {
             String text =
                     "image %s waits until cluster %s is ready with it; set spec.version to go first";
+            // The user has not asked for the image, so other changes are not meant for it.
             return new ImageChoice(
                     present,
-                    held,
+                    MemberPods.templateId(cluster, images.pinnedTo(present)),
                     new ImageVerdict(Stage.Queued, text.formatted(wanted, ahead.get())),
                     Optional.empty());
         }

@@ -59,6 +59,23 @@ final class SafeChangesTest extends ReconcilerFixture {
         assertThat(beside("z", "{}", "old", "True")).isEqualTo("Checking");
     }
 
+    @Test
+    void a_cluster_that_waits_for_the_default_image_is_ready_and_takes_other_changes() {
+        members.level = 1;
+        specify("{replicas: 1, image: 'level:1'}");
+        settle();
+        specify("{replicas: 1}");
+        assertThat(beside("a", "{}", "old", "False")).isEqualTo("Queued");
+        assertThat(conditionOf("Ready").getStatus()).isEqualTo("True");
+
+        specify("{replicas: 1, resources: {limits: {memory: 4Gi}}}");
+        reconcile();
+
+        var member = statefulSet().getSpec().getTemplate().getSpec().getContainers().get(0);
+        assertThat(member.getImage()).isEqualTo("level:1");
+        assertThat(member.getResources().getLimits()).containsKey("memory");
+    }
+
     private String beside(String name, String spec, String image, String ready) {
         String yaml =
                 """
