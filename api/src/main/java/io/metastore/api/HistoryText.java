@@ -17,10 +17,11 @@ public final class HistoryText {
     /** How and when it began. */
     public static String origin(HistoryInfo history) {
         String when = " at " + Instant.ofEpochSecond(history.getUnixSeconds());
+        String source = history.getSource().isEmpty() ? "" : " [" + history.getSource() + "]";
         return switch (history.getCause()) {
             case UPGRADED -> "begun by a release before 0.6.0";
             case FOUNDED -> "founded empty" + when;
-            case RESTORED -> "restored%s from a backup [%s]".formatted(when, history.getSource());
+            case RESTORED -> "restored%s from a backup%s".formatted(when, source);
             case FORCED -> "begun by --force-new-cluster" + when;
             case PROMOTED -> "begun by the promotion of a standby" + when;
             case UNRECOGNIZED -> "begun" + when;

@@ -88,7 +88,7 @@ public record HistoryService(
     }
 
     /** Tenants and promotions are part of the state, so the log knows nothing of them. */
-    private HistoryInfo history(Lineage lineage) {
+    HistoryInfo history(Lineage lineage) {
         HistoryInfo ofLog = lineage.history();
         if (ofLog.getId() == 0) {
             return ofLog;
@@ -97,6 +97,10 @@ public record HistoryService(
                 ofLog.toBuilder()
                         .setId(ofLog.getId() ^ life.getAsLong())
                         .setRootId(ofLog.getRootId() ^ life.getAsLong());
+        if (life.getAsLong() != 0) {
+            // It counts the other tenants and their keys.
+            history.clearSource();
+        }
         StandbyState mode = stores.standby().committed();
         long promotedSeconds = mode.getPromotion().getUnixSeconds();
         if (mode.hasPromotion() && promotedSeconds >= ofLog.getUnixSeconds()) {
