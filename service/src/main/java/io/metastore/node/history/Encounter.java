@@ -10,7 +10,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** What this member and another one have told each other, and what follows for this one. Pure. */
@@ -184,8 +183,10 @@ record Encounter(Standing own, Standing other) {
         String at =
                 " --endpoints "
                         + (endpoints.isEmpty() ? "CLIENT_URL_OF_ANOTHER_MEMBER" : word(endpoints));
+        // The list of a member that has joined lacks it until its log is replayed.
         String removal =
-                placeIn(other, own)
+                entryIn(other, own)
+                        .or(() -> entryAt(other, peerUrls))
                         .map(
                                 place ->
                                         "\"metastore member remove %x%s\" and "
@@ -235,14 +236,13 @@ record Encounter(Standing own, Standing other) {
     private static Optional<Member> placeIn(Standing lister, Standing listed) {
         List<String> urls =
                 entryIn(listed, listed).orElse(Member.getDefaultInstance()).getPeerURLsList();
-        Predicate<Member> atAddress =
-                member -> !Collections.disjoint(member.getPeerURLsList(), urls);
-        return entryIn(lister, listed)
-                .or(
-                        () ->
-                                lister.getCluster().getMembersList().stream()
-                                        .filter(atAddress)
-                                        .findFirst());
+        return entryIn(lister, listed).or(() -> entryAt(lister, urls));
+    }
+
+    private static Optional<Member> entryAt(Standing lister, List<String> peerUrls) {
+        return lister.getCluster().getMembersList().stream()
+                .filter(member -> !Collections.disjoint(member.getPeerURLsList(), peerUrls))
+                .findFirst();
     }
 
     private static Lineage lineage(Standing member) {

@@ -134,6 +134,13 @@ final class EncounterTest {
     }
 
     @Test
+    void the_advice_needs_no_entry_in_the_own_list() {
+        Encounter lost =
+                wins(member(1, RESTORED, 1, 2, 3).setHasMajority(true), member(13, FIRST, 1, 2));
+        assertThat(lost.explanation("c", List.of("http://p3"))).contains("member remove 3 ");
+    }
+
+    @Test
     void the_advice_removes_whoever_has_the_address() {
         Encounter lost =
                 wins(member(1, FIRST, 1, 2, 13).setHasMajority(true), member(3, FIRST, 1, 2, 3));
