@@ -42,6 +42,10 @@ spec:
       name: "Level"
       priority: 1
       type: "integer"
+    - jsonPath: ".status.programVersion"
+      name: "Version"
+      priority: 0
+      type: "string"
     - jsonPath: ".status.readyReplicas"
       name: "Healthy"
       priority: 0
@@ -56,10 +60,6 @@ spec:
       type: "string"
     - jsonPath: ".status.step"
       name: "Step"
-      priority: 0
-      type: "string"
-    - jsonPath: ".status.version"
-      name: "Version"
       priority: 0
       type: "string"
     name: "v1alpha1"
@@ -1139,7 +1139,9 @@ spec:
                     - "bucket"
                     type: "object"
                   timeline:
-                    description: "Timeline, if several have the revision."
+                    description: "Timeline to restore. Needed while the backup holds\
+                      \ an earlier history of the cluster, or if several have the\
+                      \ revision."
                     minimum: 1.0
                     type: "integer"
                   toRevision:
@@ -1371,6 +1373,22 @@ spec:
               tls:
                 description: "Encrypts all connections; {} is enough."
                 properties:
+                  ca:
+                    description: "Replaces the operator's CA. Not for an issuer."
+                    properties:
+                      generation:
+                        description: "Raise it to replace the CA (default: 1)."
+                        maximum: 1000000.0
+                        minimum: 1.0
+                        type: "integer"
+                      loaded:
+                        description: "The generation whose certificates all clients\
+                          \ have loaded. The previous CA stays until this is the new\
+                          \ one (default: 1)."
+                        maximum: 1000000.0
+                        minimum: 1.0
+                        type: "integer"
+                    type: "object"
                   clients:
                     description: "With an issuer: Cluster accepts only client certificates\
                       \ for this cluster, Issuer all of the issuer's authority. Default:\
@@ -1579,6 +1597,9 @@ spec:
               observedGeneration:
                 description: "Generation of the specification that this status describes."
                 type: "integer"
+              programVersion:
+                description: "Oldest version of MetaStore among the members."
+                type: "string"
               readyReplicas:
                 description: "Number of healthy voting members."
                 type: "integer"
@@ -1643,7 +1664,7 @@ spec:
                   \ of the unfinished upgrade."
                 type: "string"
               version:
-                description: "Oldest version among the members."
+                description: "Oldest version of etcd that a member reports to clients."
                 type: "string"
               volumeSize:
                 description: "Largest size that the claim of a member requests."

@@ -46,13 +46,16 @@ spec:
           startupProbe:
             httpGet: {path: /q/health/started, port: http}
             periodSeconds: 2
-            failureThreshold: 60
+            timeoutSeconds: 5
+            failureThreshold: 150
           livenessProbe:
             httpGet: {path: /q/health/live, port: http}
+            timeoutSeconds: 5
           readinessProbe:
             httpGet: {path: /q/health/ready, port: http}
+            timeoutSeconds: 5
           resources:
-            requests: {cpu: 50m, memory: 192Mi}
+            requests: {cpu: 250m, memory: 192Mi}
             limits: {memory: 384Mi}
           securityContext:
             allowPrivilegeEscalation: false

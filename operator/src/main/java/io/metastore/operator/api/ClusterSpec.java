@@ -167,7 +167,7 @@ public record ClusterSpec(
             String quota,
             @Nullable PodOverrides pod,
             @Nullable BackupSchedule backup) {
-        var tls = new TlsSpec(null, null);
+        var tls = new TlsSpec(null, null, null);
         return new ClusterSpec(
                 null, image, null, null, null, quota, null, pod, null, null, null, null, tls, null,
                 backup, null, null, null, null, null, null, null, null, null, null);
@@ -175,6 +175,10 @@ public record ClusterSpec(
 
     public TenantsSpec tenantsOrDefault() {
         return tenants == null ? TenantsSpec.DEFAULT : tenants;
+    }
+
+    public CaSpec caOrDefault() {
+        return tls == null || tls.ca() == null ? CaSpec.DEFAULT : tls.ca();
     }
 
     public ClientsSpec clientsOrDefault() {

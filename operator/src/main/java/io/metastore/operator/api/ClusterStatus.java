@@ -24,7 +24,10 @@ public record ClusterStatus(
         @LabelSelector @JsonPropertyDescription("Label selector for the pods.")
                 @Nullable String selector,
         @JsonPropertyDescription("ID of the cluster in hexadecimal.") @Nullable String clusterId,
-        @JsonPropertyDescription("Oldest version among the members.") @Nullable String version,
+        @JsonPropertyDescription("Oldest version of etcd that a member reports to clients.")
+                @Nullable String version,
+        @JsonPropertyDescription("Oldest version of MetaStore among the members.")
+                @Nullable String programVersion,
         @JsonPropertyDescription(
                         "Image for the members. Differs from the specification while that is not accepted.")
                 @Nullable String image,
@@ -63,6 +66,7 @@ public record ClusterStatus(
     public static ClusterStatus ofBackup(
             @Nullable ContinuousStatus backup, @Nullable List<Condition> conditions) {
         return new ClusterStatus(
+                null,
                 null,
                 null,
                 null,

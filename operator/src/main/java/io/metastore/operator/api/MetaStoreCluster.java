@@ -45,7 +45,7 @@ import java.util.Objects;
         name = "Available",
         jsonPath = ".status.conditions[?(@.type==\"Available\")].status")
 @AdditionalPrinterColumn(name = "Leader", jsonPath = ".status.leader")
-@AdditionalPrinterColumn(name = "Version", jsonPath = ".status.version")
+@AdditionalPrinterColumn(name = "Version", jsonPath = ".status.programVersion")
 @AdditionalPrinterColumn(
         name = "Level",
         jsonPath = ".status.level",
@@ -87,6 +87,13 @@ public final class MetaStoreCluster extends CustomResource<ClusterSpec, ClusterS
     /** Whether the operator has ever described this cluster in its status. */
     public boolean wasObserved() {
         return getStatus() != null && !Objects.equals(getStatus().observedGeneration(), -1L);
+    }
+
+    /** Whether the tenant's namespace may use this cluster. */
+    public boolean allows(MetaStoreTenant tenant) {
+        String namespace = tenant.getMetadata().getNamespace();
+        return namespace.equals(getMetadata().getNamespace())
+                || getSpec().tenantsOrDefault().lists(namespace);
     }
 
     @Override

@@ -35,7 +35,10 @@ public record RestoreSource(
                 @Nullable String toTime,
         @Min(1) @JsonPropertyDescription("Revision to restore, instead of a time.")
                 @Nullable Long toRevision,
-        @Min(1) @JsonPropertyDescription("Timeline, if several have the revision.")
+        @Min(1)
+                @JsonPropertyDescription(
+                        "Timeline to restore. Needed while the backup holds an earlier"
+                                + " history of the cluster, or if several have the revision.")
                 @Nullable Long timeline,
         @Size(min = 1, max = 253)
                 @JsonPropertyDescription("Secret whose entry backup.key has encrypted the backup.")

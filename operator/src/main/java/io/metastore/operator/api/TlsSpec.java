@@ -14,4 +14,6 @@ public record TlsSpec(
                                 + " Issuer all of the issuer's authority. Default: Cluster, but a"
                                 + " running cluster first gives its clients 30 days to load such"
                                 + " certificates.")
-                @Nullable ClientScope clients) {}
+                @Nullable ClientScope clients,
+        @JsonPropertyDescription("Replaces the operator's CA. Not for an issuer.")
+                @Nullable CaSpec ca) {}

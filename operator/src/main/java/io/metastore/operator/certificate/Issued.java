@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import org.bouncycastle.asn1.x509.GeneralName;
@@ -54,5 +55,14 @@ public record Issued(String certificate, String key) {
     @Override
     public String toString() {
         return "Issued[" + parse().getSubjectX500Principal() + "]";
+    }
+
+    /** Whether the certificate is well formed, and does not expire before that time. */
+    public boolean lastsUntil(Instant time) {
+        try {
+            return parse().getNotAfter().toInstant().isAfter(time);
+        } catch (IllegalArgumentException malformed) {
+            return false;
+        }
     }
 }

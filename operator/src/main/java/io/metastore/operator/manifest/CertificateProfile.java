@@ -18,6 +18,10 @@ public record CertificateProfile(String secret, String commonName, List<String> 
         hosts = List.copyOf(hosts);
     }
 
+    public boolean isForMembers() {
+        return !hosts.isEmpty();
+    }
+
     /** One for all members, one for root, and one for each user. */
     public static List<CertificateProfile> of(MetaStoreCluster cluster) {
         Names names = Names.of(cluster);

@@ -27,6 +27,12 @@ public record Names(String namespace, String cluster, boolean tls) {
     /** On claims: ID of the member whose data the volume contains, in hexadecimal. */
     public static final String MEMBER_ANNOTATION = "metastore.io/member-id";
 
+    /** On claims: the volume has data of another history, which only the user may give up. */
+    public static final String HISTORY_ANNOTATION = "metastore.io/other-history";
+
+    /** On claims: the node on which their member was last ready. */
+    public static final String NODE_ANNOTATION = "metastore.io/node";
+
     /** On backups: the scheduled time. */
     public static final String DUE_ANNOTATION = "metastore.io/due";
 
@@ -87,7 +93,7 @@ public record Names(String namespace, String cluster, boolean tls) {
     }
 
     /** The secret with the certificate of all members. */
-    String memberSecret() {
+    public String memberSecret() {
         return cluster + "-tls";
     }
 

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.metastore.operator.api.MetaStoreCluster;
+import io.metastore.operator.certificate.Issued;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -45,6 +46,11 @@ public final class TlsSecrets {
         return encoded == null
                 ? ""
                 : new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
+    }
+
+    /** The certificate and the key in a secret. */
+    public static Issued issued(Secret secret) {
+        return new Issued(text(secret, CERTIFICATE), text(secret, KEY));
     }
 
     public static String encoded(String text) {

@@ -73,8 +73,7 @@ public final class GrpcMemberCalls implements MemberCalls {
                         .withDeadlineAfter(QUESTION_MILLIS_MAX, TimeUnit.MILLISECONDS)
                         .status(StatusRequest.getDefaultInstance());
         Optional<VersionResponse> version = version(channel);
-        var known = version.orElse(VersionResponse.getDefaultInstance());
-        var levels = new MemberLevels(known.getLevel(), known.getProgram().getHighestLevel());
+
         return new MemberReport(
                 status.getHeader().getClusterId(),
                 status.getHeader().getMemberId(),
@@ -84,9 +83,14 @@ public final class GrpcMemberCalls implements MemberCalls {
                 status.getDbSize(),
                 new Usage(status.getDbSizeInUse(), status.getDbSizeQuota()),
                 status.getVersion(),
-                version.map(told -> levels),
-                duties(status, known),
+                version.map(told -> told.getProgram().getVersion()).orElse(""),
+                version.map(GrpcMemberCalls::levels),
+                duties(status, version.orElse(VersionResponse.getDefaultInstance())),
                 Refusals.of(status, address.metrics()));
+    }
+
+    private static MemberLevels levels(VersionResponse version) {
+        return new MemberLevels(version.getLevel(), version.getProgram().getHighestLevel());
     }
 
     private static Optional<VersionResponse> version(ManagedChannel channel) {

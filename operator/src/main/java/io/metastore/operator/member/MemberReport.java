@@ -8,6 +8,8 @@ import java.util.Optional;
  * The status that a member reports.
  *
  * @param leaderId 0 if there is none
+ * @param version of etcd, with which it is compatible
+ * @param programVersion of MetaStore; empty if it does not tell it
  * @param levels empty if it does not tell them, as a learner does
  */
 public record MemberReport(
@@ -19,6 +21,7 @@ public record MemberReport(
         long stateBytes,
         Usage usage,
         String version,
+        String programVersion,
         Optional<MemberLevels> levels,
         MemberDuties duties,
         Refusal refusal) {}

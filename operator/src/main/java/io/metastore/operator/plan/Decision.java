@@ -33,6 +33,7 @@ public sealed interface Decision {
         NoSpace,
         DisksFull,
         WritesStuck,
+        NoEndpoints,
         MemberMissing,
         Recovering,
         RecoveryBlocked,

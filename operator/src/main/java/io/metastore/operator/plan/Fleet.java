@@ -4,9 +4,10 @@ package io.metastore.operator.plan;
  * The stateful set: its number of pods and the template for new ones.
  *
  * @param incomplete whether the template lacks something that is not worth a restart
+ * @param missingPod the trouble of each pod that it should have and does not
  */
-public record Fleet(int replicas, String template, boolean incomplete) {
+public record Fleet(int replicas, String template, boolean incomplete, Trouble missingPod) {
     public Fleet(int replicas, String template) {
-        this(replicas, template, false);
+        this(replicas, template, false, Trouble.RESTARTING);
     }
 }

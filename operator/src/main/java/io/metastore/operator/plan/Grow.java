@@ -41,7 +41,7 @@ final class Grow {
                                     .formatted(learner.ordinal(), learner.id())));
         }
         if (!state.isHealthy(learner)) {
-            return Optional.of(joining(learner, pod));
+            return Optional.of(joining(state, learner));
         }
         if (!state.isInStep(learner)) {
             return Optional.of(
@@ -54,14 +54,15 @@ final class Grow {
                         "promote member %x, which has caught up".formatted(learner.id())));
     }
 
-    private static Decision joining(Member learner, Optional<Pod> pod) {
+    private static Decision joining(ObservedState state, Member learner) {
+        Optional<Pod> pod = state.pod(learner.ordinal());
         String trouble =
                 pod.filter(Pod::failed).isPresent()
                         ? "; it keeps crashing: check its log, and delete its"
                                 + " claim if the log says that the data belongs to a"
                                 + " removed member"
                         : "";
-        String cause = pod.map(present -> present.trouble().suffix()).orElse("");
+        String cause = state.trouble(learner.ordinal()).suffix();
         return new Wait(
                 Reason.Joining,
                 "member %x is joining in pod %d%s"

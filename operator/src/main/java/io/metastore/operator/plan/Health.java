@@ -48,7 +48,23 @@ public record Health(
         }
         return Repair.alarm(state)
                 .map(alarm -> new Problem(Reason.Corrupt, alarm.text()))
-                .or(() -> refusal(state));
+                .or(() -> refusal(state))
+                .or(() -> noEndpoints(state));
+    }
+
+    /** The operator calls pods directly, but the service of the clients has only the ready ones. */
+    static Optional<Problem> noEndpoints(ObservedState state) {
+        if (state.pods().stream().anyMatch(pod -> pod.ready() && !pod.terminating())) {
+            return Optional.empty();
+        }
+        if (state.voters().size() == 1 && state.isRestarting(state.voters().get(0).ordinal())) {
+            return problem(Reason.Starting, "waiting for the pod of the only member to be ready");
+        }
+        return problem(
+                Reason.NoEndpoints,
+                "the members have a majority, but no pod is ready, so the client service has no"
+                        + " endpoints. See the kubelets and the readiness probes"
+                        + Start.causes(state));
     }
 
     static Optional<Problem> refusal(ObservedState state) {

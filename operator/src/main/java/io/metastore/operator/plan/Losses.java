@@ -10,6 +10,32 @@ import java.util.Optional;
 final class Losses {
     private Losses() {}
 
+    /** A member's last words go with its pod, so the claim has to remember them. */
+    static Optional<Decision> otherHistory(ObservedState state) {
+        return state.volumes().stream()
+                .filter(volume -> !volume.terminating() && !volume.younger())
+                .flatMap(volume -> historyMark(state, volume).stream())
+                .findFirst();
+    }
+
+    private static Optional<Decision> historyMark(ObservedState state, Volume volume) {
+        boolean serves = state.member(volume.ordinal()).filter(state::isHealthy).isPresent();
+        boolean emptied =
+                state.pod(volume.ordinal())
+                        .filter(pod -> pod.trouble().withoutData().isPresent())
+                        .isPresent();
+        boolean other = state.hasOtherHistory(volume.ordinal()) && !serves && !emptied;
+        if (other == volume.otherHistory()) {
+            return Optional.empty();
+        }
+        String text =
+                other
+                        ? "record that volume %d has data of another history, which only you can delete"
+                        : "record that volume %d no longer has data of another history";
+        return Optional.of(
+                new Act(new Step.MarkHistory(volume, other), text.formatted(volume.ordinal())));
+    }
+
     /** Without its mark, the volume counts as a new one. Nothing on it is deleted. */
     static Optional<Decision> emptiedVolume(ObservedState state) {
         String text = "record that volume %d has lost the data of its member";

@@ -126,7 +126,15 @@ public record ObservedState(
 
     /** Whether the pod is being replaced by the next one, and nothing has failed so far. */
     boolean isRestarting(int ordinal) {
-        return pod(ordinal).map(pod -> pod.has(Trouble.Kind.Restarting)).orElse(true);
+        return trouble(ordinal).kind() == Trouble.Kind.Restarting;
+    }
+
+    /** The trouble of a pod, which need not exist. */
+    Trouble trouble(int ordinal) {
+        return pod(ordinal)
+                .map(Pod::trouble)
+                .or(() -> fleet.map(Fleet::missingPod))
+                .orElse(Trouble.RESTARTING);
     }
 
     /** The state to plan with while the desired template cannot be applied. */
@@ -137,7 +145,7 @@ public record ObservedState(
                 restore,
                 upgrade,
                 recovery,
-                fleet.map(set -> new Fleet(set.replicas(), present)),
+                fleet.map(set -> new Fleet(set.replicas(), present, false, set.missingPod())),
                 joinList,
                 pods,
                 volumes,
@@ -146,6 +154,7 @@ public record ObservedState(
     }
 
     boolean hasOtherHistory(int ordinal) {
-        return pod(ordinal).filter(pod -> pod.has(Trouble.Kind.OtherHistory)).isPresent();
+        return pod(ordinal).filter(pod -> pod.has(Trouble.Kind.OtherHistory)).isPresent()
+                || volume(ordinal).filter(Volume::otherHistory).isPresent();
     }
 }

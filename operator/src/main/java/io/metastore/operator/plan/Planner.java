@@ -21,6 +21,7 @@ public final class Planner {
             List.of(
                     Start::paused,
                     Start::create,
+                    Losses::otherHistory,
                     Recovery::force,
                     Start::template,
                     Repair::brokenPod,
@@ -47,6 +48,7 @@ public final class Planner {
                     // block others.
                     Grow::volumeSize,
                     Repair::refusal,
+                    Repair::noEndpoints,
                     Upgrade::heldImage);
 
     private Planner() {}

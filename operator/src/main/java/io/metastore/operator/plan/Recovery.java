@@ -14,24 +14,34 @@ import java.util.stream.Collectors;
  *   <li>A job saves a snapshot of the survivor.
  *   <li>It waits until no other volume has data. That data may be newer, so only the user gives it
  *       up.
+ *   <li>If its pod is outdated, it restarts, because it may still be forced by an earlier recovery.
  *   <li>The survivor restarts with a template that forces a new cluster. That has no effect on pods
  *       without data.
  * </ol>
  *
  * @param ordinal of the survivor
- * @param cause why the snapshot is not saved; otherwise empty
+ * @param cause why the template is held or the snapshot is not saved; otherwise empty
  */
 public record Recovery(int ordinal, Stage stage, String cause) {
     private static final String SKIP = "set spec.recover.skipSnapshot to go on without one";
 
     /** How far the recovery has come. */
     public enum Stage {
+        /** The template cannot change, so it could not force a new cluster. */
+        TemplateHeld,
         SnapshotDue,
         Saving,
         SnapshotFailed,
         Saved,
         /** The desired template forces a new cluster. */
         Forcing
+    }
+
+    /** The same recovery, which waits if there is a reason why the template cannot change. */
+    public Recovery heldBy(Optional<String> reason) {
+        return reason.isEmpty() || stage == Stage.Forcing
+                ? this
+                : new Recovery(ordinal, Stage.TemplateHeld, reason.get());
     }
 
     /** Whether the template may force a new cluster now. */
@@ -70,7 +80,7 @@ public record Recovery(int ordinal, Stage stage, String cause) {
     }
 
     private Decision waiting(ObservedState state) {
-        String trouble = state.pod(ordinal).map(pod -> pod.trouble().suffix()).orElse("");
+        String trouble = state.trouble(ordinal).suffix();
         return new Wait(
                 Reason.Recovering,
                 "waiting for pod %d to start as the only member%s".formatted(ordinal, trouble));
@@ -81,7 +91,31 @@ public record Recovery(int ordinal, Stage stage, String cause) {
         return Losses.emptiedVolume(state)
                 .or(() -> unfitSurvivor(state))
                 .or(() -> snapshot(state))
-                .or(() -> otherData(state));
+                .or(() -> otherData(state))
+                .or(() -> stage == Stage.Forcing ? Optional.empty() : plainStart(state));
+    }
+
+    /** A member that was forced ignores that setting until it has started once without it. */
+    private Optional<Decision> plainStart(ObservedState state) {
+        Optional<Pod> pod = state.pod(ordinal).filter(present -> !present.terminating());
+        if (pod.isPresent() && !state.hasCurrentTemplate(pod.get())) {
+            String text = "restart pod %d with the present template before the recovery";
+            return Optional.of(new Act(new Step.RestartPod(pod.get()), text.formatted(ordinal)));
+        }
+        String text =
+                "waiting for pod %d to start before the recovery%s"
+                        .formatted(ordinal, state.trouble(ordinal).suffix());
+        return pod.filter(Recovery::hasStarted).isPresent()
+                ? Optional.empty()
+                : Optional.of(new Wait(Reason.Recovering, text));
+    }
+
+    /** A silent pod without a known trouble has run for minutes. */
+    private static boolean hasStarted(Pod pod) {
+        return !pod.isDown()
+                || pod.recovering()
+                || pod.failed()
+                || pod.trouble().equals(Trouble.UNKNOWN);
     }
 
     private Optional<Decision> unfitSurvivor(ObservedState state) {
@@ -100,6 +134,7 @@ public record Recovery(int ordinal, Stage stage, String cause) {
 
     private Optional<Decision> snapshot(ObservedState state) {
         return switch (stage) {
+            case TemplateHeld -> blocked("the recovery has to change the pods, but " + cause);
             case SnapshotDue ->
                     state.pod(ordinal).flatMap(Pod::answer).isPresent()
                             ? Optional.of(

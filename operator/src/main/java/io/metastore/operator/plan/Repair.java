@@ -84,6 +84,10 @@ final class Repair {
         return Health.refusal(state).map(problem -> new Blocked(problem.reason(), problem.text()));
     }
 
+    static Optional<Decision> noEndpoints(ObservedState state) {
+        return Health.noEndpoints(state).map(problem -> new Wait(problem.reason(), problem.text()));
+    }
+
     /** A pod that is not serving can be restarted with a new template, even without a quorum. */
     static Optional<Decision> brokenPod(ObservedState state) {
         String text = "restart pod %d, which is down, with the new template";
@@ -122,9 +126,8 @@ final class Repair {
                                         p.terminating()
                                                 ? "ends"
                                                 : p.ready() ? "is ready" : "is not ready")
-                        .orElse(
-                                "does not exist; if that lasts, see the events of the stateful set");
-        String cause = state.pod(member.ordinal()).map(p -> p.trouble().suffix()).orElse("");
+                        .orElse("does not exist");
+        String cause = state.trouble(member.ordinal()).suffix();
         return new Wait(
                 Reason.MemberDown,
                 "member %x is unhealthy; its pod %d %s"

@@ -68,7 +68,7 @@ final class Shrink {
         }
         return state.volumes().stream()
                 .filter(volume -> volume.ordinal() >= state.replicas() && !volume.terminating())
-                .filter(volume -> state.pod(volume.ordinal()).isEmpty())
+                .filter(volume -> state.pod(volume.ordinal()).isEmpty() && !volume.otherHistory())
                 .findFirst()
                 .map(
                         volume ->

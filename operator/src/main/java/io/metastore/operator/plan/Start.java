@@ -104,9 +104,9 @@ final class Start {
 
     /** A sentence for each pod with a known trouble, to append to a message. */
     static String causes(ObservedState state) {
-        return state.pods().stream()
-                .filter(pod -> !pod.trouble().text().isEmpty())
-                .map(pod -> ". Pod " + pod.ordinal() + pod.trouble().suffix())
+        return IntStream.range(0, state.replicas())
+                .filter(ordinal -> !state.trouble(ordinal).text().isEmpty())
+                .mapToObj(ordinal -> ". Pod " + ordinal + state.trouble(ordinal).suffix())
                 .collect(Collectors.joining());
     }
 
@@ -148,7 +148,10 @@ final class Start {
         }
         String silent = ordinals(state, pod -> pod.answer().isEmpty() && !pod.recovering());
         String waiting = ordinals(state, Pod::recovering);
-        if (silent.isEmpty() && waiting.isEmpty() && !state.pods().isEmpty()) {
+        if (silent.isEmpty()
+                && waiting.isEmpty()
+                && !state.pods().isEmpty()
+                && state.pods().size() >= state.replicas()) {
             return "the members have no majority, although their pods respond. If that lasts, see their logs, their load and the network between them";
         }
         String running =

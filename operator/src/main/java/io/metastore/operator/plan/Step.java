@@ -23,6 +23,9 @@ public sealed interface Step {
     /** Records that a volume no longer has the data of its member. */
     record UnmarkVolume(Volume volume) implements Step {}
 
+    /** Records whether a volume has data of another history. */
+    record MarkHistory(Volume volume, boolean other) implements Step {}
+
     record DeleteVolume(Volume volume) implements Step {}
 
     record GrowVolume(Volume volume) implements Step {}

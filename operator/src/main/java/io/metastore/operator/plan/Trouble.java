@@ -10,6 +10,7 @@ import java.util.OptionalLong;
  */
 public record Trouble(Kind kind, String text, OptionalLong withoutData) {
     public static final Trouble UNKNOWN = new Trouble(Kind.Other, "");
+    public static final Trouble RESTARTING = new Trouble(Kind.Restarting, "");
 
     public Trouble(Kind kind, String text) {
         this(kind, text, OptionalLong.empty());

@@ -14,7 +14,15 @@ import io.metastore.operator.manifest.Names;
 import java.util.List;
 
 /** Finds the objects of one cluster at the API server. */
-public record ClusterObjects(KubernetesClient client, Names names) {
+public final class ClusterObjects {
+    private final KubernetesClient client;
+    private final Names names;
+
+    public ClusterObjects(KubernetesClient client, Names names) {
+        this.client = client;
+        this.names = names;
+    }
+
     public static ClusterObjects of(KubernetesClient client, MetaStoreCluster cluster) {
         return new ClusterObjects(client, Names.of(cluster));
     }

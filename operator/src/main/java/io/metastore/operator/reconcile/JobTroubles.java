@@ -124,7 +124,8 @@ public final class JobTroubles {
                 .collect(Collectors.joining("\n"));
     }
 
-    private Optional<String> warning(HasMetadata about) {
+    /** The latest warning among the events of an object. */
+    public Optional<String> warning(HasMetadata about) {
         String uid = about.getMetadata().getUid();
         var events = client.v1().events().inNamespace(about.getMetadata().getNamespace());
         var warnings = events.withField("involvedObject.uid", uid).withField("type", "Warning");

@@ -147,6 +147,9 @@ final class OperatorIT {
         ClusterStatus status = lab.status(NAME);
         assertThat(KubeLab.condition(status, "Available").getStatus()).isEqualTo("True");
         assertThat(status.leader()).isEqualTo("demo-0");
+        assertThat(lab.kubectl("get", "msc"))
+                .contains(status.programVersion())
+                .doesNotContain(status.version());
         assertThat(lab.kubectl("wait", "msc", NAME, "--for=condition=Ready"))
                 .contains("condition met");
         assertThat(lab.kubectl("get", "svc,pdb,networkpolicy,servicemonitor", "-o", "name"))

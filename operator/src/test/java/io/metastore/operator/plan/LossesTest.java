@@ -32,9 +32,39 @@ final class LossesTest {
                         .crashing(1)
                         .troubled(1, Kind.OtherHistory)
                         .volumeOf(1, OptionalLong.of(7));
+        assertThat(step(scene, Step.MarkHistory.class).other()).isTrue();
 
+        scene.otherHistoryOn(1).crashing(1);
         assertThat(waits(scene)).isEqualTo(Reason.MemberDown);
         assertThat(blocked(scene.withoutMember(1))).isEqualTo(Reason.VolumeInTheWay);
+    }
+
+    @Test
+    void data_of_another_history_outlasts_scaling_in() {
+        Scene scene =
+                Scene.settled(2).wantsReplicas(1).withoutMember(1).withReplicas(1).withoutPod(1);
+        step(scene, Step.DeleteVolume.class);
+        assertThat(scene.otherHistoryOn(1).next()).isInstanceOf(Decision.Settled.class);
+    }
+
+    @Test
+    void the_mark_of_another_history_goes_with_the_data() {
+        Scene scene = Scene.settled(3).otherHistoryOn(1).crashing(1).missesData(1, 7);
+        assertThat(step(scene, Step.MarkHistory.class).other()).isFalse();
+    }
+
+    @Test
+    void a_survivor_that_is_still_forced_starts_without_that_after_its_snapshot() {
+        Scene scene = lastMember().pod(1, "forced");
+        step(scene.recovers(1, Stage.SnapshotDue), Step.SaveSnapshot.class);
+        step(scene.recovers(1, Stage.Saved), Step.RestartPod.class);
+
+        Recovery recovery = scene.state().recovery().orElseThrow();
+        assertThat(recovery.mayForce(scene.state())).isFalse();
+        scene.pod(1, "t").down(1).troubled(1, Kind.Restarting);
+        assertThat(recovery.mayForce(scene.state())).isFalse();
+        scene.recovering(1).troubled(1, Kind.Restarting);
+        assertThat(recovery.mayForce(scene.state())).isTrue();
     }
 
     @Test

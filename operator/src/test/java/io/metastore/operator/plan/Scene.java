@@ -82,7 +82,7 @@ final class Scene {
     }
 
     private static Volume volume(int ordinal, OptionalLong memberId, boolean terminating) {
-        return new Volume(ordinal, "v" + ordinal, memberId, terminating, false, false);
+        return new Volume(ordinal, "v" + ordinal, memberId, terminating, false, false, false);
     }
 
     Scene wants(DesiredState other) {
@@ -239,7 +239,7 @@ final class Scene {
 
     /** It was made anew, with no mark, after its pod was seen. */
     Scene newVolumeOf(int ordinal) {
-        return replace(new Volume(ordinal, "new", OptionalLong.empty(), false, false, true));
+        return replace(new Volume(ordinal, "new", OptionalLong.empty(), false, false, true, false));
     }
 
     Scene recovers(int ordinal, Recovery.Stage stage) {
@@ -257,10 +257,26 @@ final class Scene {
         return replace(volume(ordinal, OptionalLong.of(id(ordinal)), true));
     }
 
+    Scene otherHistoryOn(int ordinal) {
+        return replace(
+                new Volume(ordinal, "v" + ordinal, OptionalLong.of(7), false, false, false, true));
+    }
+
+    Scene withoutPod(int ordinal) {
+        pods = pods.stream().filter(pod -> pod.ordinal() != ordinal).toList();
+        return this;
+    }
+
     Scene smallVolumeOf(int ordinal) {
         return replace(
                 new Volume(
-                        ordinal, "v" + ordinal, OptionalLong.of(id(ordinal)), false, true, false));
+                        ordinal,
+                        "v" + ordinal,
+                        OptionalLong.of(id(ordinal)),
+                        false,
+                        true,
+                        false,
+                        false));
     }
 
     private Scene replace(Volume volume) {

@@ -21,7 +21,7 @@ import java.util.concurrent.CopyOnWriteArraySet;
 
 /**
  * A Kubernetes API server that stores objects by their path. Supports get, list, create, delete and
- * patch. Every patch is a JSON merge, and lists ignore selectors.
+ * patch. Every patch is a JSON merge, and lists ignore selectors. Watches stay silent.
  */
 public final class FakeApiServer implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -37,6 +37,10 @@ public final class FakeApiServer implements AutoCloseable {
     private final Clock clock;
     private final HttpServer server;
     private int created;
+    private int version;
+
+    /** A status is refused if it has one of these fields, as with an older definition. */
+    public final Set<String> undeclared = new CopyOnWriteArraySet<>();
 
     /** Changes are refused if their path contains one of these. */
     public final Set<String> rejected = new CopyOnWriteArraySet<>();
@@ -62,14 +66,27 @@ public final class FakeApiServer implements AutoCloseable {
         byte[] body = exchange.getRequestBody().readAllBytes();
         if (!exchange.getRequestMethod().equals("GET")
                 && rejected.stream().anyMatch(path::contains)) {
-            reject(exchange);
+            reject(exchange, HttpURLConnection.HTTP_FORBIDDEN, "denied by a policy");
             return;
+        }
+        if (exchange.getRequestURI().toString().contains("watch=true")) {
+            watch(exchange);
+            return;
+        }
+        for (String field : undeclared) {
+            if (path.endsWith("/status") && read(body).path("status").has(field)) {
+                reject(
+                        exchange,
+                        HttpURLConnection.HTTP_INTERNAL_ERROR,
+                        ".status.%s: field not declared in schema".formatted(field));
+                return;
+            }
         }
         boolean dryRun = exchange.getRequestURI().toString().contains("dryRun=");
         ObjectNode answer =
                 switch (exchange.getRequestMethod()) {
                     case "POST" -> dryRun ? read(body) : create(path, read(body));
-                    case "PATCH" -> patch(path, read(body));
+                    case "PATCH" -> patch(path.replaceFirst("/status$", ""), read(body));
                     case "DELETE" -> objects.remove(path);
                     default -> isObject(path) ? objects.get(path) : list(path);
                 };
@@ -81,8 +98,18 @@ public final class FakeApiServer implements AutoCloseable {
         exchange.close();
     }
 
-    private static void reject(HttpExchange exchange) throws IOException {
-        int code = HttpURLConnection.HTTP_FORBIDDEN;
+    /** A client that gets no WebSocket asks for a stream, which stays open. */
+    private static void watch(HttpExchange exchange) throws IOException {
+        if (exchange.getRequestHeaders().containsKey("Upgrade")) {
+            exchange.sendResponseHeaders(200, -1);
+            exchange.close();
+        } else {
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().flush();
+        }
+    }
+
+    private static void reject(HttpExchange exchange, int code, String message) throws IOException {
         byte[] text =
                 JSON.writeValueAsBytes(
                         Map.of(
@@ -93,7 +120,7 @@ public final class FakeApiServer implements AutoCloseable {
                                 "code",
                                 code,
                                 "message",
-                                "denied by a policy"));
+                                message));
         exchange.sendResponseHeaders(code, text.length);
         exchange.getResponseBody().write(text);
         exchange.close();
@@ -109,15 +136,17 @@ public final class FakeApiServer implements AutoCloseable {
 
     /** Whether a path such as {@code …/namespaces/team/pods/demo-0} names a single object. */
     private static boolean isObject(String path) {
-        return path.replaceFirst(".*/namespaces/[^/]+/", "").contains("/");
+        return path.replaceFirst("^/(api|apis/[^/]+)/[^/]+/(namespaces/[^/]+/)?", "").contains("/");
     }
 
     private ObjectNode list(String path) {
         ObjectNode list = JSON.createObjectNode().put("kind", "List").put("apiVersion", "v1");
+        list.putObject("metadata").put("resourceVersion", String.valueOf(version));
         var items = list.putArray("items");
         objects.forEach(
                 (name, object) -> {
-                    if (name.startsWith(path + "/")) {
+                    String anywhere = name.replaceFirst("/namespaces/[^/]+", "");
+                    if (name.startsWith(path + "/") || anywhere.startsWith(path + "/")) {
                         items.add(object);
                     }
                 });
@@ -130,7 +159,7 @@ public final class FakeApiServer implements AutoCloseable {
         String generated = metadata.path("generateName").asText() + created;
         metadata.put("name", metadata.path("name").asText(generated));
         metadata.put("uid", "uid-" + created);
-        metadata.put("resourceVersion", String.valueOf(created));
+        metadata.put("resourceVersion", String.valueOf(++version));
         metadata.put(
                 "creationTimestamp", clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
         objects.put(path + "/" + metadata.path("name").asText(), object);
@@ -143,6 +172,7 @@ public final class FakeApiServer implements AutoCloseable {
             return create(path.substring(0, path.lastIndexOf('/')), change);
         }
         merge(present, change);
+        present.withObject("/metadata").put("resourceVersion", String.valueOf(++version));
         return present;
     }
 
@@ -150,6 +180,8 @@ public final class FakeApiServer implements AutoCloseable {
         for (Map.Entry<String, JsonNode> field : change.properties()) {
             if (field.getValue().isObject() && target.path(field.getKey()).isObject()) {
                 merge((ObjectNode) target.get(field.getKey()), (ObjectNode) field.getValue());
+            } else if (field.getValue().isNull()) {
+                target.remove(field.getKey());
             } else {
                 target.set(field.getKey(), field.getValue());
             }

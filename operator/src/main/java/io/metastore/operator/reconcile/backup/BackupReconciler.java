@@ -21,6 +21,7 @@ import io.metastore.operator.reconcile.ErrorStatus;
 import io.metastore.operator.reconcile.Events;
 import io.metastore.operator.reconcile.Retries;
 import io.metastore.operator.reconcile.StatusPatch;
+import io.metastore.operator.reconcile.StatusSchema;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -40,11 +41,13 @@ public final class BackupReconciler implements Reconciler<MetaStoreBackup> {
     private final BackupJobs jobs;
     private final Events events;
     private final Clock clock;
+    private final StatusSchema<BackupStatus> schema;
 
     BackupReconciler(BackupJobs jobs, Events events, Clock clock) {
         this.clock = clock;
         this.jobs = jobs;
         this.events = events;
+        this.schema = new StatusSchema<>(BackupStatus.class, clock);
     }
 
     @Override
@@ -68,7 +71,7 @@ public final class BackupReconciler implements Reconciler<MetaStoreBackup> {
         if (finished || backup.getMetadata().getDeletionTimestamp() != null) {
             return UpdateControl.noUpdate();
         }
-        BackupStatus status = withReadiness(backup, jobs.advance(backup));
+        BackupStatus status = schema.fit(withReadiness(backup, jobs.advance(backup)));
         if (status.equals(before)) {
             return UpdateControl.<MetaStoreBackup>noUpdate().rescheduleAfter(WHILE_UNFINISHED);
         }
@@ -105,6 +108,9 @@ public final class BackupReconciler implements Reconciler<MetaStoreBackup> {
     @Override
     public ErrorStatusUpdateControl<MetaStoreBackup> updateErrorStatus(
             MetaStoreBackup backup, Context<MetaStoreBackup> context, Exception failure) {
+        if (schema.learnFrom(failure)) {
+            return ErrorStatusUpdateControl.noStatusUpdate();
+        }
         return new ErrorStatus(failure, clock)
                 .patch(new MetaStoreBackup(), backup, BackupStatus.class);
     }

@@ -1,29 +1,27 @@
 package io.metastore.operator.reconcile.cluster;
 
+import static io.metastore.operator.manifest.TlsSecrets.issued;
+
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.metastore.operator.api.Issuer;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.TlsSpec;
 import io.metastore.operator.certificate.Authority;
+import io.metastore.operator.certificate.CaState;
 import io.metastore.operator.certificate.Issued;
 import io.metastore.operator.manifest.Certificate;
 import io.metastore.operator.manifest.CertificateProfile;
 import io.metastore.operator.manifest.Names;
-import io.metastore.operator.manifest.Pools;
 import io.metastore.operator.manifest.TenantAddress;
 import io.metastore.operator.manifest.TlsSecrets;
-import io.metastore.operator.manifest.VolumeOwners;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -36,41 +34,42 @@ public class CertificateKeeper {
     /** Time between two looks at the same specification. */
     private static final Duration PAUSE = Duration.ofMinutes(10);
 
-    /**
-     * On the secret of an authority that may have no owner, and that the next cluster of its name
-     * takes.
-     */
-    private static final String RETAINED = "metastore.io/retained";
-
-    /** Values of that annotation. Only what was retained for the volumes goes with them again. */
-    private static final String FOR_TENANTS = "true";
-
-    private static final String FOR_VOLUMES = "volumes";
+    /** A certificate whose CA has lost its key gets the new CA this long before it expires. */
+    static final Duration LAST_DAYS = Duration.ofDays(7);
 
     private final KubernetesClient client;
     private final Clock clock;
     private final Looks looks;
+    private final AuthoritySecrets authorities;
 
     public CertificateKeeper(KubernetesClient client, Clock clock) {
         this.client = client;
         this.clock = clock;
         this.looks = new Looks(PAUSE, clock);
+        this.authorities = new AuthoritySecrets(client, clock);
     }
 
-    /** Does nothing for clusters without TLS. */
-    public void keep(MetaStoreCluster cluster) {
+    /** Returns the operator's CA; empty for clusters with an issuer or without TLS. */
+    public Optional<CaState> keep(MetaStoreCluster cluster) {
         TlsSpec tls = cluster.getSpec().tls();
-        if (tls == null || !looks.areDue(cluster)) {
-            return;
+        if (tls == null) {
+            return Optional.empty();
         }
         Issuer issuer = tls.issuer();
-        if (issuer == null) {
-            issue(cluster);
-            keepAuthorityWithVolumes(cluster);
-        } else {
-            request(cluster, issuer);
+        if (issuer != null) {
+            if (looks.areDue(cluster)) {
+                request(cluster, issuer);
+                looks.succeeded(cluster);
+            }
+            return Optional.empty();
         }
-        looks.succeeded(cluster);
+        CaState ca = authorities.keep(cluster);
+        if (ca.isReplacing() || looks.areDue(cluster)) {
+            CertificateProfile.of(cluster).forEach(profile -> issue(cluster, profile, ca));
+            authorities.keepWithVolumes(cluster);
+            looks.succeeded(cluster);
+        }
+        return Optional.of(ca);
     }
 
     /** Whether the cluster rejects the clients of other clusters; empty without TLS. */
@@ -112,35 +111,38 @@ public class CertificateKeeper {
         }
     }
 
-    private void issue(MetaStoreCluster cluster) {
-        String pool = cluster.getSpec().pool();
-        Authority authority = pool == null ? authority(cluster) : authorityOfPool(cluster, pool);
-        for (CertificateProfile profile : CertificateProfile.of(cluster)) {
-            Secret present = secret(cluster, profile.secret());
-            if (present == null || authority.isOutdated(issued(present), profile.hosts())) {
-                Issued issued = authority.issue(profile.commonName(), profile.hosts());
-                apply(manifest(cluster, profile.secret(), authority, issued));
-            }
+    /**
+     * Other trust comes with another certificate, by which a member shows that it has loaded both.
+     */
+    private void issue(MetaStoreCluster cluster, CertificateProfile profile, CaState ca) {
+        Secret present = secret(cluster, profile.secret());
+        if (present != null && isCurrent(present, profile, ca)) {
+            return;
         }
+        Optional<Authority> signer = ca.signer(profile.isForMembers());
+        Issued issued =
+                signer.isEmpty() && present != null && lasts(present)
+                        ? issued(present)
+                        : signer.orElse(ca.current()).issue(profile.commonName(), profile.hosts());
+        apply(
+                TlsSecrets.of(
+                        cluster,
+                        profile.secret(),
+                        ca.trusted(),
+                        issued.certificate(),
+                        issued.key()));
     }
 
-    /** The first cluster creates it. It outlives them all, as their volumes may. */
-    private synchronized Authority authorityOfPool(MetaStoreCluster cluster, String pool) {
-        ObjectMeta wanted = Pools.authority(cluster.getMetadata().getNamespace(), pool);
-        Secret present = find(wanted.getNamespace(), wanted.getName()).orElse(null);
-        if (present == null) {
-            Authority created = Authority.create(pool + " pool CA", clock);
-            Secret secret = manifest(cluster, wanted.getName(), created, created.own());
-            secret.setMetadata(wanted);
-            client.resource(secret).create();
-            return created;
-        }
-        if (!Pools.AUTHORITY.equals(present.getMetadata().getLabels().get(Names.COMPONENT_LABEL))) {
-            throw new IllegalStateException(
-                    "secret %s does not belong to the pool; delete or rename it"
-                            .formatted(wanted.getName()));
-        }
-        return new Authority(issued(present), clock);
+    /** Whether a secret has what this stage of the CA asks for. */
+    boolean isCurrent(Secret secret, CertificateProfile profile, CaState ca) {
+        return TlsSecrets.text(secret, TlsSecrets.AUTHORITY).equals(ca.trusted())
+                && ca.signer(profile.isForMembers())
+                        .map(signer -> !signer.isOutdated(issued(secret), profile.hosts()))
+                        .orElseGet(() -> lasts(secret));
+    }
+
+    private boolean lasts(Secret secret) {
+        return issued(secret).lastsUntil(clock.instant().plus(LAST_DAYS));
     }
 
     /**
@@ -148,40 +150,7 @@ public class CertificateKeeper {
      * place.
      */
     public void retainAuthority(MetaStoreCluster cluster) {
-        authorityWithoutTenants(cluster)
-                .ifPresent(secret -> setOwners(secret, List.of(), FOR_TENANTS));
-    }
-
-    /** Clients must still trust a cluster that starts again from its volumes. */
-    private void keepAuthorityWithVolumes(MetaStoreCluster cluster) {
-        boolean goes = cluster.getSpec().storageOrDefault().deletesWhenDeleted();
-        authorityWithoutTenants(cluster)
-                .filter(secret -> secret.hasOwnerReferenceFor(cluster) != goes)
-                .ifPresent(
-                        secret ->
-                                setOwners(
-                                        secret,
-                                        VolumeOwners.of(
-                                                cluster, secret.getMetadata().getOwnerReferences()),
-                                        FOR_VOLUMES));
-    }
-
-    private Optional<Secret> authorityWithoutTenants(MetaStoreCluster cluster) {
-        Names names = Names.of(cluster);
-        return find(names.namespace(), names.authoritySecret())
-                .filter(
-                        secret ->
-                                secret.hasOwnerReferenceFor(cluster)
-                                        || FOR_VOLUMES.equals(
-                                                secret.getMetadata()
-                                                        .getAnnotations()
-                                                        .get(RETAINED)));
-    }
-
-    private void setOwners(Secret secret, List<OwnerReference> owners, String purpose) {
-        var metadata = Map.of("ownerReferences", owners, "annotations", Map.of(RETAINED, purpose));
-        String patch = client.getKubernetesSerialization().asJson(Map.of("metadata", metadata));
-        client.resource(secret).patch(KubernetesSteps.MERGE, patch);
+        authorities.retainForTenants(cluster);
     }
 
     /** Empty if the secret lacks the certificate of a CA, or its key. */
@@ -226,33 +195,7 @@ public class CertificateKeeper {
 
     /** That of a cluster, or of the stand-in for a tenant. It is created at first use. */
     public Authority authority(MetaStoreCluster cluster) {
-        Names names = Names.of(cluster);
-        Secret present = secret(cluster, names.authoritySecret());
-        if (present != null) {
-            Authority found = new Authority(issued(present), clock);
-            Authority amended = found.withKeyIdentifier().orElse(found).withKeyForKamaji();
-            if (!amended.own().equals(found.own())) {
-                apply(manifest(cluster, names.authoritySecret(), amended, amended.own()));
-            }
-            return amended;
-        }
-        Authority created = Authority.create(names.cluster() + " CA", clock);
-        // Fails if there is one by now. Replacing an authority would lock everybody out.
-        client.resource(manifest(cluster, names.authoritySecret(), created, created.own()))
-                .create();
-        return created;
-    }
-
-    private static Secret manifest(
-            MetaStoreCluster cluster, String name, Authority authority, Issued issued) {
-        return TlsSecrets.of(
-                cluster, name, authority.own().certificate(), issued.certificate(), issued.key());
-    }
-
-    private static Issued issued(Secret secret) {
-        return new Issued(
-                TlsSecrets.text(secret, TlsSecrets.CERTIFICATE),
-                TlsSecrets.text(secret, TlsSecrets.KEY));
+        return authorities.keep(cluster).current();
     }
 
     /**
@@ -262,14 +205,8 @@ public class CertificateKeeper {
      */
     private @Nullable Secret secret(MetaStoreCluster cluster, String name) {
         Secret secret = find(cluster.getMetadata().getNamespace(), name).orElse(null);
-        String uid = cluster.getMetadata().getUid();
-        if (secret != null
-                && !secret.getMetadata().getAnnotations().containsKey(RETAINED)
-                && secret.getMetadata().getOwnerReferences().stream()
-                        .noneMatch(owner -> owner.getUid().equals(uid))) {
-            throw new IllegalStateException(
-                    "secret %s does not belong to this resource; delete or rename it"
-                            .formatted(name));
+        if (secret != null) {
+            AuthoritySecrets.requireOwn(cluster, secret);
         }
         return secret;
     }

@@ -42,6 +42,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -111,8 +112,9 @@ public class ClusterObserver {
                 levels.filter(known -> complete)
                         .map(known -> known.due(cluster.getSpec().finishOrDefault(), now))
                         .orElse(OptionalInt.empty());
+        Sizes sizes = Sizes.of(cluster, seen.set(), seen.claims().values());
         ObservedState state =
-                state(cluster, seen, image.template(), new Upgrade(image.verdict(), due));
+                state(cluster, seen, image.template(), new Upgrade(image.verdict(), due), sizes);
         return new Observation(
                 names,
                 state,
@@ -122,7 +124,7 @@ public class ClusterObserver {
                 image,
                 levels,
                 Spreading.of(state, pods, nodes),
-                Sizes.of(cluster, seen.set(), seen.claims().values()));
+                sizes);
     }
 
     /** The pods and what their members have said, by ordinal. */
@@ -133,6 +135,13 @@ public class ClusterObserver {
             Optional<List<MemberEntry>> entries,
             Optional<StatefulSet> set,
             Map<Integer, PersistentVolumeClaim> claims) {
+        /** The digest of a pod's template, or none if the pod has to restart anyway. */
+        String template(Pod pod, boolean repairs) {
+            boolean asked =
+                    set.isPresent() && Observations.awaitsRestart(pod.getMetadata(), set.get());
+            return asked ? "" : Repairs.template(pod.getMetadata(), repairs);
+        }
+
         List<Pod> capableOf(int level) {
             return reports.entrySet().stream()
                     .filter(
@@ -166,7 +175,7 @@ public class ClusterObserver {
     }
 
     private ObservedState state(
-            MetaStoreCluster cluster, Seen seen, String template, Upgrade upgrade) {
+            MetaStoreCluster cluster, Seen seen, String template, Upgrade upgrade, Sizes sizes) {
         boolean accepted = upgrade.image().stage() == ImageVerdict.Stage.Accepted;
         boolean repairs =
                 seen.reports().values().stream().anyMatch(report -> report.duties().canRepair())
@@ -185,10 +194,14 @@ public class ClusterObserver {
             var response = Optional.ofNullable(seen.responses().get(pod.getKey()));
             var plain = Observations.pod(pod.getKey(), pod.getValue(), joinList, response);
             if (plain.answer().isEmpty()) {
-                plain = plain.withTrouble(memberTroubles.of(pod.getValue(), cluster.getSpec()));
+                var claim = Optional.ofNullable(seen.claims().get(pod.getKey()));
+                plain =
+                        plain.withTrouble(
+                                memberTroubles.of(pod.getValue(), claim, cluster.getSpec()));
+            } else if (!plain.ready()) {
+                plain = plain.withTrouble(memberTroubles.ofUnready(pod.getValue()));
             }
-            observed.add(
-                    plain.withTemplate(Repairs.template(pod.getValue().getMetadata(), repairs)));
+            observed.add(plain.withTemplate(seen.template(pod.getValue(), repairs)));
         }
         List<Volume> volumes = new ArrayList<>();
         for (var claim : seen.claims().entrySet()) {
@@ -199,8 +212,9 @@ public class ClusterObserver {
                 desired(cluster, template),
                 restore(cluster, names),
                 upgrade,
-                Recoveries.observe(client, cluster),
-                seen.set().map(set -> fleet(set, repairs, accepted)),
+                Recoveries.observe(client, cluster)
+                        .map(recovery -> recovery.heldBy(sizes.memoryObstacle())),
+                seen.set().map(set -> fleet(set, pods.keySet(), repairs, accepted)),
                 joinList.map(Observations::joinList),
                 observed,
                 volumes,
@@ -246,12 +260,13 @@ public class ClusterObserver {
     }
 
     /** The template stays as it is until the image is accepted. */
-    private static Fleet fleet(StatefulSet set, boolean repairs, boolean accepted) {
+    private Fleet fleet(StatefulSet set, Set<Integer> pods, boolean repairs, boolean accepted) {
         var template = set.getSpec().getTemplate();
         return new Fleet(
                 set.getSpec().getReplicas(),
                 Repairs.template(template.getMetadata(), repairs),
-                accepted && !MemberPods.keepsLastWords(template.getSpec()));
+                accepted && !MemberPods.keepsLastWords(template.getSpec()),
+                memberTroubles.ofMissingPod(set, pods));
     }
 
     private static <T extends HasMetadata> Map<Integer, T> byOrdinal(

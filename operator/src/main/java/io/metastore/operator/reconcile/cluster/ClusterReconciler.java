@@ -30,8 +30,10 @@ import io.metastore.operator.plan.Decision;
 import io.metastore.operator.plan.ObservedState;
 import io.metastore.operator.plan.Planner;
 import io.metastore.operator.reconcile.Failures;
+import io.metastore.operator.reconcile.Finding;
 import io.metastore.operator.reconcile.Retries;
 import io.metastore.operator.reconcile.StatusPatch;
+import io.metastore.operator.reconcile.StatusSchema;
 import io.metastore.operator.reconcile.backup.BackupScheduler;
 import io.metastore.operator.reconcile.cluster.dependent.BackupAgent;
 import io.metastore.operator.reconcile.cluster.dependent.BackupAgentService;
@@ -47,7 +49,9 @@ import io.metastore.operator.reconcile.cluster.dependent.MonitoringInstalled;
 import io.metastore.operator.reconcile.cluster.dependent.PeerPolicy;
 import io.metastore.operator.reconcile.cluster.dependent.PeerPolicyWanted;
 import io.metastore.operator.reconcile.cluster.dependent.PeerService;
+import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -92,6 +96,7 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
     private final SiteKeeper sites;
     private final PodSettings settings;
     private final Reporter reporter;
+    private final StatusSchema<ClusterStatus> schema;
 
     ClusterReconciler(
             ClusterSecurity security,
@@ -100,7 +105,8 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
             BackupScheduler backupScheduler,
             SiteKeeper sites,
             PodSettings settings,
-            Reporter reporter) {
+            Reporter reporter,
+            Clock clock) {
         this.settings = settings;
         this.sites = sites;
         this.security = security;
@@ -108,6 +114,7 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
         this.stepTaker = stepTaker;
         this.backupScheduler = backupScheduler;
         this.reporter = reporter;
+        this.schema = new StatusSchema<>(ClusterStatus.class, clock);
     }
 
     @Override
@@ -164,7 +171,9 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
             failures.attempt(
                     context.managedWorkflowAndDependentResourceContext()::reconcileManagedWorkflow);
         }
-        security.keepCertificates(cluster).ifPresent(failures::add);
+        List<Finding> others = new ArrayList<>();
+        failures.attempt(() -> security.keepCertificates(cluster).ifPresent(others::add));
+        schema.finding().ifPresent(others::add);
         var queue = new ImageQueue(() -> context.getPrimaryCache().list());
         Observation first = observer.observe(cluster, queue);
         boolean changed = failures.test(() -> settings.update(cluster, first));
@@ -190,10 +199,11 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
                                 backupScheduler.state(cluster, backups, site.isPrimary()),
                                 security.separation(cluster),
                                 site,
-                                failures.finding()));
+                                failures.finding(),
+                                others));
         // The follower and the backup agent depend on the mode in the status.
         boolean urgent = site.isSwitching() || mode(status) != mode(cluster.getStatus());
-        return answer(cluster, status).rescheduleAfter(pause(outcome, urgent));
+        return answer(cluster, schema.fit(status)).rescheduleAfter(pause(outcome, urgent));
     }
 
     private Outcome planAndAct(
@@ -256,6 +266,9 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
     @Override
     public ErrorStatusUpdateControl<MetaStoreCluster> updateErrorStatus(
             MetaStoreCluster cluster, Context<MetaStoreCluster> context, Exception failure) {
+        if (schema.learnFrom(failure)) {
+            return ErrorStatusUpdateControl.noStatusUpdate();
+        }
         return reporter.unobserved(cluster, failure)
                 .patch(new MetaStoreCluster(), cluster, ClusterStatus.class);
     }

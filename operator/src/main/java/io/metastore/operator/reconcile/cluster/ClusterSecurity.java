@@ -3,6 +3,7 @@ package io.metastore.operator.reconcile.cluster;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.member.MemberCallException;
+import io.metastore.operator.reconcile.Finding;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
 
@@ -13,10 +14,16 @@ import java.util.Optional;
 @ApplicationScoped
 public class ClusterSecurity {
     private final CertificateKeeper certificates;
+    private final CaReplacement replacement;
     private final AccessKeeper access;
     private final VolumeKeeper volumes;
 
-    ClusterSecurity(CertificateKeeper certificates, AccessKeeper access, VolumeKeeper volumes) {
+    ClusterSecurity(
+            CertificateKeeper certificates,
+            CaReplacement replacement,
+            AccessKeeper access,
+            VolumeKeeper volumes) {
+        this.replacement = replacement;
         this.certificates = certificates;
         this.access = access;
         this.volumes = volumes;
@@ -24,16 +31,26 @@ public class ClusterSecurity {
 
     /** Also for a paused cluster, which can be deleted like any other. */
     Optional<String> keepVolumes(MetaStoreCluster cluster) {
-        return attempt(() -> volumes.keep(cluster));
+        return attempt(() -> volumes.keep(cluster))
+                .or(() -> attempt(cluster, () -> volumes.recordNodes(cluster)));
     }
 
     Optional<Separation> separation(MetaStoreCluster cluster) {
         return certificates.separation(cluster);
     }
 
-    /** Before the members are created, because they need their certificate to start. */
-    Optional<String> keepCertificates(MetaStoreCluster cluster) {
-        return attempt(cluster, () -> certificates.keep(cluster));
+    /**
+     * Before the members are created, because they need their certificate to start. Returns the
+     * condition of the CA.
+     */
+    Optional<Finding> keepCertificates(MetaStoreCluster cluster) {
+        if (cluster.getSpec().isPaused()) {
+            return Optional.empty();
+        }
+        return certificates
+                .keep(cluster)
+                .map(ca -> replacement.advance(cluster, ca))
+                .or(() -> CaReplacement.withoutOwnCa(cluster));
     }
 
     /** Does nothing without a quorum. */

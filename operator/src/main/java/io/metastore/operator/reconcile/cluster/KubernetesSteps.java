@@ -61,6 +61,11 @@ public class KubernetesSteps {
         } else if (step instanceof Step.UnmarkVolume unmark) {
             String none = "\"annotations\":{\"%s\":null}".formatted(Names.MEMBER_ANNOTATION);
             patchClaim(objects, unmark.volume(), none, "{}");
+        } else if (step instanceof Step.MarkHistory mark) {
+            String value = mark.other() ? "\"true\"" : "null";
+            String annotation =
+                    "\"annotations\":{\"%s\":%s}".formatted(Names.HISTORY_ANNOTATION, value);
+            patchClaim(objects, mark.volume(), annotation, "{}");
         } else if (step instanceof Step.DeleteVolume delete) {
             deleteVolume(objects, delete.volume());
         } else if (step instanceof Step.GrowVolume grow) {

@@ -21,8 +21,14 @@ import java.util.TreeMap;
  * Gives each member the priority of its zone, which is known only when its pod has a node. The
  * members then move the leadership themselves, also while the operator is down. Any thread.
  */
-record LeaderZones(KubernetesClient client) {
+final class LeaderZones {
     static final String CONDITION = "LeaderInZone";
+
+    private final KubernetesClient client;
+
+    LeaderZones(KubernetesClient client) {
+        this.client = client;
+    }
 
     /** Returns nothing for a cluster without such zones. */
     Optional<Finding> keep(MetaStoreCluster cluster, Observation observation) {

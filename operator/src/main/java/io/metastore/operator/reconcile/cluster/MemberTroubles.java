@@ -1,20 +1,27 @@
 package io.metastore.operator.reconcile.cluster;
 
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.metastore.operator.api.ClusterSpec;
+import io.metastore.operator.manifest.Names;
 import io.metastore.operator.plan.Trouble;
 import io.metastore.operator.plan.Trouble.Kind;
 import io.metastore.operator.reconcile.JobTroubles;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Finds out why the member in a pod does not serve. Any thread. */
-record MemberTroubles(JobTroubles pods, Nodes nodes, Clock clock) {
+final class MemberTroubles {
     /** For so long, a new pod that has not failed counts as restarting. */
     private static final Duration START_MAX = Duration.ofMinutes(5);
 
@@ -25,10 +32,59 @@ record MemberTroubles(JobTroubles pods, Nodes nodes, Clock clock) {
     /** Each message about another history ends with this page. */
     private static final String OTHER_HISTORY = "histories.md";
 
-    Trouble of(Pod pod, ClusterSpec spec) {
-        Optional<Instant> down = nodes.downSince(pod);
-        if (down.isPresent()) {
-            return ofNode(pod, down.get(), spec);
+    /** For so long, a pod that does not exist counts as restarting. */
+    private static final Duration CREATION_MAX = Duration.ofSeconds(30);
+
+    /** Kubernetes sets it on a claim whose volume is provisioned for a node. */
+    private static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
+
+    private final JobTroubles pods;
+    private final Nodes nodes;
+    private final Clock clock;
+
+    /**
+     * Since when stateful sets have lacked a pod, by their UIDs. Kubernetes does not record that.
+     */
+    private final Map<String, Instant> lackingSince = new ConcurrentHashMap<>();
+
+    MemberTroubles(JobTroubles pods, Nodes nodes, Clock clock) {
+        this.pods = pods;
+        this.nodes = nodes;
+        this.clock = clock;
+    }
+
+    /** Why the stateful set has only the pods with these ordinals. */
+    Trouble ofMissingPod(StatefulSet set, Set<Integer> present) {
+        String uid = set.getMetadata().getUid();
+        if (IntStream.range(0, set.getSpec().getReplicas()).allMatch(present::contains)) {
+            lackingSince.remove(uid);
+            return Trouble.RESTARTING;
+        }
+        Instant since = lackingSince.computeIfAbsent(uid, first -> clock.instant());
+        String silent =
+                "the stateful set does not create it; see its claim and the controller manager";
+        return hasPassed(since.plus(CREATION_MAX))
+                ? new Trouble(Kind.Other, pods.warning(set).orElse(silent))
+                : Trouble.RESTARTING;
+    }
+
+    /**
+     * For a pod that is not ready although its member responds. Such a member is never given up.
+     */
+    Trouble ofUnready(Pod pod) {
+        return Optional.ofNullable(pod.getSpec().getNodeName())
+                .flatMap(nodes::outage)
+                .map(outage -> new Trouble(Kind.Other, outage.text()))
+                .orElseGet(() -> byAge(pod));
+    }
+
+    /** For a pod whose member does not respond. */
+    Trouble of(Pod pod, Optional<PersistentVolumeClaim> claim, ClusterSpec spec) {
+        Optional<Nodes.Outage> outage = awaitedNode(pod, claim).flatMap(nodes::outage);
+        if (outage.isPresent()) {
+            boolean kept =
+                    hasOtherHistory(pod) || claim.filter(Observations::hasOtherHistory).isPresent();
+            return ofNode(pod, outage.get(), kept ? Optional.empty() : spec.nodeDownMax());
         }
         String deadline = pod.getMetadata().getDeletionTimestamp();
         if (deadline != null) {
@@ -37,16 +93,34 @@ record MemberTroubles(JobTroubles pods, Nodes nodes, Clock clock) {
                             Kind.Other,
                             "node %s does not confirm its end. If the node is off, run %s"
                                     .formatted(pod.getSpec().getNodeName(), forcedDeletion(pod)))
-                    : new Trouble(Kind.Restarting, "");
+                    : Trouble.RESTARTING;
         }
         Optional<String> cause = pods.of(pod).or(() -> exit(pod));
         if (cause.isPresent()) {
             return ofFailure(pod, cause.get());
         }
-        Instant created = Instant.parse(pod.getMetadata().getCreationTimestamp());
-        return hasPassed(created.plus(START_MAX))
+        return byAge(pod);
+    }
+
+    private Trouble byAge(Pod pod) {
+        return hasPassed(Observations.created(pod).plus(START_MAX))
                 ? Trouble.UNKNOWN
-                : new Trouble(Kind.Restarting, "");
+                : Trouble.RESTARTING;
+    }
+
+    /** The node of a pod or, if the scheduler finds none, the last node of its volume. */
+    private static Optional<String> awaitedNode(Pod pod, Optional<PersistentVolumeClaim> claim) {
+        if (!isUnschedulable(pod)) {
+            return Optional.ofNullable(pod.getSpec().getNodeName());
+        }
+        return claim.map(present -> present.getMetadata().getAnnotations())
+                .map(notes -> notes.getOrDefault(Names.NODE_ANNOTATION, notes.get(SELECTED_NODE)));
+    }
+
+    private static boolean isUnschedulable(Pod pod) {
+        return pod.getSpec().getNodeName() == null
+                && pod.getStatus().getConditions().stream()
+                        .anyMatch(condition -> "Unschedulable".equals(condition.getReason()));
     }
 
     private static Trouble ofFailure(Pod pod, String cause) {
@@ -66,16 +140,24 @@ record MemberTroubles(JobTroubles pods, Nodes nodes, Clock clock) {
         return JobTroubles.lastOutput(pod).contains(OTHER_HISTORY);
     }
 
-    private Trouble ofNode(Pod pod, Instant since, ClusterSpec spec) {
-        Optional<Instant> due =
-                hasOtherHistory(pod) ? Optional.empty() : spec.nodeDownMax().map(since::plus);
+    /**
+     * A deleted node leaves no time behind. Kubernetes soon deletes its pods, so the wait begins
+     * with the next pod.
+     */
+    private Trouble ofNode(Pod pod, Nodes.Outage outage, Optional<Duration> waitMax) {
+        Optional<Pod> unplaced = Optional.of(pod).filter(MemberTroubles::isUnschedulable);
+        Optional<Instant> since = outage.since().or(() -> unplaced.map(Observations::created));
+        Optional<Instant> due = since.flatMap(start -> waitMax.map(start::plus));
+        String scheduler =
+                unplaced.flatMap(pods::of)
+                        .map(text -> ". No other node takes the pod: " + text)
+                        .orElse("");
         String remedy =
                 due.map(time -> "If the others have a majority, its member is replaced at " + time)
                         .orElse("If it stays down, delete the pod and its claim");
         return new Trouble(
                 due.filter(this::hasPassed).isPresent() ? Kind.NodeLost : Kind.NodeDown,
-                "node %s is not ready (since %s). %s"
-                        .formatted(pod.getSpec().getNodeName(), since, remedy));
+                outage.text() + ". " + remedy + scheduler);
     }
 
     private static String forcedDeletion(Pod pod) {

@@ -12,6 +12,9 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the nodes of pods, which an operator for one namespace may not be allowed to. Any thread.
@@ -29,32 +32,56 @@ final class Nodes {
         this.clock = clock;
     }
 
-    /** Since when the node of a pod has not been ready; empty if it is, or if that is unknown. */
-    Optional<Instant> downSince(Pod pod) {
-        return of(pod).map(Node::getStatus).stream()
+    /**
+     * A node that is not ready.
+     *
+     * @param since empty if the node was deleted
+     */
+    record Outage(String node, Optional<Instant> since) {
+        String text() {
+            return since.map(time -> "node %s is not ready (since %s)".formatted(node, time))
+                    .orElse("node %s was deleted".formatted(node));
+        }
+    }
+
+    /** Empty if the node is ready, or if that is unknown. */
+    Optional<Outage> outage(String name) {
+        return read(
+                name,
+                node ->
+                        node.isEmpty()
+                                ? Optional.of(new Outage(name, Optional.empty()))
+                                : outage(node.get()));
+    }
+
+    private static Optional<Outage> outage(Node node) {
+        return Stream.ofNullable(node.getStatus())
                 .flatMap(status -> status.getConditions().stream())
                 .filter(c -> c.getType().equals("Ready") && !c.getStatus().equals("True"))
                 .findFirst()
                 .map(NodeCondition::getLastTransitionTime)
-                .map(Instant::parse);
+                .map(Instant::parse)
+                .map(since -> new Outage(node.getMetadata().getName(), Optional.of(since)));
     }
 
     /** Newer versions of Kubernetes copy the label of the node to the pod. */
     Optional<String> zone(Pod pod) {
-        return label(pod).or(() -> of(pod).flatMap(Nodes::label));
+        return label(pod)
+                .or(() -> read(pod.getSpec().getNodeName(), node -> node.flatMap(Nodes::label)));
     }
 
     private static Optional<String> label(HasMetadata object) {
         return Optional.ofNullable(object.getMetadata().getLabels().get(Names.ZONE_LABEL));
     }
 
-    private Optional<Node> of(Pod pod) {
-        String name = pod.getSpec().getNodeName();
+    /** Empty if the node cannot be read. For one that does not exist, the function gets nothing. */
+    private <T> Optional<T> read(
+            @Nullable String name, Function<Optional<Node>, Optional<T>> fact) {
         if (name == null || clock.instant().isBefore(refusedUntil)) {
             return Optional.empty();
         }
         try {
-            return Optional.ofNullable(client.nodes().withName(name).get());
+            return fact.apply(Optional.ofNullable(client.nodes().withName(name).get()));
         } catch (KubernetesClientException e) {
             if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
                 refusedUntil = clock.instant().plus(AFTER_REFUSAL);

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.metastore.operator.manifest.JoinLists;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.member.MemberEntry;
@@ -31,6 +32,8 @@ import java.util.stream.IntStream;
 public final class Observations {
     /** Number of restarts after which a pod counts as crashing. */
     private static final int FAILURES_MIN = 2;
+
+    private static final String RESTARTED_AT = "kubectl.kubernetes.io/restartedAt";
 
     private Observations() {}
 
@@ -92,7 +95,7 @@ public final class Observations {
                                         && container.getState().getRunning() == null);
     }
 
-    private static boolean isReady(io.fabric8.kubernetes.api.model.Pod pod) {
+    static boolean isReady(io.fabric8.kubernetes.api.model.Pod pod) {
         return pod.getStatus().getConditions().stream()
                 .anyMatch(c -> c.getType().equals("Ready") && c.getStatus().equals("True"));
     }
@@ -119,10 +122,24 @@ public final class Observations {
                         : OptionalLong.of(Long.parseUnsignedLong(mark, 16)),
                 claim.getMetadata().getDeletionTimestamp() != null,
                 !unbound && Quantity.getAmountInBytes(asked).longValue() < bytesWanted,
-                pod.filter(p -> created(p).isBefore(created(claim))).isPresent());
+                pod.filter(p -> created(p).isBefore(created(claim))).isPresent(),
+                hasOtherHistory(claim));
     }
 
-    private static Instant created(HasMetadata resource) {
+    static boolean hasOtherHistory(PersistentVolumeClaim claim) {
+        Map<String, String> annotations = claim.getMetadata().getAnnotations();
+        return annotations != null && annotations.containsKey(Names.HISTORY_ANNOTATION);
+    }
+
+    /**
+     * Whether {@code kubectl rollout restart} has changed the stateful set since it made the pod.
+     */
+    static boolean awaitsRestart(ObjectMeta pod, StatefulSet set) {
+        String asked = set.getSpec().getTemplate().getMetadata().getAnnotations().get(RESTARTED_AT);
+        return asked != null && !asked.equals(pod.getAnnotations().get(RESTARTED_AT));
+    }
+
+    static Instant created(HasMetadata resource) {
         return Instant.parse(resource.getMetadata().getCreationTimestamp());
     }
 

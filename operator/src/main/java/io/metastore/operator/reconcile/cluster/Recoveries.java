@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.RecoverSpec;
+import io.metastore.operator.manifest.Names;
 import io.metastore.operator.manifest.RecoveryRequest;
 import io.metastore.operator.plan.ObservedState;
 import io.metastore.operator.plan.Recovery;
@@ -27,12 +28,12 @@ final class Recoveries {
     private Recoveries() {}
 
     static Optional<Recovery> observe(KubernetesClient client, MetaStoreCluster cluster) {
-        var objects = ClusterObjects.of(client, cluster);
+        Names names = Names.of(cluster);
         return RecoveryRequest.of(cluster)
                 .flatMap(
                         request ->
                                 survivor(cluster, request.spec())
-                                        .map(ordinal -> progress(objects, request, ordinal)));
+                                        .map(ordinal -> progress(client, names, request, ordinal)));
     }
 
     /** The ordinal of the named pod, unless its member was last seen as a learner. */
@@ -51,15 +52,16 @@ final class Recoveries {
                         .findFirst();
     }
 
-    private static Recovery progress(ClusterObjects objects, RecoveryRequest request, int ordinal) {
+    private static Recovery progress(
+            KubernetesClient client, Names names, RecoveryRequest request, int ordinal) {
         if (request.forcing() || !request.savesSnapshot()) {
             return new Recovery(ordinal, request.forcing() ? Stage.Forcing : Stage.Saved, "");
         }
-        Job job = objects.job(request.jobName(objects.names())).get();
+        Job job = new ClusterObjects(client, names).job(request.jobName(names)).get();
         if (job == null) {
             return new Recovery(ordinal, Stage.SnapshotDue, "");
         }
-        var troubles = new JobTroubles(objects.client());
+        var troubles = new JobTroubles(client);
         return switch (JobState.of(job)) {
             case RUNNING ->
                     troubles.obstacle(job)

@@ -35,6 +35,7 @@ public class Reporter {
         findings.all().forEach(finding -> journal.record(cluster, finding));
         journal.record(cluster, observation.image().verdict());
         around.site().findings().forEach(finding -> journal.record(cluster, finding));
+        around.others().forEach(finding -> journal.record(cluster, finding));
         around.site().standby().ifPresent(standby -> journal.record(cluster, standby));
         around.backups().continuous().ifPresent(backup -> journal.record(cluster, backup));
         around.backups().verified().ifPresent(last -> journal.record(cluster, last.finding()));

@@ -15,6 +15,7 @@ import io.metastore.operator.reconcile.Conditions;
 import io.metastore.operator.reconcile.ErrorStatus;
 import io.metastore.operator.reconcile.backup.BackupState;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.lang.module.ModuleDescriptor;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -63,6 +64,7 @@ public class StatusFactory {
         backups.continuous().ifPresent(backup -> all.add(conditions.of(backup.finding())));
         backups.verified().ifPresent(verdict -> all.add(conditions.of(verdict.finding())));
         around.site().findings().stream().map(conditions::of).forEach(all::add);
+        around.others().stream().map(conditions::of).forEach(all::add);
         return new ClusterStatus(
                 generation,
                 observation.state().pods().size(),
@@ -75,6 +77,7 @@ public class StatusFactory {
                         .collect(Collectors.joining(",")),
                 clusterId(observation).orElse(before == null ? null : before.clusterId()),
                 oldestVersion(observation).orElse(null),
+                oldestProgram(observation).orElse(null),
                 observation.image().image(),
                 levels.map(Levels::level).orElse(null),
                 levels.map(Levels::target).orElse(null),
@@ -136,6 +139,14 @@ public class StatusFactory {
         return observation.reports().values().stream()
                 .map(MemberReport::version)
                 .min(Comparator.naturalOrder());
+    }
+
+    /** Compares numbers, so that 0.9.0 comes before 0.10.0. */
+    private static Optional<String> oldestProgram(Observation observation) {
+        return observation.reports().values().stream()
+                .map(MemberReport::programVersion)
+                .filter(version -> version.matches("\\d[\\d.]*(-[\\w.]+)?"))
+                .min(Comparator.comparing(ModuleDescriptor.Version::parse));
     }
 
     private static List<MemberStatus> members(Observation observation) {

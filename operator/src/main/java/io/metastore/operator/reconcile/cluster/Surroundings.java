@@ -2,12 +2,18 @@ package io.metastore.operator.reconcile.cluster;
 
 import io.metastore.operator.reconcile.Finding;
 import io.metastore.operator.reconcile.backup.BackupState;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * What the status says besides the members and the step.
  *
  * @param separation empty without TLS
+ * @param others conditions that have no bearing on the main ones
  */
 record Surroundings(
-        BackupState backups, Optional<Separation> separation, SiteState site, Finding applied) {}
+        BackupState backups,
+        Optional<Separation> separation,
+        SiteState site,
+        Finding applied,
+        List<Finding> others) {}

@@ -13,8 +13,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Says which tenants of a cluster take no writes, although its members may be healthy. */
-record TenantModes(TenantCalls calls) {
+final class TenantModes {
     private static final String CONDITION = "TenantsWritable";
+
+    private final TenantCalls calls;
+
+    TenantModes(TenantCalls calls) {
+        this.calls = calls;
+    }
 
     /** Null without tenants. While the leader does not tell, the last numbers stay. */
     @Nullable TenantNumbers count(MetaStoreCluster cluster, Observation observation) {

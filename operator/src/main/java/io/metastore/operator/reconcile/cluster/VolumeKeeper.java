@@ -2,6 +2,7 @@ package io.metastore.operator.reconcile.cluster;
 
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.metastore.operator.api.MetaStoreCluster;
@@ -9,8 +10,10 @@ import io.metastore.operator.manifest.Names;
 import io.metastore.operator.manifest.VolumeOwners;
 import io.metastore.operator.reconcile.ClusterObjects;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 
 /**
  * Makes the volumes follow {@code storage.whenDeleted}. This is not a step of the planner, because
@@ -45,6 +48,29 @@ public class VolumeKeeper {
         }
     }
 
+    /**
+     * When a node is deleted, its pods go too, and only the claim can tell where its volume was.
+     */
+    void recordNodes(MetaStoreCluster cluster) {
+        Names names = Names.of(cluster);
+        var objects = new ClusterObjects(client, names);
+        Map<String, PersistentVolumeClaim> claims = new HashMap<>();
+        objects.claims().forEach(claim -> claims.put(claim.getMetadata().getName(), claim));
+        for (Pod pod : objects.pods()) {
+            OptionalInt ordinal =
+                    Observations.ordinal(pod.getMetadata().getName(), names.cluster());
+            var claim = ordinal.isEmpty() ? null : claims.get(names.claim(ordinal.getAsInt()));
+            String node = pod.getSpec().getNodeName();
+            if (claim != null
+                    && node != null
+                    && Observations.isReady(pod)
+                    && !node.equals(
+                            claim.getMetadata().getAnnotations().get(Names.NODE_ANNOTATION))) {
+                patch(claim, "annotations", Map.of(Names.NODE_ANNOTATION, node));
+            }
+        }
+    }
+
     private void retainInStatefulSet(Names names) {
         var resource = new ClusterObjects(client, names).statefulSet();
         StatefulSet set = resource.get();
@@ -57,11 +83,14 @@ public class VolumeKeeper {
     private void setOwners(MetaStoreCluster cluster, PersistentVolumeClaim claim) {
         List<OwnerReference> present = claim.getMetadata().getOwnerReferences();
         List<OwnerReference> wanted = VolumeOwners.of(cluster, present);
-        if (wanted.equals(present)) {
-            return;
+        if (!wanted.equals(present)) {
+            patch(claim, "ownerReferences", wanted);
         }
+    }
+
+    private void patch(PersistentVolumeClaim claim, String field, Object value) {
         // With the UID, the patch fails for a newer claim of the same name.
-        var metadata = Map.of("uid", claim.getMetadata().getUid(), "ownerReferences", wanted);
+        var metadata = Map.of("uid", claim.getMetadata().getUid(), field, value);
         String patch = client.getKubernetesSerialization().asJson(Map.of("metadata", metadata));
         client.resource(claim).patch(KubernetesSteps.MERGE, patch);
     }

@@ -95,12 +95,6 @@ public class TenantKeeper {
                 .filter(cluster -> !cluster.isMarkedForDeletion());
     }
 
-    static boolean allows(MetaStoreCluster cluster, MetaStoreTenant tenant) {
-        String namespace = tenant.getMetadata().getNamespace();
-        return namespace.equals(cluster.getMetadata().getNamespace())
-                || cluster.getSpec().tenantsOrDefault().lists(namespace);
-    }
-
     /** Why a cluster cannot have any tenant. */
     static Optional<TenantObstacle> unfit(MetaStoreCluster cluster) {
         if (cluster.getSpec().tls() == null) {
@@ -244,7 +238,7 @@ public class TenantKeeper {
         }
         TenantInfo info = link.info().get();
         var access = info.getSettings().toBuilder().clearLimits().clearByHostOnly();
-        if (tenant.getSpec().whenDeleted() == VolumePolicy.Delete && allows(cluster, tenant)) {
+        if (tenant.getSpec().whenDeleted() == VolumePolicy.Delete && cluster.allows(tenant)) {
             calls.remove(link.member(), info);
         } else if (!access.build().equals(CLOSED)) {
             set(link, CLOSED);

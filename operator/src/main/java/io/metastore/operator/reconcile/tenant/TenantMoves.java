@@ -137,7 +137,7 @@ public class TenantMoves {
     }
 
     private boolean mayMove(MetaStoreCluster from, MetaStoreTenant tenant) {
-        return TenantKeeper.allows(from, tenant) && places.lists(from, tenant.clusterName());
+        return from.allows(tenant) && places.lists(from, tenant.clusterName());
     }
 
     /**

@@ -234,7 +234,7 @@ public final class TenantPass {
 
     private MetaStoreCluster allowedCluster() {
         var cluster = keeper.cluster(tenant, progress.holder()).orElseThrow(this::noCluster);
-        if (!TenantKeeper.allows(cluster, tenant)) {
+        if (!cluster.allows(tenant)) {
             if (name != null) {
                 keeper.end(cluster, tenant);
             }

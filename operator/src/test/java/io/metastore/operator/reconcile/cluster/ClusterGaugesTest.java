@@ -78,6 +78,7 @@ final class ClusterGaugesTest {
                 null,
                 null,
                 null,
+                null,
                 last,
                 null,
                 null,

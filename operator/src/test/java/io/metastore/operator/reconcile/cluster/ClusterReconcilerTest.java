@@ -2,6 +2,7 @@ package io.metastore.operator.reconcile.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.metastore.operator.api.ClusterSpec;
 import io.metastore.operator.manifest.Names;
@@ -87,5 +88,22 @@ final class ClusterReconcilerTest extends ReconcilerFixture {
 
     private void resize(int replicas) {
         cluster.setSpec(Serialization.unmarshal("replicas: " + replicas, ClusterSpec.class));
+    }
+
+    @Test
+    void a_rollout_restart_of_the_stateful_set_restarts_each_member_once() {
+        settle();
+        StatefulSet set = statefulSet();
+        set.getSpec()
+                .getTemplate()
+                .getMetadata()
+                .getAnnotations()
+                .put("kubectl.kubernetes.io/restartedAt", "now");
+        client.resource(set).serverSideApply();
+
+        settle();
+
+        assertThat(eventReasons()).filteredOn("RestartPod"::equals).hasSize(3);
+        assertThat(eventReasons()).containsOnlyOnce("MoveLeader");
     }
 }

@@ -8,7 +8,9 @@ import io.javaoperatorsdk.operator.AggregatedOperatorException;
 import io.metastore.operator.manifest.MemberPods;
 import io.metastore.operator.manifest.StatefulSets;
 import io.metastore.operator.plan.Refusal;
+import io.metastore.operator.reconcile.ClusterObjects;
 import io.metastore.operator.reconcile.Conditions;
+import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -140,5 +142,57 @@ final class ConditionsTest extends ReconcilerFixture {
         assertThat(MemberPods.keepsLastWords(statefulSet().getSpec().getTemplate().getSpec()))
                 .isTrue();
         assertThat(eventReasons()).doesNotContain("RestartPod");
+    }
+
+    @Test
+    void a_majority_without_a_ready_pod_is_an_outage() {
+        loseNodeOf(1);
+        members.start(1, address(1), 0);
+        pods().forEach(ordinal -> changePod(ordinal, "status: {conditions: []}"));
+
+        reconcile();
+
+        assertThat(Stream.of("Available", "Degraded", "Ready").map(this::stateOf))
+                .containsExactly("False NoEndpoints", "True NoEndpoints", "False NoEndpoints");
+        assertThat(cluster.getStatus().step()).contains("node dead is not ready");
+    }
+
+    @Test
+    void a_pod_that_cannot_be_created_is_no_restart() {
+        ClusterObjects.of(client, cluster).pod(1).delete();
+        create(
+                "{apiVersion: v1, kind: Event, metadata: {name: e}, involvedObject: {uid: %s}, message: exceeded quota}"
+                        .formatted(statefulSet().getMetadata().getUid()));
+        reconcile();
+        assertThat(stateOf("Ready")).isEqualTo("False Restarting");
+
+        clock.now = clock.now.plusSeconds(30);
+        reconcile();
+        assertThat(stateOf("Ready")).isEqualTo("False MemberDown");
+        assertThat(conditionOf("Ready").getMessage()).endsWith("exceeded quota");
+    }
+
+    @Test
+    void the_status_has_the_oldest_versions_of_both_etcd_and_the_program() {
+        assertThat(cluster.getStatus().version()).isEqualTo("3.7.3");
+        assertThat(cluster.getStatus().programVersion()).isEqualTo("0.9.0");
+    }
+
+    @Test
+    void a_field_that_the_definition_lacks_is_left_out_and_tried_again_later() {
+        var rejection =
+                new KubernetesClientException(
+                        ".status.expectedVoters: field not declared in schema");
+        assertThat(reconciler.updateErrorStatus(cluster, context(), rejection).getResource())
+                .isEmpty();
+        reconcile();
+        assertThat(cluster.getStatus().expectedVoters()).isNull();
+        assertThat(stateOf("Ready")).isEqualTo("True AsSpecified");
+        assertThat(eventReasons()).contains("DefinitionOutdated");
+
+        clock.now = clock.now.plus(Duration.ofMinutes(5));
+        reconcile();
+        assertThat(cluster.getStatus().expectedVoters()).isEqualTo(3);
+        assertThat(Conditions.last(cluster, "DefinitionCurrent")).isEmpty();
     }
 }

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The members of one cluster. All of them are healthy and know everything at once. */
@@ -37,6 +38,9 @@ final class FakeMembers implements MemberCalls {
     int level;
     long dataBytes = 1;
     boolean majority = true;
+
+    /** Whether the handshake of a request for the status succeeds. */
+    Predicate<MemberAddress> connects = address -> true;
 
     /** The settings that the members can change; empty for programs that change none. */
     Set<String> reloadable = Set.of();
@@ -95,6 +99,7 @@ final class FakeMembers implements MemberCalls {
                         .map(highest -> new MemberLevels(level, highest));
         Optional<MemberReport> report =
                 Optional.ofNullable(running.get(address.target()))
+                        .filter(ordinal -> connects.test(address))
                         .map(entries::get)
                         .map(
                                 entry ->
@@ -107,6 +112,7 @@ final class FakeMembers implements MemberCalls {
                                                 dataBytes,
                                                 Usage.UNKNOWN,
                                                 "3.7.3",
+                                                "0.%d.0".formatted(8 + entry.id()),
                                                 levels,
                                                 duties,
                                                 refusal));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.manifest.StatefulSets;
+import io.metastore.operator.reconcile.ClusterObjects;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +31,65 @@ final class HealingTest extends ReconcilerFixture {
         crash(1, "an accident");
         reconcile();
         assertThat(members.list()).hasSize(2);
+    }
+
+    @Test
+    void a_member_is_replaced_when_its_node_was_deleted_and_no_other_takes_its_pod() {
+        specify("{replicas: 3, replaceAfter: 10m}");
+        settle();
+        changePod(1, "spec: {nodeName: gone}");
+        reconcile();
+        members.stop(address(1));
+        ClusterObjects.of(client, cluster)
+                .pod(1)
+                .patch(KubernetesSteps.MERGE, "{\"spec\":{\"nodeName\":null}}");
+        changePod(
+                1,
+                "status: {phase: Pending, conditions: [{type: PodScheduled, status: 'False', reason: Unschedulable, message: none fits}]}");
+
+        clock.now = clock.now.plus(Duration.ofMinutes(9));
+        reconcile();
+        assertThat(cluster.getStatus().step())
+                .contains("node gone was deleted", "is replaced at", "none fits");
+        assertThat(members.list()).hasSize(3);
+
+        clock.now = clock.now.plus(Duration.ofMinutes(1));
+        reconcile();
+        assertThat(members.list()).hasSize(2);
+    }
+
+    @Test
+    void a_claim_remembers_another_history_until_its_member_serves() {
+        specify("{replicas: 3, replaceAfter: 1s}");
+        settle();
+        members.stop(address(1));
+        crash(1, "See docs/running/histories.md");
+        reconcile();
+
+        changePod(1, "status: {containerStatuses: []}");
+        loseNodeOf(1);
+        clock.now = clock.now.plusSeconds(60);
+        reconcile();
+        assertThat(members.list()).hasSize(3);
+
+        members.start(1, address(1), 0);
+        reconcile();
+        assertThat(Observations.hasOtherHistory(ClusterObjects.of(client, cluster).claim(1).get()))
+                .isFalse();
+    }
+
+    @Test
+    void a_recovery_says_that_it_waits_for_more_memory() {
+        settle();
+        specify(
+                "{replicas: 3, recover: {from: demo-0, skipSnapshot: true}, resources: {limits: {memory: 64Mi}}}");
+        loseMajority();
+        assertThat(stateOf("Progressing")).isEqualTo("False RecoveryBlocked");
+        assertThat(cluster.getStatus().step()).contains("Raise the limit");
+
+        specify(RECOVER);
+        loseMajority();
+        assertThat(forces()).isTrue();
     }
 
     private void crash(int ordinal, String words) {

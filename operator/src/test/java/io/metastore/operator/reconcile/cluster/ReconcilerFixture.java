@@ -106,10 +106,12 @@ public abstract class ReconcilerFixture {
     protected void startOperator() {
         var images = new Images("metastore", "1");
         metrics = new SimpleMeterRegistry();
+        var certificates = new CertificateKeeper(client, clock);
         reconciler =
                 new ClusterReconciler(
                         new ClusterSecurity(
-                                new CertificateKeeper(client, clock),
+                                certificates,
+                                new CaReplacement(client, certificates, members, clock),
                                 new AccessKeeper(members, clock),
                                 new VolumeKeeper(client)),
                         new ClusterObserver(
@@ -121,7 +123,8 @@ public abstract class ReconcilerFixture {
                         new Reporter(
                                 new Journal(new Events(client, metrics, clock), metrics),
                                 new StatusFactory(clock),
-                                new ClusterGauges(metrics, clock)));
+                                new ClusterGauges(metrics, clock)),
+                        clock);
     }
 
     protected TenantReconciler tenantReconciler(TenantKeeper keeper) {

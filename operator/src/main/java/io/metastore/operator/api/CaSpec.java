@@ -1,0 +1,27 @@
+package io.metastore.operator.api;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
+import org.jspecify.annotations.Nullable;
+
+/** Asks for the replacement of the operator's CA, and lets it finish. */
+public record CaSpec(
+        @Min(1) @Max(1_000_000) @JsonPropertyDescription("Raise it to replace the CA (default: 1).")
+                @Nullable Integer generation,
+        @Min(1)
+                @Max(1_000_000)
+                @JsonPropertyDescription(
+                        "The generation whose certificates all clients have loaded."
+                                + " The previous CA stays until this is the new one (default: 1).")
+                @Nullable Integer loaded) {
+    static final CaSpec DEFAULT = new CaSpec(null, null);
+
+    public int generationOrDefault() {
+        return generation == null ? 1 : generation;
+    }
+
+    public int loadedOrDefault() {
+        return loaded == null ? 1 : loaded;
+    }
+}
