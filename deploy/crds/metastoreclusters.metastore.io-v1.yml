@@ -1667,7 +1667,7 @@ spec:
                 description: "Oldest version of etcd that a member reports to clients."
                 type: "string"
               volumeSize:
-                description: "Largest size that the claim of a member requests."
+                description: "Largest size that the claim of a member has got."
                 maxLength: 32
                 type: "string"
             type: "object"

@@ -18,8 +18,7 @@ public record ClusterStatus(
                 @Nullable Integer readyReplicas,
         @JsonPropertyDescription("Number of voting members below which the cluster is degraded.")
                 @Nullable Integer expectedVoters,
-        @Size(max = 32)
-                @JsonPropertyDescription("Largest size that the claim of a member requests.")
+        @Size(max = 32) @JsonPropertyDescription("Largest size that the claim of a member has got.")
                 @Nullable String volumeSize,
         @LabelSelector @JsonPropertyDescription("Label selector for the pods.")
                 @Nullable String selector,

@@ -64,7 +64,7 @@ public final class Failures {
     public static String text(Throwable failure) {
         if (failure instanceof AggregatedOperatorException several) {
             return several.getAggregatedExceptions().values().stream()
-                    .map(Failures::text)
+                    .map(Failures::ofDependent)
                     .sorted()
                     .collect(Collectors.joining("; "));
         }
@@ -75,5 +75,13 @@ public final class Failures {
             }
         }
         return text.substring(0, Math.min(text.length(), TEXT_LENGTH_MAX));
+    }
+
+    /** The SDK creates an object in a way that makes a foreign one of that name a conflict. */
+    private static String ofDependent(Exception failure) {
+        String text = text(failure);
+        String hint =
+                ". If this lasts, an object of that name exists that is not the cluster's; delete it, or choose another name for the cluster";
+        return text.contains("the object has been modified") ? text + hint : text;
     }
 }

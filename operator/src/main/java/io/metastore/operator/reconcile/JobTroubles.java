@@ -135,6 +135,8 @@ public final class JobTroubles {
                         .filter(event -> uid.equals(event.getInvolvedObject().getUid()))
                         // The pod has a node by now, or its condition would have said so.
                         .filter(event -> !"FailedScheduling".equals(event.getReason()))
+                        // Probes fail during each start.
+                        .filter(event -> !"Unhealthy".equals(event.getReason()))
                         .sorted(Comparator.comparing(Event::getLastTimestamp, newestFirst))
                         .map(Event::getMessage));
     }

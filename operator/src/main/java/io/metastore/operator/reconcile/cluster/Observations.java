@@ -111,6 +111,11 @@ public final class Observations {
         Map<String, String> annotations = claim.getMetadata().getAnnotations();
         String mark = annotations == null ? null : annotations.get(Names.MEMBER_ANNOTATION);
         Quantity asked = claim.getSpec().getResources().getRequests().get("storage");
+        // A request that is too large can be lowered, as long as it stays above the volume's size.
+        boolean small =
+                Quantity.getAmountInBytes(asked).longValue() != bytesWanted
+                        && Quantity.getAmountInBytes(Sizes.granted(claim)).longValue()
+                                < bytesWanted;
         // Kubernetes expands a claim only when it has a volume.
         boolean unbound =
                 claim.getStatus() != null && "Pending".equals(claim.getStatus().getPhase());
@@ -121,7 +126,7 @@ public final class Observations {
                         ? OptionalLong.empty()
                         : OptionalLong.of(Long.parseUnsignedLong(mark, 16)),
                 claim.getMetadata().getDeletionTimestamp() != null,
-                !unbound && Quantity.getAmountInBytes(asked).longValue() < bytesWanted,
+                !unbound && small,
                 pod.filter(p -> created(p).isBefore(created(claim))).isPresent(),
                 hasOtherHistory(claim));
     }

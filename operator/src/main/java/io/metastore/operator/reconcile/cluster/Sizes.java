@@ -12,7 +12,7 @@ import java.util.Optional;
  * What the data and the volumes allow the specification to ask for.
  *
  * @param memoryObstacle why the specified memory is too little
- * @param largestClaim the largest size that a claim requests
+ * @param largestClaim the largest size that a claim has been granted
  */
 record Sizes(Optional<String> memoryObstacle, Optional<String> largestClaim) {
     static Sizes of(
@@ -25,8 +25,17 @@ record Sizes(Optional<String> memoryObstacle, Optional<String> largestClaim) {
                                 MemoryFit.obstacle(
                                         cluster, present.getSpec().getTemplate().getSpec())),
                 claims.stream()
-                        .map(claim -> claim.getSpec().getResources().getRequests().get("storage"))
+                        .map(Sizes::granted)
                         .max(Comparator.comparing(Quantity::getAmountInBytes))
                         .map(Quantity::toString));
+    }
+
+    /** The request of a claim, or the size of its volume while that has not grown to it. */
+    static Quantity granted(PersistentVolumeClaim claim) {
+        Quantity asked = claim.getSpec().getResources().getRequests().get("storage");
+        return Optional.ofNullable(claim.getStatus())
+                .map(status -> status.getCapacity().get("storage"))
+                .filter(capacity -> capacity.compareTo(asked) < 0)
+                .orElse(asked);
     }
 }

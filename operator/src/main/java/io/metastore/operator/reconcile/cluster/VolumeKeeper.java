@@ -60,10 +60,11 @@ public class VolumeKeeper {
             OptionalInt ordinal =
                     Observations.ordinal(pod.getMetadata().getName(), names.cluster());
             var claim = ordinal.isEmpty() ? null : claims.get(names.claim(ordinal.getAsInt()));
+            if (claim == null || !Observations.isReady(pod)) {
+                continue;
+            }
             String node = pod.getSpec().getNodeName();
-            if (claim != null
-                    && node != null
-                    && Observations.isReady(pod)
+            if (node != null
                     && !node.equals(
                             claim.getMetadata().getAnnotations().get(Names.NODE_ANNOTATION))) {
                 patch(claim, "annotations", Map.of(Names.NODE_ANNOTATION, node));

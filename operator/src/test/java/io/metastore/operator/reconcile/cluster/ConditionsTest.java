@@ -195,4 +195,16 @@ final class ConditionsTest extends ReconcilerFixture {
         assertThat(cluster.getStatus().expectedVoters()).isEqualTo(3);
         assertThat(Conditions.last(cluster, "DefinitionCurrent")).isEmpty();
     }
+
+    @Test
+    void a_failed_probe_is_part_of_a_restart() {
+        members.stop(address(1));
+        changePod(1, "{metadata: {uid: p}, status: {phase: Pending, conditions: []}}");
+        create(
+                "{apiVersion: v1, kind: Event, metadata: {name: e}, involvedObject: {uid: p}, reason: Unhealthy, message: probe failed}");
+
+        reconcile();
+
+        assertThat(stateOf("Ready")).isEqualTo("False Restarting");
+    }
 }

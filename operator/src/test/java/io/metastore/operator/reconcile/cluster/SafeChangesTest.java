@@ -2,8 +2,11 @@ package io.metastore.operator.reconcile.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.metastore.operator.api.MetaStoreCluster;
+import io.metastore.operator.manifest.StatefulSets;
+import io.metastore.operator.reconcile.ClusterObjects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -89,5 +92,32 @@ final class SafeChangesTest extends ReconcilerFixture {
         answers.put("list", () -> Stream.of(other, cluster));
         reconcile();
         return conditionOf("ImageAccepted").getReason();
+    }
+
+    @Test
+    void an_expansion_that_has_not_happened_can_be_made_smaller() {
+        specify("{replicas: 1, storage: {size: 100Ti}}");
+        client.resource(
+                        StatefulSets.claim(cluster, 0)
+                                .edit()
+                                .withNewStatus()
+                                .addToCapacity("storage", new Quantity("10Gi"))
+                                .endStatus()
+                                .build())
+                .create();
+        settle();
+        assertThat(cluster.getStatus().volumeSize()).isEqualTo("10Gi");
+
+        specify("{replicas: 1, storage: {size: 100Gi}}");
+        settle();
+
+        assertThat(
+                        ClusterObjects.of(client, cluster)
+                                .claim(0)
+                                .get()
+                                .getSpec()
+                                .getResources()
+                                .getRequests())
+                .containsEntry("storage", new Quantity("100Gi"));
     }
 }
