@@ -15,10 +15,8 @@
 
   <properties>
     <jib.skip>false</jib.skip>
-    <!-- The tests that need a Kubernetes run with the profile kubernetes. -->
-    <operator.skipITs>true</operator.skipITs>
-    <!-- All of OperatorIT; -De2e.tags selects others. -->
-    <e2e.tags>none(),first-steps</e2e.tags>
+    <!-- The tags of the tests that need a Kubernetes. They run with the profile kubernetes. -->
+    <operator.without>none(),first-steps,cert-manager</operator.without>
     <kube.programs />
     <etcd.binary />
     <quarkus-operator-sdk.version>7.7.3</quarkus-operator-sdk.version>
@@ -77,6 +75,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-junit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
@@ -118,11 +121,27 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- They would inspect each test class for Quarkus' annotations, which no unit test has. -->
+          <classpathDependencyExcludes>
+            <exclude>io.quarkus:quarkus-junit</exclude>
+            <exclude>io.quarkus:quarkus-junit-config</exclude>
+          </classpathDependencyExcludes>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <skipITs>${operator.skipITs}</skipITs>
-          <groups>${e2e.tags}</groups>
+          <excludedGroups>${operator.without}</excludedGroups>
+          <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+          <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           <systemPropertyVariables>
+            <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
+            <!-- No test may find the cluster of whoever runs it. -->
+            <kubernetes.auth.tryKubeConfig>false</kubernetes.auth.tryKubeConfig>
+            <kubernetes.auth.tryServiceAccount>false</kubernetes.auth.tryServiceAccount>
             <tests.full>${tests.full}</tests.full>
             <kube.programs>${kube.programs}</kube.programs>
             <etcd.binary>${etcd.binary}</etcd.binary>
@@ -143,7 +162,9 @@
            the service must be packaged. -->
       <id>kubernetes</id>
       <properties>
-        <operator.skipITs>false</operator.skipITs>
+        <operator.without>wiring</operator.without>
+        <!-- All of OperatorIT; -De2e.tags selects others. -->
+        <e2e.tags>none(),first-steps</e2e.tags>
       </properties>
       <dependencies>
         <dependency>
@@ -162,6 +183,21 @@
       </dependencies>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <groups>${e2e.tags}</groups>
+              <!-- These tests start the packaged operator, and no Quarkus of their own. -->
+              <excludes>
+                <exclude>**/WiringIT*</exclude>
+              </excludes>
+              <classpathDependencyExcludes>
+                <exclude>io.quarkus:quarkus-junit</exclude>
+                <exclude>io.quarkus:quarkus-junit-config</exclude>
+              </classpathDependencyExcludes>
+            </configuration>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-enforcer-plugin</artifactId>
