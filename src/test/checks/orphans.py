@@ -102,7 +102,7 @@ def runs_in_verify(tree: Tree, test: JavaTest) -> bool:
                   for one in own + inherited for name in ("includes", "excludes", "test"))
     return (test.is_built and (test.is_unit or bool(own)) and not by_name
             and "true" not in setting("skip", "skipTests", "skipITs") and not setting("groups")
-            and not test.tags & set(setting("excludedGroups").split(","))
+            and not (test.tags or {NO_TAG}) & set(setting("excludedGroups").split(","))
             and not test.only_etcd and not test.needs_full)
 
 

@@ -67,6 +67,7 @@ final class AuthoritySecrets {
         Authority amended = found.withKeyIdentifier().orElse(found).withKeyForKamaji();
         int wanted = cluster.getSpec().caOrDefault().generationOrDefault();
         if (wanted > ca.generation()) {
+            requireNotPutBack(cluster, secret, ca);
             String certificate = amended.own().certificate();
             return write(
                     secret,
@@ -75,6 +76,24 @@ final class AuthoritySecrets {
         return amended.own().equals(found.own())
                 ? ca
                 : write(secret, CaState.of(amended, ca.generation()));
+    }
+
+    /**
+     * A saved secret from before a finished replacement would repeat it without the CA that is in
+     * use, and without a pause.
+     */
+    private void requireNotPutBack(MetaStoreCluster cluster, Secret secret, CaState ca) {
+        boolean inUse =
+                trustOfMembers(cluster).map(trusted -> trusted.contains(ca.trusted())).orElse(true);
+        if (!inUse && cluster.getSpec().caOrDefault().loadedOrDefault() > ca.generation()) {
+            throw putBack(secret);
+        }
+    }
+
+    private static IllegalStateException putBack(Secret secret) {
+        return new IllegalStateException(
+                "secret %s has an earlier CA again, so no certificate is changed or renewed; delete it, and a new CA replaces the present one in stages"
+                        .formatted(secret.getMetadata().getName()));
     }
 
     /** Begins the next stage, unless another cluster of the pool has done so. */
@@ -155,6 +174,9 @@ final class AuthoritySecrets {
     private CaState read(Secret secret) {
         String previous = TlsSecrets.text(secret, PREVIOUS_CERTIFICATES);
         Issued both = TlsSecrets.issued(secret);
+        if (!previous.isEmpty() && previous.contains(both.certificate())) {
+            throw putBack(secret);
+        }
         var current =
                 new Authority(
                         new Issued(both.certificate().replace(previous, ""), both.key()), clock);

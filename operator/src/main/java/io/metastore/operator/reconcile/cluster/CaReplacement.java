@@ -64,13 +64,19 @@ public class CaReplacement {
      * next one.
      */
     Finding advance(MetaStoreCluster cluster, CaState ca) {
+        if (!ca.isReplacing() && loaded(cluster) > ca.generation()) {
+            String text =
+                    "the CA is still of generation %d, and spec.tls.ca.loaded would let its replacement go on without waiting for clients; lower it";
+            return Finding.fails(CONDITION, "LoadedTooHigh", text.formatted(ca.generation()));
+        }
         if (!ca.isReplacing()) {
             return Finding.holds(
                     CONDITION, ca.stage().name(), "the CA is of generation " + ca.generation());
         }
         String reason = ca.stage().name();
         if (ca.stage() == Stage.AwaitingClients) {
-            if (cluster.getSpec().caOrDefault().loadedOrDefault() < ca.generation()) {
+            if (authorities.sharing(cluster).stream()
+                    .anyMatch(one -> loaded(one) != ca.generation())) {
                 return Finding.fails(CONDITION, reason, request(cluster, ca));
             }
             reason = "AwaitingMounts";
@@ -84,7 +90,13 @@ public class CaReplacement {
             Optional<String> late =
                     lateSecret(one, ca).or(() -> lateMember(one, ca)).or(() -> lateTenant(one, ca));
             if (late.isPresent()) {
-                return Finding.lacks(CONDITION, reason, "waiting for " + late.get());
+                String text = "waiting for " + late.get();
+                return ca.stage() == Stage.AddingTrust && ca.previous().isEmpty()
+                        ? Finding.fails(
+                                CONDITION,
+                                reason,
+                                "the secret of the CA was deleted, so there is a new one; " + text)
+                        : Finding.lacks(CONDITION, reason, text);
             }
         }
         authorities.advance(cluster, ca);
@@ -102,10 +114,18 @@ public class CaReplacement {
                 .map(asked -> Finding.fails(CONDITION, "NotOwnCa", text));
     }
 
+    private static int loaded(MetaStoreCluster cluster) {
+        return cluster.getSpec().caOrDefault().loadedOrDefault();
+    }
+
     private String request(MetaStoreCluster cluster, CaState ca) {
+        String field =
+                cluster.getSpec().pool() == null
+                        ? "spec.tls.ca.loaded"
+                        : "the pool's template.tls.ca.loaded";
         String text =
-                "let all clients load their secrets again, also those of tenants; then set spec.tls.ca.loaded to "
-                        + ca.generation();
+                "let all clients load their secrets again, also those of tenants; then set %s to %d"
+                        .formatted(field, ca.generation());
         if (ca.previous().isPresent()) {
             return text;
         }

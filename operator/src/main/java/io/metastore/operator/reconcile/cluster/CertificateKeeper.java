@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -175,6 +176,26 @@ public class CertificateKeeper {
         if (present == null
                 || !present.getData().entrySet().containsAll(wanted.getData().entrySet())) {
             apply(wanted);
+        }
+    }
+
+    /**
+     * Lets the secret of a tenant trust a new CA of its cluster, while nothing else about the
+     * tenant can be applied.
+     */
+    public void addTrustOfTenant(MetaStoreCluster standIn, Names cluster) {
+        Secret present = secret(standIn, Names.of(standIn).rootSecret());
+        if (present == null) {
+            return;
+        }
+        String trusted = TlsSecrets.text(present, TlsSecrets.AUTHORITY);
+        String ofCluster = TlsSecrets.text(root(cluster), TlsSecrets.AUTHORITY);
+        if (!trusted.contains(ofCluster)) {
+            var data = Map.of(TlsSecrets.AUTHORITY, TlsSecrets.encoded(trusted + ofCluster));
+            client.resource(present)
+                    .patch(
+                            KubernetesSteps.MERGE,
+                            client.getKubernetesSerialization().asJson(Map.of("data", data)));
         }
     }
 

@@ -88,6 +88,11 @@ public final class TenantPass {
     /** Takes the steps that are due. The receiver gets each finding. */
     TenantStatus run(Clock clock, Consumer<Finding> receiver) {
         attempt(this::keep);
+        Link reached = link;
+        if (!obstacles.isEmpty() && reached != null && secretName != null) {
+            // The replacement of the cluster's CA waits for every tenant.
+            attempt(() -> certificates.addTrustOfTenant(standIn, Names.of(reached.cluster())));
+        }
         List<Finding> findings = new ArrayList<>(List.of(ready(), applied()));
         BackupState backup = extras.backup(standIn);
         backup.continuous().map(BackupState.Continuous::finding).ifPresent(findings::add);

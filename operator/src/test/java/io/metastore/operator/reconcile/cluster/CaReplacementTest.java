@@ -146,9 +146,45 @@ final class CaReplacementTest extends ReconcilerFixture {
         reconcile();
         assertThat(conditionOf("CaCurrent").getMessage()).contains("team/acme.tenant.root");
 
-        keepTenant.run();
+        keeper.addTrustOfTenant(standIn, Names.of(other));
         reconcile();
         assertThat(nextState()).isEqualTo("False AwaitingClients");
+
+        specify("{replicas: 1, pool: main, tls: {ca: {generation: 2, loaded: 2}}}");
+        assertThat(nextState())
+                .as("the other has not confirmed")
+                .isEqualTo("False AwaitingClients");
+    }
+
+    @Test
+    void a_wrong_number_confirms_nothing() {
+        run(SPEC.formatted(1, 1, 22));
+        assertThat(nextState()).isEqualTo("False LoadedTooHigh");
+
+        run(SPEC.formatted(1, 2, 22));
+        reconcile();
+
+        assertThat(nextState()).isEqualTo("False AwaitingClients");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void a_saved_secret_that_is_put_back_changes_no_certificate(int loaded) {
+        run(SPEC.formatted(1, 1, 1));
+        Map<String, String> saved = secret("demo-ca").getData();
+        run(SPEC.formatted(1, 2, loaded));
+        for (int stage = 0; stage < 5; stage++) {
+            clock.now = clock.now.plus(Duration.ofMinutes(2));
+            reconcile();
+        }
+        Map<String, String> ofMembers = secret("demo-tls").getData();
+
+        client.resource(secret("demo-ca"))
+                .patch(KubernetesSteps.MERGE, Serialization.asJson(Map.of("data", saved)));
+        reconcile();
+
+        assertThat(conditionOf("Applied").getMessage()).contains("has an earlier CA again");
+        assertThat(secret("demo-tls").getData()).isEqualTo(ofMembers);
     }
 
     @Test
