@@ -24,13 +24,15 @@ public record StandbyJson(
         String obstacle,
         @Schema(nullable = true) @Nullable PromotionJson promotion) {
     /** How a primary that was a standby has taken over. */
-    public record PromotionJson(long revision, String time, boolean forced) {}
+    public record PromotionJson(long revision, String time, boolean forced) {
+        private static PromotionJson of(Promotion promotion) {
+            String time = Instant.ofEpochSecond(promotion.getUnixSeconds()).toString();
+            return new PromotionJson(promotion.getRevision(), time, promotion.getForced());
+        }
+    }
 
     public static StandbyJson of(StandbyStatusResponse status) {
         StandbyState state = status.getState();
-        Promotion promotion = state.getPromotion();
-        String time = Instant.ofEpochSecond(promotion.getUnixSeconds()).toString();
-        var promoted = new PromotionJson(promotion.getRevision(), time, promotion.getForced());
         return new StandbyJson(
                 state.getMode().name().toLowerCase(Locale.ROOT),
                 state.getMode() == Mode.PRIMARY ? "" : state.getPrimary(),
@@ -42,6 +44,6 @@ public record StandbyJson(
                 state.getYielded(),
                 state.getSealed(),
                 state.getObstacle(),
-                state.hasPromotion() ? promoted : null);
+                state.hasPromotion() ? PromotionJson.of(state.getPromotion()) : null);
     }
 }

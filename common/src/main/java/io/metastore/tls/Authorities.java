@@ -109,8 +109,12 @@ final class Authorities {
      * Whether one of these has the key of another authority, has issued it, or was issued by it.
      */
     boolean areRelatedTo(X509Certificate other) {
-        return trusted.stream().anyMatch(own -> own.getPublicKey().equals(other.getPublicKey()))
-                || trusted.stream().anyMatch(own -> hasSigned(own, other) || hasSigned(other, own));
+        return trusted.stream()
+                .anyMatch(
+                        own ->
+                                own.getPublicKey().equals(other.getPublicKey())
+                                        || hasSigned(own, other)
+                                        || hasSigned(other, own));
     }
 
     static boolean hasSigned(X509Certificate issuer, X509Certificate issued) {

@@ -9,11 +9,20 @@ import org.jboss.logging.Logger;
  * {@code --force-new-cluster} takes effect once. A service that keeps the flag would otherwise drop
  * the members that were added later at each restart, and those would continue as a second cluster.
  * So the data directory remembers that the flag has taken effect, until a start without it.
- *
- * @param requested whether the flag is given at this start
  */
-record ForcedNewCluster(ClusterFile file, boolean requested) {
+final class ForcedNewCluster {
     private static final Logger LOG = Logger.getLogger(ForcedNewCluster.class);
+
+    private final ClusterFile file;
+    private final boolean requested;
+
+    /**
+     * @param requested whether the flag is given at this start
+     */
+    ForcedNewCluster(ClusterFile file, boolean requested) {
+        this.file = file;
+        this.requested = requested;
+    }
 
     /** Whether this member has to leave the others behind at this start. */
     boolean isDue() {

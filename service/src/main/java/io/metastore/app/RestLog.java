@@ -10,8 +10,14 @@ import org.jboss.logging.Logger;
  * Logs slow requests to the REST interface with their IDs, and all requests at debug level.
  * Requests that are meant to wait are never slow.
  */
-record RestLog(SlowWork slow) implements RequestObserver {
+final class RestLog implements RequestObserver {
     private static final Logger LOG = Logger.getLogger(RestLog.class);
+
+    private final SlowWork slow;
+
+    RestLog(SlowWork slow) {
+        this.slow = slow;
+    }
 
     @Override
     public void answered(Exchange exchange, Route route, long tookNanos) {

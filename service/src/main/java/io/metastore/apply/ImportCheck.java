@@ -144,9 +144,9 @@ final class ImportCheck {
             before = Optional.ofNullable(stored.metadata(key));
         }
         boolean deletion = event.getType() == Event.EventType.DELETE;
-        long created = before.map(KeyMetadata::createRevision).orElse(revision);
-        long count = before.map(KeyMetadata::version).orElse(0L) + 1;
-        var next = new KeyMetadata(created, revision, count, version.getLease());
+        long createRevision = before.map(KeyMetadata::createRevision).orElse(revision);
+        long nextVersion = before.map(KeyMetadata::version).orElse(0L) + 1;
+        var next = new KeyMetadata(createRevision, revision, nextVersion, version.getLease());
         boolean follows =
                 deletion
                         ? before.isPresent() && version.getModRevision() == revision

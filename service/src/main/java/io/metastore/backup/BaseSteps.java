@@ -93,11 +93,14 @@ public final class BaseSteps implements AutoCloseable {
                 Buckets.KEY,
                 (row, value) -> {
                     KeyValue version = version(value);
-                    var latest = Map.entry(ByteString.copyFrom(row), value.length);
                     // A deletion has no version.
-                    present.compute(
-                            version.getKey(),
-                            (key, older) -> version.getVersion() == 0 ? null : latest);
+                    if (version.getVersion() == 0) {
+                        present.remove(version.getKey());
+                    } else {
+                        present.put(
+                                version.getKey(),
+                                Map.entry(ByteString.copyFrom(row), value.length));
+                    }
                 });
         Set<ByteString> rows =
                 present.values().stream().map(Map.Entry::getKey).collect(Collectors.toSet());

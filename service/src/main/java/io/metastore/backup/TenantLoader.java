@@ -81,8 +81,12 @@ public final class TenantLoader {
         int used = Math.max(lastNumber, register.history().getLastNumber());
         if (used > 0 || !formerHosts.isEmpty()) {
             try (WriteBatch batch = engine.begin()) {
-                var history = TenantHistory.newBuilder().setLastNumber(Math.max(1, used));
-                TenantStore.restore(batch, history.addAllFormerHosts(formerHosts).build());
+                TenantStore.restore(
+                        batch,
+                        TenantHistory.newBuilder()
+                                .setLastNumber(Math.max(1, used))
+                                .addAllFormerHosts(formerHosts)
+                                .build());
                 batch.commit();
             }
         }

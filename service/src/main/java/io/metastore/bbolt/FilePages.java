@@ -8,7 +8,17 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 
 /** The pages of an open file, by number. Any thread. */
-record FilePages(Path file, FileChannel channel, Meta meta) implements AutoCloseable {
+final class FilePages implements AutoCloseable {
+    private final Path file;
+    private final FileChannel channel;
+    private final Meta meta;
+
+    FilePages(Path file, FileChannel channel, Meta meta) {
+        this.file = file;
+        this.channel = channel;
+        this.meta = meta;
+    }
+
     Page root() {
         return page(meta.root());
     }

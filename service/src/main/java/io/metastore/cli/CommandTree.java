@@ -1,6 +1,5 @@
 package io.metastore.cli;
 
-import io.metastore.app.sources.ServerSettings;
 import io.metastore.cli.command.ToolRunner;
 import io.metastore.cli.etcdctl.Etcdctl;
 import io.metastore.cli.flags.Terminal;
@@ -13,18 +12,28 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ToIntFunction;
 
-/**
- * All commands. As in etcd, the server starts if the first argument is a flag.
- *
- * @param environment environment variables for the tools' flags
- */
-record CommandTree(
-        Console console,
-        ToIntFunction<ServerSettings> runner,
-        ToolContext tools,
-        Map<String, String> environment) {
+/** All commands. As in etcd, the server starts if the first argument is a flag. */
+final class CommandTree {
+    private final Console console;
+    private final NodeRunner runner;
+    private final ToolContext tools;
+    private final Map<String, String> environment;
+
+    /**
+     * @param environment environment variables for the tools' flags
+     */
+    CommandTree(
+            Console console,
+            NodeRunner runner,
+            ToolContext tools,
+            Map<String, String> environment) {
+        this.console = console;
+        this.runner = runner;
+        this.tools = tools;
+        this.environment = environment;
+    }
+
     /** Runs a command and returns its exit code. */
     int run(List<String> arguments) {
         try {

@@ -1,7 +1,6 @@
 package io.metastore.cli;
 
 import io.metastore.app.QuarkusNode;
-import io.metastore.app.sources.ServerSettings;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.Etcdctl;
 import io.metastore.cli.etcdctl.LeadingFlags;
@@ -11,18 +10,22 @@ import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.backup.UndoBackups;
-import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ToIntFunction;
 
 /** The entry point of the program. */
 @QuarkusMain
 public final class Main {
+    /**
+     * Whether quarkus:dev runs this. Quarkus cannot be asked: most commands run without its
+     * classes.
+     */
+    private static final boolean DEVELOPMENT = Boolean.getBoolean("io.metastore.development");
+
     private Main() {}
 
     /** Runs one command and ends the process with its exit code. */
@@ -31,7 +34,11 @@ public final class Main {
         System.setProperty("io.netty.transport.noNative", "true");
         Thread.setDefaultUncaughtExceptionHandler(new ExitOnError());
         try {
-            System.exit(run(new ArrayList<>(List.of(arguments))));
+            int exitCode = run(new ArrayList<>(List.of(arguments)));
+            // After a change of the sources, the development mode calls this method again.
+            if (!DEVELOPMENT) {
+                System.exit(exitCode);
+            }
         } catch (CommandFailure e) {
             System.err.println("Error: " + e.getMessage());
             System.exit(e.exitCode());
@@ -58,11 +65,11 @@ public final class Main {
                         new PrintWriter(System.out, true, StandardCharsets.UTF_8),
                         new PrintWriter(System.err, true, StandardCharsets.UTF_8));
         // Quarkus' development mode passes no arguments and expects a server.
-        boolean serve = given.isEmpty() && LaunchMode.current() == LaunchMode.DEVELOPMENT;
+        boolean serve = given.isEmpty() && DEVELOPMENT;
         List<String> asked =
                 serve ? List.of("server") : Contexts.withSource(command, System.getenv());
         // Other commands do not have the libraries of a member.
-        ToIntFunction<ServerSettings> runner = settings -> new QuarkusNode().run(settings);
+        NodeRunner runner = settings -> new QuarkusNode().run(settings);
         return new CommandTree(console, runner, ToolContext.of(console), environment).run(asked);
     }
 

@@ -1,6 +1,5 @@
 package io.metastore.cli;
 
-import io.metastore.app.sources.ServerSettings;
 import io.metastore.app.sources.SettingsResolver;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ExitCode;
@@ -12,12 +11,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import org.jboss.logging.Logger;
 
 /** Runs a member of a cluster. */
-record ServerCommand(Console console, ToIntFunction<ServerSettings> runner) {
+final class ServerCommand {
     static final String NAME = "server";
 
     private static final Set<String> VERSION = Set.of("--version", "-version", "--version=true");
@@ -25,6 +23,14 @@ record ServerCommand(Console console, ToIntFunction<ServerSettings> runner) {
 
     private static final Logger LOG = Logger.getLogger(ServerCommand.class);
     private static final Pattern JSON = Pattern.compile("-log-format[= ]json|-logger[= ]zap");
+
+    private final Console console;
+    private final NodeRunner runner;
+
+    ServerCommand(Console console, NodeRunner runner) {
+        this.console = console;
+        this.runner = runner;
+    }
 
     /**
      * Runs it until it is stopped. The flags follow Go's rules.
@@ -46,8 +52,7 @@ record ServerCommand(Console console, ToIntFunction<ServerSettings> runner) {
             properties.put(name, System.getProperty(name));
         }
         try {
-            return runner.applyAsInt(
-                    SettingsResolver.resolve(arguments, System.getenv(), properties));
+            return runner.run(SettingsResolver.resolve(arguments, System.getenv(), properties));
         } catch (SettingException e) {
             if (!isJsonWanted(arguments)) {
                 throw e;

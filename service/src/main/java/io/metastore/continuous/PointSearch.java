@@ -289,8 +289,11 @@ public final class PointSearch {
             Mark next = null;
             for (Changes step : segment.changes()) {
                 if (step.getTimeMillis() > 0 && next == null) {
-                    var ofStep = Mark.newBuilder().setRevision(step.getRevision());
-                    Mark seen = ofStep.setTimeMillis(step.getTimeMillis()).build();
+                    Mark seen =
+                            Mark.newBuilder()
+                                    .setRevision(step.getRevision())
+                                    .setTimeMillis(step.getTimeMillis())
+                                    .build();
                     if (isLate.test(seen)) {
                         next = seen;
                     } else {

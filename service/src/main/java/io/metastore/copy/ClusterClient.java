@@ -261,13 +261,17 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     private Optional<StandbyStatusResponse> askStatus() {
-        // The oldest versions have no other service of their own.
-        var info = GetNodeInfoRequest.getDefaultInstance();
         var request = StandbyStatusRequest.getDefaultInstance();
-        var method = RaftKVServiceGrpc.getGetNodeInfoMethod();
-        var plain = StandbyStatusResponse.getDefaultInstance();
-        return askIfKnown(AdminGrpc.getStandbyStatusMethod(), request)
-                .or(() -> askIfKnown(method, info).map(old -> plain));
+        return askIfKnown(AdminGrpc.getStandbyStatusMethod(), request).or(this::statusOfOldRelease);
+    }
+
+    /**
+     * The oldest releases cannot be standbys, and only their RaftKV service tells them from etcd.
+     */
+    private Optional<StandbyStatusResponse> statusOfOldRelease() {
+        var request = GetNodeInfoRequest.getDefaultInstance();
+        return askIfKnown(RaftKVServiceGrpc.getGetNodeInfoMethod(), request)
+                .map(info -> StandbyStatusResponse.getDefaultInstance());
     }
 
     /** The tenants besides "default" whose data is here, without their certificates. */

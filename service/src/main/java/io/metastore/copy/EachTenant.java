@@ -371,11 +371,15 @@ public final class EachTenant implements Health, AutoCloseable {
 
     @Override
     public String metrics() {
-        String all = "Tenants besides default that it copies.";
-        String late = "Those of them that are not ready.";
         return own.metrics(isReady())
-                + Health.metric(metricPrefix + "tenants", jobs().size(), all)
-                + Health.metric(metricPrefix + "tenants_behind", behind().size(), late);
+                + Health.metric(
+                        metricPrefix + "tenants",
+                        jobs().size(),
+                        "Tenants besides default that it copies.")
+                + Health.metric(
+                        metricPrefix + "tenants_behind",
+                        behind().size(),
+                        "Those of them that are not ready.");
     }
 
     private synchronized boolean isQuiet() {

@@ -15,8 +15,14 @@ import org.jspecify.annotations.Nullable;
  * Protects the server from requests by foreign web pages. Rejects requests without TLS to unknown
  * host names (DNS rebinding), adds CORS headers and answers preflight requests. Event loop.
  */
-record AccessHandler(HttpAccess access) implements Handler<RoutingContext> {
+final class AccessHandler implements Handler<RoutingContext> {
     private static final int MISDIRECTED_REQUEST = 421;
+
+    private final HttpAccess access;
+
+    AccessHandler(HttpAccess access) {
+        this.access = access;
+    }
 
     @Override
     public void handle(RoutingContext routing) {

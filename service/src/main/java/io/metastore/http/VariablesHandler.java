@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * Serves {@code /debug/vars}, with one variable on each line, as etcd does. Everybody may read it,
  * so the command line has no arguments. Event loop.
  */
-public record VariablesHandler(Supplier<JsonObject> raftStatus) implements Handler<RoutingContext> {
+public final class VariablesHandler implements Handler<RoutingContext> {
     private static final String PAGE =
             """
             {
@@ -28,6 +28,12 @@ public record VariablesHandler(Supplier<JsonObject> raftStatus) implements Handl
             "raft.status": %s
             }
             """;
+
+    private final Supplier<JsonObject> raftStatus;
+
+    public VariablesHandler(Supplier<JsonObject> raftStatus) {
+        this.raftStatus = raftStatus;
+    }
 
     @Override
     public void handle(RoutingContext routing) {

@@ -63,9 +63,12 @@ public record Identity(
         List<Member> members = new ArrayList<>();
         for (var entry : peerUrls.entrySet()) {
             List<String> urls = entry.getValue();
-            var member = Member.newBuilder().setID(MemberIds.memberId(urls, clusterToken));
-            member.setName(entry.getKey()).addAllPeerURLs(urls.stream().sorted().toList());
-            members.add(member.build());
+            members.add(
+                    Member.newBuilder()
+                            .setID(MemberIds.memberId(urls, clusterToken))
+                            .setName(entry.getKey())
+                            .addAllPeerURLs(urls.stream().sorted().toList())
+                            .build());
         }
         long clusterId = MemberIds.clusterId(members.stream().map(Member::getID).toList());
         long memberId =

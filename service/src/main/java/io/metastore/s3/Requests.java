@@ -11,10 +11,16 @@ import software.amazon.awssdk.core.exception.SdkServiceException;
  * Sends requests and retries them. The SDK already retries errors that it considers transient, but
  * not a connection that breaks during the transfer of a body, nor a conflict with another request.
  */
-record Requests(ErrorMessages explanations) {
+final class Requests {
     private static final int TRIES_MAX = 4;
     private static final long PAUSE_MILLIS = 500;
     private static final int CONFLICT = 409;
+
+    private final ErrorMessages explanations;
+
+    Requests(ErrorMessages explanations) {
+        this.explanations = explanations;
+    }
 
     /**
      * Sends an idempotent request.

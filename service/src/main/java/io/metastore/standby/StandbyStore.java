@@ -69,8 +69,10 @@ public final class StandbyStore {
                 || Collections.binarySearch(told.getIdleEpochsList(), tenant.getEpoch()) < 0) {
             return tenant;
         }
-        StandbyState.Builder marked = tenant.toBuilder().setMarkUnixMillis(told.getUnixMillis());
-        return marked.setImportedUnixSeconds(ofDefault.getImportedUnixSeconds()).build();
+        return tenant.toBuilder()
+                .setMarkUnixMillis(told.getUnixMillis())
+                .setImportedUnixSeconds(ofDefault.getImportedUnixSeconds())
+                .build();
     }
 
     /** Lets a new tenant begin as {@link #AWAITING}. */

@@ -114,9 +114,12 @@ public final class Register {
         List<String> leaving = moved && before != null ? before.getHostsList() : List.of();
         var elsewhere =
                 latest.stream().filter(host -> movedHosts.contains(host) || leaving.contains(host));
-        var told =
-                TenantHistory.newBuilder().setLastNumber(Math.max(history.getLastNumber(), number));
-        told.addAllFormerHosts(latest).addAllMovedHosts(elsewhere.toList());
-        return new Register(next, told.build());
+        return new Register(
+                next,
+                TenantHistory.newBuilder()
+                        .setLastNumber(Math.max(history.getLastNumber(), number))
+                        .addAllFormerHosts(latest)
+                        .addAllMovedHosts(elsewhere.toList())
+                        .build());
     }
 }

@@ -12,7 +12,13 @@ import java.util.concurrent.Executor;
  * wrong leader would otherwise gain a majority. Unlike the other checks, this one needs a hash of
  * every member that remains.
  */
-public record RemainingCheck(ClusterHashes hashes) {
+public final class RemainingCheck {
+    private final ClusterHashes hashes;
+
+    public RemainingCheck(ClusterHashes hashes) {
+        this.hashes = hashes;
+    }
+
     /** What a comparison has found. */
     public enum Result {
         EQUAL,

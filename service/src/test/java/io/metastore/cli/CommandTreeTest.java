@@ -2,7 +2,6 @@ package io.metastore.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.metastore.app.sources.ServerSettings;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ToolContext;
@@ -12,7 +11,6 @@ import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ToIntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,7 +23,7 @@ class CommandTreeTest {
 
     private int run(String... arguments) {
         var console = new Console(new PrintWriter(out), new PrintWriter(err));
-        ToIntFunction<ServerSettings> runner =
+        NodeRunner runner =
                 settings -> {
                     started.add(settings.node().member().name());
                     return ExitCode.OK;

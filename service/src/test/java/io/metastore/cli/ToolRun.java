@@ -1,6 +1,5 @@
 package io.metastore.cli;
 
-import io.metastore.app.sources.ServerSettings;
 import io.metastore.backup.BackupWriter;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolContext;
@@ -21,7 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.ToIntFunction;
 import java.util.zip.GZIPInputStream;
 
 /** Runs commands as a user would, without a process, and keeps what they print. */
@@ -61,7 +59,7 @@ final class ToolRun {
         var console = new Console(new PrintWriter(out), new PrintWriter(err));
         var nanos = new AtomicLong();
         var tools = new ToolContext(console, terminal, () -> nanos.addAndGet(tickNanos));
-        ToIntFunction<ServerSettings> runner =
+        NodeRunner runner =
                 settings -> {
                     throw new AssertionError("a tool starts no server");
                 };

@@ -17,9 +17,17 @@ import io.metastore.cli.tool.ToolUsageException;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Checks the flags of each kind of load, before anything connects. */
-record Loads(Arguments flags, ToolContext context) {
+final class Loads {
     private static final int KEY_BYTES_MAX = 4096;
     private static final int WATCHERS_MAX = 1_000_000;
+
+    private final Arguments flags;
+    private final ToolContext context;
+
+    Loads(Arguments flags, ToolContext context) {
+        this.flags = flags;
+        this.context = context;
+    }
 
     /** A load that only lacks its connections. */
     @FunctionalInterface

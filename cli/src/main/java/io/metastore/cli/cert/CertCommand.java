@@ -21,13 +21,12 @@ public final class CertCommand {
     private CertCommand() {}
 
     public static Command command() {
-        String creates =
-                "Creates a certificate authority, which issues the certificates of a cluster.";
-        String forMember =
-                "Creates the certificate of a member, for its clients and for other members.";
-        String forClient = "Creates the certificate of a client.";
         Command ca =
-                Command.of("ca", "", creates, CertCommand::authority)
+                Command.of(
+                                "ca",
+                                "",
+                                "Creates a certificate authority, which issues the certificates of a cluster.",
+                                CertCommand::authority)
                         .explained(
                                 "Members and clients need ca.crt. Anyone who has ca.key can issue certificates.")
                         .with(Flag.text("name", "MetaStore CA", "Common name of the authority."))
@@ -38,7 +37,11 @@ public final class CertCommand {
                         "hosts",
                         "Host names and IP addresses in the member's URLs, separated by commas.");
         Command member =
-                Command.of("member", "<name>", forMember, CertCommand::member)
+                Command.of(
+                                "member",
+                                "<name>",
+                                "Creates the certificate of a member, for its clients and for other members.",
+                                CertCommand::member)
                         .explained("It is valid for localhost and for the given hosts.")
                         .with(hosts)
                         .examples("cert member node1 --hosts node1.example.com,10.0.0.1");
@@ -47,7 +50,11 @@ public final class CertCommand {
                         "Creates certificates for the members and clients of a cluster.",
                         ca,
                         member,
-                        Command.of("client", "<name>", forClient, CertCommand::client)
+                        Command.of(
+                                        "client",
+                                        "<name>",
+                                        "Creates the certificate of a client.",
+                                        CertCommand::client)
                                 .explained(
                                         "With authentication, the client acts as the user with the same name.")
                                 .examples("cert client alice"))

@@ -18,8 +18,16 @@ import java.util.stream.Stream;
  * Runs a tool. Errors begin with the name of the program, and a wrong command line has the exit
  * code 2.
  */
-public record ToolRunner(ToolContext context, Terminal terminal) {
+public final class ToolRunner {
     private static final String PROGRAM = "metastore";
+
+    private final ToolContext context;
+    private final Terminal terminal;
+
+    public ToolRunner(ToolContext context, Terminal terminal) {
+        this.context = context;
+        this.terminal = terminal;
+    }
 
     /**
      * Returns the exit code.

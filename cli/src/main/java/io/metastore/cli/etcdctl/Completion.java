@@ -6,12 +6,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * Scripts with which a shell completes commands and flags.
- *
- * @param others commands whose flags are not known here
- */
-record Completion(String program, List<String> others) {
+/** Scripts with which a shell completes commands and flags. */
+final class Completion {
+    private final String program;
+    private final List<String> others;
+
+    /**
+     * @param others commands whose flags are not known here
+     */
+    Completion(String program, List<String> others) {
+        this.program = program;
+        this.others = others;
+    }
+
     String bash(List<Command> commands) {
         return """
         # Load with: source <(%1$s completion bash)

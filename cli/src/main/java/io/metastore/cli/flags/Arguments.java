@@ -143,11 +143,14 @@ public final class Arguments {
     }
 
     private Flag withLetter(char letter, String letters) {
-        String unknown = "unknown shorthand flag: '%s' in -%s".formatted(letter, letters);
         return flags.values().stream()
                 .filter(flag -> flag.letter() == letter && letter != ' ')
                 .findFirst()
-                .orElseThrow(() -> new CommandFailure(unknown));
+                .orElseThrow(
+                        () ->
+                                new CommandFailure(
+                                        "unknown shorthand flag: '%s' in -%s"
+                                                .formatted(letter, letters)));
     }
 
     private void set(Flag flag, String value) {

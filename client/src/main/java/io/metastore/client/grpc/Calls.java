@@ -17,9 +17,17 @@ import java.util.concurrent.TimeUnit;
  * Makes calls that have one response. After a failure, a call is repeated at the next member if it
  * certainly was not carried out, or if that does not matter. Any thread.
  */
-record Calls(Channel channel, Duration timeout) {
+final class Calls {
     private static final Executor LATER =
             CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS);
+
+    private final Channel channel;
+    private final Duration timeout;
+
+    Calls(Channel channel, Duration timeout) {
+        this.channel = channel;
+        this.timeout = timeout;
+    }
 
     /** The options of all calls. Without a deadline, a call waits until a member can be reached. */
     CallOptions options() {

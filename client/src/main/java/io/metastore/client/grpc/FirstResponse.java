@@ -5,7 +5,13 @@ import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 
 /** Completes a future with the first response to a call. */
-record FirstResponse<A>(CompletableFuture<A> future) implements StreamObserver<A> {
+final class FirstResponse<A> implements StreamObserver<A> {
+    private final CompletableFuture<A> future;
+
+    FirstResponse(CompletableFuture<A> future) {
+        this.future = future;
+    }
+
     @Override
     public void onNext(A response) {
         future.complete(response);

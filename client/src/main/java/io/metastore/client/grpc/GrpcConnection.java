@@ -154,10 +154,14 @@ public final class GrpcConnection implements Connection {
                 .thenCompose(
                         page -> {
                             pages.add(page);
-                            var next = request.toBuilder().setRevision(page.getRevision());
-                            return page.getNext().isEmpty()
-                                    ? CompletableFuture.completedFuture(Responses.search(pages))
-                                    : searchOn(next.setFrom(page.getNext()).build(), pages);
+                            if (page.getNext().isEmpty()) {
+                                return CompletableFuture.completedFuture(Responses.search(pages));
+                            }
+                            var next =
+                                    request.toBuilder()
+                                            .setRevision(page.getRevision())
+                                            .setFrom(page.getNext());
+                            return searchOn(next.build(), pages);
                         });
     }
 

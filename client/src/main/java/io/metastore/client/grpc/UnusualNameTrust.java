@@ -10,7 +10,6 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLEngine;
@@ -74,10 +73,14 @@ final class UnusualNameTrust extends X509ExtendedTrustManager {
             throws CertificateException {
         String wildcard = host.contains(".") ? "*" + host.substring(host.indexOf('.')) : host;
         Collection<List<?>> names = certificate.getSubjectAlternativeNames();
-        return Objects.requireNonNullElse(names, List.<List<?>>of()).stream()
-                .filter(name -> name.get(0).equals(DNS_NAME))
-                .map(name -> (String) name.get(1))
-                .anyMatch(name -> name.equalsIgnoreCase(host) || name.equalsIgnoreCase(wildcard));
+        return names != null
+                && names.stream()
+                        .filter(name -> name.get(0).equals(DNS_NAME))
+                        .map(name -> (String) name.get(1))
+                        .anyMatch(
+                                name ->
+                                        name.equalsIgnoreCase(host)
+                                                || name.equalsIgnoreCase(wildcard));
     }
 
     @Override

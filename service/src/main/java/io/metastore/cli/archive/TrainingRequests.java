@@ -17,13 +17,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/**
- * Requests that load most of the classes that clients and other members need.
- *
- * @param alive whether both run
- */
-record TrainingRequests(TrainingMember member, TrainingMember partner, BooleanSupplier alive) {
+/** Requests that load most of the classes that clients and other members need. */
+final class TrainingRequests {
     private static final long START_SECONDS_MAX = 300;
+
+    private final TrainingMember member;
+    private final TrainingMember partner;
+    private final BooleanSupplier alive;
+
+    /**
+     * @param alive whether both run
+     */
+    TrainingRequests(TrainingMember member, TrainingMember partner, BooleanSupplier alive) {
+        this.member = member;
+        this.partner = partner;
+        this.alive = alive;
+    }
 
     /**
      * Sends all requests.

@@ -163,10 +163,12 @@ public final class AgentStatus implements Health {
     @Override
     public String readiness() {
         String obstacle = needless ? "ok: the tenant has no data yet" : obstacle();
-        String users = newest.getUsersUntilMillis() == 0 ? "" : " with its users";
-        String point = "%s: the newest point that can be restored%s is %s\n";
         return obstacle.isEmpty()
-                ? point.formatted(isReady() ? "ok" : "behind", users, age.text("old"))
+                ? "%s: the newest point that can be restored%s is %s\n"
+                        .formatted(
+                                isReady() ? "ok" : "behind",
+                                newest.getUsersUntilMillis() == 0 ? "" : " with its users",
+                                age.text("old"))
                 : ControlCharacters.escaped(obstacle) + "\n";
     }
 

@@ -190,8 +190,13 @@ final class TenantAgent implements EachTenant.Job, Feed.Receiver {
     public void mark(Feed.Moment moment, Position position) throws IOException {
         SegmentWriter writer = open().writer();
         Changes.Builder mark = moment.mark().toBuilder();
-        var withoutLeases = mark.clone().clearLeases().clearAllLeases().clearEndedLeases();
-        idle = withoutLeases.clearAccess().clearTimeMillis();
+        idle =
+                mark.clone()
+                        .clearLeases()
+                        .clearAllLeases()
+                        .clearEndedLeases()
+                        .clearAccess()
+                        .clearTimeMillis();
         clockOffsetMillis = platform.wallMillis() - platform.steadyMillis();
         if (moment.base() != null) {
             writer.useBase(moment.base());

@@ -13,7 +13,17 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
 /** Creates the replicated key that all members sign tokens with. Any thread. */
-record TokenKey(AuthStore users, Proposer proposals, LongSupplier randomLongs) {
+final class TokenKey {
+    private final AuthStore users;
+    private final Proposer proposals;
+    private final LongSupplier randomLongs;
+
+    TokenKey(AuthStore users, Proposer proposals, LongSupplier randomLongs) {
+        this.users = users;
+        this.proposals = proposals;
+        this.randomLongs = randomLongs;
+    }
+
     /**
      * Completes on the executor when there is a key. If several members propose one at the same
      * time, the first key in the log counts.

@@ -7,7 +7,15 @@ import io.metastore.command.Command;
 import io.metastore.node.replication.Proposer;
 
 /** Tells the other members which tokens are still in use. Any thread. */
-record TokenUses(AuthStore users, Proposer proposals) {
+final class TokenUses {
+    private final AuthStore users;
+    private final Proposer proposals;
+
+    TokenUses(AuthStore users, Proposer proposals) {
+        this.users = users;
+        this.proposals = proposals;
+    }
+
     /** The last use of a token that any member has reported; 0 if there is none. */
     long lastMillis(ByteString token) {
         return users.tokenUsedMillis(token);

@@ -13,9 +13,15 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** Reads the changes of all keys with a prefix. Any thread. */
-record ChangeReader(HistoryReader history) {
+final class ChangeReader {
     /** Revisions that one page looks through, whatever keys they changed. */
     static final int REVISIONS_MAX = 10_000;
+
+    private final HistoryReader history;
+
+    ChangeReader(HistoryReader history) {
+        this.history = history;
+    }
 
     /**
      * @param state the state up to which changes are shown

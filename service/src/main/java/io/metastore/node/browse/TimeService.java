@@ -23,8 +23,18 @@ import java.util.function.LongSupplier;
  * Tells when revisions were made, to every user who has signed in: the header of each response
  * shows them the revision anyway. Any thread.
  */
-public record TimeService(StateReader reader, LevelStore level, LongSupplier wallMillis) {
+public final class TimeService {
     private static final int REVISIONS_MAX = 1_000;
+
+    private final StateReader reader;
+    private final LevelStore level;
+    private final LongSupplier wallMillis;
+
+    public TimeService(StateReader reader, LevelStore level, LongSupplier wallMillis) {
+        this.reader = reader;
+        this.level = level;
+        this.wallMillis = wallMillis;
+    }
 
     /** The present moment of this member, in UTC. */
     public Clock now() {

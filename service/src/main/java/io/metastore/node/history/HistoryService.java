@@ -19,18 +19,30 @@ import io.metastore.raft.Lineage;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 
-/**
- * Tells the clients of one tenant which history its data belongs to. Any thread.
- *
- * @param life the random number that the tenant got when it was added or restored; 0 for "default"
- */
-public record HistoryService(
-        Consensus consensus, LinearizableReads reads, Stores stores, LongSupplier life) {
+/** Tells the clients of one tenant which history its data belongs to. Any thread. */
+public final class HistoryService {
     /** The bits that a metric holds without rounding. */
     private static final long METRIC_MASK = (1L << 48) - 1;
 
     /** An odd number that spreads small differences over all bits. */
     private static final long SPREAD = 0x9e3779b97f4a7c15L;
+
+    private final Consensus consensus;
+    private final LinearizableReads reads;
+    private final Stores stores;
+    private final LongSupplier life;
+
+    /**
+     * @param life the random number that the tenant got when it was added or restored; 0 for
+     *     "default"
+     */
+    public HistoryService(
+            Consensus consensus, LinearizableReads reads, Stores stores, LongSupplier life) {
+        this.consensus = consensus;
+        this.reads = reads;
+        this.stores = stores;
+        this.life = life;
+    }
 
     public void measure(Meters meters) {
         meters.gauge(

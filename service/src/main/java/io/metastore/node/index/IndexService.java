@@ -24,13 +24,25 @@ import java.util.regex.Pattern;
  * Adds, lists and removes the indexes of a tenant. Stages complete on the caller's executor, and
  * may fail with an {@link InvalidInputException}. Any thread.
  */
-public record IndexService(
-        Indexes indexes, Proposer proposer, LinearizableReads reads, IntSupplier indexesMax) {
+public final class IndexService {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][-_.A-Za-z0-9]{0,62}");
 
     /** All declarations of a tenant are one row, and part of each mark of its backup. */
     private static final int TEXT_BYTES_MAX = 512;
+
+    private final Indexes indexes;
+    private final Proposer proposer;
+    private final LinearizableReads reads;
+    private final IntSupplier indexesMax;
+
+    public IndexService(
+            Indexes indexes, Proposer proposer, LinearizableReads reads, IntSupplier indexesMax) {
+        this.indexes = indexes;
+        this.proposer = proposer;
+        this.reads = reads;
+        this.indexesMax = indexesMax;
+    }
 
     /** The members build the index afterwards. */
     public CompletionStage<IndexResponse> add(AddIndexRequest request, Caller caller) {

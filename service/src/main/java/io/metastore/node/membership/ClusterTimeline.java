@@ -24,8 +24,20 @@ import org.jspecify.annotations.Nullable;
  * What has happened to the cluster, from the timelines of all members that respond. One member
  * alone would know neither what came before its start nor the backups of the others. Any thread.
  */
-public record ClusterTimeline(
-        Timeline timeline, ClusterView cluster, PeerHealth health, PeerRequestSender requests) {
+public final class ClusterTimeline {
+    private final Timeline timeline;
+    private final ClusterView cluster;
+    private final PeerHealth health;
+    private final PeerRequestSender requests;
+
+    public ClusterTimeline(
+            Timeline timeline, ClusterView cluster, PeerHealth health, PeerRequestSender requests) {
+        this.timeline = timeline;
+        this.cluster = cluster;
+        this.health = health;
+        this.requests = requests;
+    }
+
     /**
      * The timelines of all members as one.
      *

@@ -8,9 +8,24 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
 /** Waits until the Raft configuration has followed a change of the member list. Any thread. */
-record ConfigurationWaiter(
-        RaftMembership membership, Leadership leadership, TaskScheduler timer, long timeoutMillis) {
+final class ConfigurationWaiter {
     static final long RETRY_MILLIS = 10;
+
+    private final RaftMembership membership;
+    private final Leadership leadership;
+    private final TaskScheduler timer;
+    private final long timeoutMillis;
+
+    ConfigurationWaiter(
+            RaftMembership membership,
+            Leadership leadership,
+            TaskScheduler timer,
+            long timeoutMillis) {
+        this.membership = membership;
+        this.leadership = leadership;
+        this.timer = timer;
+        this.timeoutMillis = timeoutMillis;
+    }
 
     /** Completes when the leader confirms that a member votes; fails after the time-out. */
     CompletionStage<Void> untilVoter(long memberId) {

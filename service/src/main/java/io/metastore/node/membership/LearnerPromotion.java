@@ -21,8 +21,18 @@ import java.util.concurrent.Executor;
  *
  * <p>Works at any member and on any thread.
  */
-record LearnerPromotion(
-        PromotionInquiry inquiry, Proposals proposals, ConfigurationWaiter configuration) {
+final class LearnerPromotion {
+    private final PromotionInquiry inquiry;
+    private final Proposals proposals;
+    private final ConfigurationWaiter configuration;
+
+    LearnerPromotion(
+            PromotionInquiry inquiry, Proposals proposals, ConfigurationWaiter configuration) {
+        this.inquiry = inquiry;
+        this.proposals = proposals;
+        this.configuration = configuration;
+    }
+
     /**
      * Completes, on any thread, when the member votes.
      *

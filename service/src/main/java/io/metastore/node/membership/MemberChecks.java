@@ -9,7 +9,17 @@ import java.util.Optional;
  * Rejects, by etcd's rules, changes of the member list that could cost the cluster its majority.
  * Any thread.
  */
-record MemberChecks(ClusterView cluster, PeerHealth health, ReconfigurationRules rules) {
+final class MemberChecks {
+    private final ClusterView cluster;
+    private final PeerHealth health;
+    private final ReconfigurationRules rules;
+
+    MemberChecks(ClusterView cluster, PeerHealth health, ReconfigurationRules rules) {
+        this.cluster = cluster;
+        this.health = health;
+        this.rules = rules;
+    }
+
     int learnersMax() {
         return rules.learnersMax();
     }

@@ -19,14 +19,27 @@ import java.util.function.LongSupplier;
 /**
  * Checks and proposes changes of the member list. {@link Reconfiguration} makes the Raft
  * configuration follow. Any thread; a rejected change throws at once.
- *
- * @param unixSeconds the clock that ids of new members are derived from
  */
-record MemberListChanges(
-        MemberChecks checks,
-        Proposals proposals,
-        ConfigurationWaiter configuration,
-        LongSupplier unixSeconds) {
+final class MemberListChanges {
+    private final MemberChecks checks;
+    private final Proposals proposals;
+    private final ConfigurationWaiter configuration;
+    private final LongSupplier unixSeconds;
+
+    /**
+     * @param unixSeconds the clock that ids of new members are derived from
+     */
+    MemberListChanges(
+            MemberChecks checks,
+            Proposals proposals,
+            ConfigurationWaiter configuration,
+            LongSupplier unixSeconds) {
+        this.checks = checks;
+        this.proposals = proposals;
+        this.configuration = configuration;
+        this.unixSeconds = unixSeconds;
+    }
+
     /** Completes on the executor when the new member is in the list. */
     CompletionStage<MemberAddResponse> add(MemberAddRequest request, Executor executor) {
         MemberAddition addition =

@@ -13,14 +13,28 @@ import java.util.concurrent.CompletionStage;
  * The leader's decision whether a learner may become a voter: it must have applied nine tenths of
  * the leader's log. {@link PromotionInquiry} asks for it. Any thread.
  */
-record PromotionCheck(
-        ClusterView cluster,
-        Leadership leadership,
-        ReconfigurationRules rules,
-        Consensus consensus,
-        PeerRequestSender requests) {
+final class PromotionCheck {
     /** In tenths of the leader's log. */
     private static final int READY_TENTHS = 9;
+
+    private final ClusterView cluster;
+    private final Leadership leadership;
+    private final ReconfigurationRules rules;
+    private final Consensus consensus;
+    private final PeerRequestSender requests;
+
+    PromotionCheck(
+            ClusterView cluster,
+            Leadership leadership,
+            ReconfigurationRules rules,
+            Consensus consensus,
+            PeerRequestSender requests) {
+        this.cluster = cluster;
+        this.leadership = leadership;
+        this.rules = rules;
+        this.consensus = consensus;
+        this.requests = requests;
+    }
 
     /** Never fails; a learner that does not respond is not ready. */
     CompletionStage<Verdict> check(long learnerId) {

@@ -10,17 +10,32 @@ import java.util.concurrent.CompletionStage;
 /**
  * Asks the leader, which may be this member, for its {@link PromotionCheck}, and repeats the
  * question while there is no leader. Any thread.
- *
- * @param own the check of this member, for when it leads
- * @param timeoutMillis how long to wait for a leader's decision
  */
-record PromotionInquiry(
-        PromotionCheck own,
-        Leadership leadership,
-        PeerRequestSender requests,
-        TaskScheduler timer,
-        long timeoutMillis) {
+final class PromotionInquiry {
     private static final long RETRY_MILLIS = 250;
+
+    private final PromotionCheck own;
+    private final Leadership leadership;
+    private final PeerRequestSender requests;
+    private final TaskScheduler timer;
+    private final long timeoutMillis;
+
+    /**
+     * @param own the check of this member, for when it leads
+     * @param timeoutMillis how long to wait for a leader's decision
+     */
+    PromotionInquiry(
+            PromotionCheck own,
+            Leadership leadership,
+            PeerRequestSender requests,
+            TaskScheduler timer,
+            long timeoutMillis) {
+        this.own = own;
+        this.leadership = leadership;
+        this.requests = requests;
+        this.timer = timer;
+        this.timeoutMillis = timeoutMillis;
+    }
 
     /** Never fails; {@code NOT_LEADER} means that no leader decided in time. */
     CompletionStage<Verdict> ask(long learnerId) {

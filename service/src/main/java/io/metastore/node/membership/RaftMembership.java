@@ -10,9 +10,19 @@ import java.util.concurrent.CompletionStage;
  * knows, so other members ask it. Stages never fail: without a reliable answer they complete with
  * one that is not settled. Any thread.
  */
-record RaftMembership(ClusterView cluster, Consensus consensus, PeerRequestSender requests) {
+final class RaftMembership {
     private static final RaftMembershipResponse UNSETTLED =
             RaftMembershipResponse.getDefaultInstance();
+
+    private final ClusterView cluster;
+    private final Consensus consensus;
+    private final PeerRequestSender requests;
+
+    RaftMembership(ClusterView cluster, Consensus consensus, PeerRequestSender requests) {
+        this.cluster = cluster;
+        this.consensus = consensus;
+        this.requests = requests;
+    }
 
     /** What this member knows; settled only while it leads. */
     CompletionStage<RaftMembershipResponse> known(long memberId) {

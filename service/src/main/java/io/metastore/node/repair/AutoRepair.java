@@ -263,8 +263,11 @@ public final class AutoRepair {
 
     private CompletionStage<RepairResponse> refuse(long id, String obstacle) {
         refusals.refused(id, obstacle);
-        var refusal = RepairResponse.newBuilder().setVerdict(Verdict.REFUSED);
-        return CompletableFuture.completedStage(refusal.setObstacle(obstacle).build());
+        return CompletableFuture.completedStage(
+                RepairResponse.newBuilder()
+                        .setVerdict(Verdict.REFUSED)
+                        .setObstacle(obstacle)
+                        .build());
     }
 
     private static CompletionStage<RepairResponse> verdict(Verdict verdict) {

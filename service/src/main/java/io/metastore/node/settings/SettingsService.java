@@ -15,7 +15,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** Lets root see and change the settings of this member. Any thread. */
-public record SettingsService(RunningSettings settings) {
+public final class SettingsService {
+    private final RunningSettings settings;
+
+    public SettingsService(RunningSettings settings) {
+        this.settings = settings;
+    }
 
     /** No setting is a secret: passwords and keys are in files. */
     public CompletionStage<Map<String, String>> changed(Caller caller) {

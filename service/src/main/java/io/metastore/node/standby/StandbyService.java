@@ -23,17 +23,35 @@ import java.util.function.LongSupplier;
  * Changes the mode of the cluster and takes the imports of a follower. Stages complete on the
  * caller's executor, and may fail with a {@link RejectedException}. Any thread.
  */
-public record StandbyService(
-        StandbyStatus status,
-        Proposer proposals,
-        LinearizableReads reads,
-        Admission admission,
-        LongSupplier randomLongs) {
+public final class StandbyService {
     /** Both texts are in the replicated state, and the URLs in the errors of all clients. */
     private static final int TEXT_CHARS_MAX = 2000;
 
     /** A revision is applied on the heap, where it takes several times its size. */
     private static final int HEAP_SHARE = 8;
+
+    private final StandbyStatus status;
+    private final Proposer proposals;
+    private final LinearizableReads reads;
+    private final Admission admission;
+    private final LongSupplier randomLongs;
+
+    public StandbyService(
+            StandbyStatus status,
+            Proposer proposals,
+            LinearizableReads reads,
+            Admission admission,
+            LongSupplier randomLongs) {
+        this.status = status;
+        this.proposals = proposals;
+        this.reads = reads;
+        this.admission = admission;
+        this.randomLongs = randomLongs;
+    }
+
+    public StandbyStatus status() {
+        return status;
+    }
 
     /** Without a leader, as far as this member knows. */
     public CompletionStage<StandbyStatusResponse> status(

@@ -70,7 +70,11 @@ final class SpaceSums {
     }
 
     private static Space space(long[] sums) {
-        var space = Space.newBuilder().setKeys(sums[0]).setLiveBytes(sums[1]);
-        return space.setVersions(sums[2]).setHistoryBytes(sums[3]).build();
+        return Space.newBuilder()
+                .setKeys(sums[0])
+                .setLiveBytes(sums[1])
+                .setVersions(sums[2])
+                .setHistoryBytes(sums[3])
+                .build();
     }
 }

@@ -142,8 +142,12 @@ public final class TopService {
         List<MemberLoad> loads = new ArrayList<>();
         for (int i = 0; i < members.size(); i++) {
             Member member = members.get(i);
-            var load = reports.get(i).getMembers(0).toBuilder().setName(member.getName());
-            loads.add(load.setId(member.getID()).setLeader(member.getID() == leaderId).build());
+            loads.add(
+                    reports.get(i).getMembers(0).toBuilder()
+                            .setId(member.getID())
+                            .setName(member.getName())
+                            .setLeader(member.getID() == leaderId)
+                            .build());
         }
         return loads.stream().sorted(Comparator.comparing(MemberLoad::getName)).toList();
     }

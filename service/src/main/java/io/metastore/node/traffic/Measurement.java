@@ -107,7 +107,11 @@ public final class Measurement {
     }
 
     private static Load load(long[] sums, double seconds) {
-        var load = Load.newBuilder().setRequests(sums[0] / seconds).setWrites(sums[1] / seconds);
-        return load.setBytes(sums[2] / seconds).setEvents(sums[3] / seconds).build();
+        return Load.newBuilder()
+                .setRequests(sums[0] / seconds)
+                .setWrites(sums[1] / seconds)
+                .setBytes(sums[2] / seconds)
+                .setEvents(sums[3] / seconds)
+                .build();
     }
 }

@@ -171,8 +171,11 @@ public final class UpgradeService {
     }
 
     private CompletionStage<FinishUpgradeResponse> finish(Survey all, Caller caller) {
-        var levels = FinishUpgradeResponse.newBuilder().setPreviousLevel(all.level());
-        var response = levels.setLevel(all.targetLevel()).build();
+        var response =
+                FinishUpgradeResponse.newBuilder()
+                        .setPreviousLevel(all.level())
+                        .setLevel(all.targetLevel())
+                        .build();
         return all.targetLevel() > all.level()
                 ? raise(all, all.targetLevel(), caller.executor()).thenApply(raised -> response)
                 : CompletableFuture.completedFuture(response);

@@ -19,13 +19,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/**
- * Changes that a leader makes to the configuration of its group. Any thread.
- *
- * @param threads call the library, whose lock may be held by a thread that hangs
- * @param intervalMillis time between two empty entries while a new voter catches up
- */
-record GroupChanges(Node node, Executor threads, long intervalMillis) {
+/** Changes that a leader makes to the configuration of its group. Any thread. */
+final class GroupChanges {
+    private final Node node;
+    private final Executor threads;
+    private final long intervalMillis;
+
+    /**
+     * @param threads call the library, whose lock may be held by a thread that hangs
+     * @param intervalMillis time between two empty entries while a new voter catches up
+     */
+    GroupChanges(Node node, Executor threads, long intervalMillis) {
+        this.node = node;
+        this.threads = threads;
+        this.intervalMillis = intervalMillis;
+    }
+
     /**
      * The committed configuration. The library itself only shows the one that was appended last.
      * This removes a learner that does not exist, which the library refuses while a change is in

@@ -143,8 +143,11 @@ public final class RoleResource {
     public Uni<AtRevision<RolePermissions>> revokePermission(
             @PathParam("name") String name, @Context Call call) {
         Range range = Range.required(call.parameters()::bytes);
-        var request = AuthRoleRevokePermissionRequest.newBuilder().setRole(name);
-        request.setKey(range.key()).setRangeEnd(range.end());
+        var request =
+                AuthRoleRevokePermissionRequest.newBuilder()
+                        .setRole(name)
+                        .setKey(range.key())
+                        .setRangeEnd(range.end());
         return uni(service(call).roleRevokePermission(request.build(), call.caller()))
                 .chain(() -> getRole(name, call));
     }

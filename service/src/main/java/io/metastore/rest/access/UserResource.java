@@ -105,8 +105,10 @@ public final class UserResource {
     @Operation(summary = "Gives a user another password. Its sessions end.")
     public Uni<AtRevision<UserRoles>> changePassword(
             @PathParam("name") String name, NewPassword body, @Context Call call) {
-        var request = AuthUserChangePasswordRequest.newBuilder().setName(name);
-        request.setPassword(body.password());
+        var request =
+                AuthUserChangePasswordRequest.newBuilder()
+                        .setName(name)
+                        .setPassword(body.password());
         return uni(service(call).userChangePassword(request.build(), call.caller()))
                 .chain(() -> getUser(name, call));
     }

@@ -21,10 +21,16 @@ import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 
 /** The paths below {@code /api/v1/indexes}. Event loop. */
-public record IndexEndpoints(IndexService indexes) {
+public final class IndexEndpoints {
 
     private static final int OK = 200;
     private static final int CREATED = 201;
+
+    private final IndexService indexes;
+
+    public IndexEndpoints(IndexService indexes) {
+        this.indexes = indexes;
+    }
 
     public List<Route> routes() {
         return List.of(

@@ -22,10 +22,16 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** Lets clients give a time wherever they can give a revision to read. Event loop. */
-public record TimeEndpoints(TimeService times) {
+public final class TimeEndpoints {
 
     private static final String AT = "at";
     private static final String SINCE = "since";
+
+    private final TimeService times;
+
+    public TimeEndpoints(TimeService times) {
+        this.times = times;
+    }
 
     /** Adds the path for times, and their parameters to the routes that read at a revision. */
     public void addTo(List<Route> routes) {

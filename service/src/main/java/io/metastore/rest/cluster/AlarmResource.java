@@ -42,8 +42,11 @@ public final class AlarmResource {
     }
 
     private Uni<AlarmResponse> clear(AlarmMember alarm, Call call) {
-        var request = AlarmRequest.newBuilder().setAction(AlarmAction.DEACTIVATE);
-        request.setAlarm(alarm.getAlarm()).setMemberID(alarm.getMemberID());
+        var request =
+                AlarmRequest.newBuilder()
+                        .setAction(AlarmAction.DEACTIVATE)
+                        .setAlarm(alarm.getAlarm())
+                        .setMemberID(alarm.getMemberID());
         return uni(call.tenant().member().maintenance().alarm(request.build(), call.caller()));
     }
 

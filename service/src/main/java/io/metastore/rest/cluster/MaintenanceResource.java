@@ -68,8 +68,10 @@ public final class MaintenanceResource {
     @Path("/compaction")
     @Operation(summary = "Removes versions that newer ones have superseded before a revision.")
     public Uni<AtRevision<Compacted>> compact(Compaction body, @Context Call call) {
-        var request = CompactionRequest.newBuilder().setRevision(body.revision());
-        request.setPhysical(body.physical());
+        var request =
+                CompactionRequest.newBuilder()
+                        .setRevision(body.revision())
+                        .setPhysical(body.physical());
         return uni(call.tenant().compactions().compact(request.build(), call.caller()))
                 .map(done -> AtRevision.of(done.getHeader(), new Compacted(body.revision())));
     }

@@ -129,8 +129,11 @@ public final class TenantResource {
             description = ROOT)
     public Uni<TenantResult> setTenant(
             @PathParam("name") String name, TenantChange body, @Context Call call) {
-        var request = SetTenantRequest.newBuilder().setName(name).setSettings(body.settings());
-        request.setOvercommit(body.overcommit());
+        var request =
+                SetTenantRequest.newBuilder()
+                        .setName(name)
+                        .setSettings(body.settings())
+                        .setOvercommit(body.overcommit());
         return result(tenants.set(request.build(), call.caller()));
     }
 

@@ -13,8 +13,16 @@ import java.util.concurrent.CompletionStage;
  * Reads a key as soon as it has changed after a revision that the client knows. For clients that
  * cannot receive events. Event loop.
  */
-record WaitingRead(KeyOperations keys, WatchHub hub) {
+final class WaitingRead {
     private static final long WAIT_SECONDS_MAX = 600;
+
+    private final KeyOperations keys;
+    private final WatchHub hub;
+
+    WaitingRead(KeyOperations keys, WatchHub hub) {
+        this.keys = keys;
+        this.hub = hub;
+    }
 
     /** The answer is UNCHANGED if the time is over. */
     CompletionStage<KeyAnswer> get(Call call, ByteString key) {

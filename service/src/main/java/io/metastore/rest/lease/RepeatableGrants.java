@@ -18,7 +18,13 @@ import java.util.concurrent.CompletionStage;
  * the name of the request. So the lease itself shows every member that it has been granted, and
  * nothing else has to be remembered. Any thread.
  */
-record RepeatableGrants(LeaseService leases) {
+final class RepeatableGrants {
+    private final LeaseService leases;
+
+    RepeatableGrants(LeaseService leases) {
+        this.leases = leases;
+    }
+
     /**
      * A lease.
      *

@@ -21,7 +21,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Reads one page of a list. Any thread. */
-record PageReader(BrowseService browse, KvService kv) {
+final class PageReader {
+    private final BrowseService browse;
+    private final KvService kv;
+
+    PageReader(BrowseService browse, KvService kv) {
+        this.browse = browse;
+        this.kv = kv;
+    }
+
     CompletionStage<Level> read(ListRequest request, Caller caller) {
         CompletionStage<Level> page =
                 request.descending() ? descending(request, caller) : ascending(request, caller);

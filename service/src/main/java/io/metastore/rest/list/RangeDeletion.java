@@ -17,9 +17,15 @@ import java.util.concurrent.CompletionStage;
  * Deletes a range if it has no more keys than the client has seen. It counts the keys, and deletes
  * them in a txn that fails if one has been written since. Any thread.
  */
-record RangeDeletion(KvService kv) {
+final class RangeDeletion {
     /** How often it counts again because keys are being written. */
     private static final int ATTEMPTS_MAX = 5;
+
+    private final KvService kv;
+
+    RangeDeletion(KvService kv) {
+        this.kv = kv;
+    }
 
     /**
      * The result of a deletion.

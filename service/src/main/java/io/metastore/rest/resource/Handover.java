@@ -5,7 +5,6 @@ import io.metastore.rest.exchange.Call;
 import io.metastore.rest.exchange.Exchange;
 import io.metastore.rest.exchange.Failed;
 import io.metastore.rest.exchange.Reply;
-import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.ws.rs.Consumes;
@@ -49,9 +48,11 @@ public record Handover(Call call, String path, String variable, Object body, int
 
     @Override
     public void send(Exchange exchange) {
-        MultiMap headers = exchange.request().headers().remove(HttpHeaders.ACCEPT);
         // There is nothing to negotiate, and the type of a body has been checked.
-        headers.set(HttpHeaders.CONTENT_TYPE, MediaType.APPLICATION_JSON);
+        exchange.request()
+                .headers()
+                .remove(HttpHeaders.ACCEPT)
+                .set(HttpHeaders.CONTENT_TYPE, MediaType.APPLICATION_JSON);
         exchange.routing().put(KEY, this);
         exchange.passOn();
     }

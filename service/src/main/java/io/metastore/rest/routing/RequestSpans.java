@@ -9,8 +9,14 @@ import io.vertx.core.http.HttpServerResponse;
  * Gives each sampled request a span. It names the route and never the path, which has the key.
  * Event loop.
  */
-public record RequestSpans(Tracing tracing) implements RequestObserver {
+public final class RequestSpans implements RequestObserver {
     private static final int SERVER_ERRORS = 500;
+
+    private final Tracing tracing;
+
+    public RequestSpans(Tracing tracing) {
+        this.tracing = tracing;
+    }
 
     @Override
     public void began(Exchange exchange, Route route) {

@@ -18,9 +18,17 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** Carries out txns. Those with an Idempotency-Key can be sent again and happen once. */
-record Writes(KvService kv, RepeatableWrites repeatable) {
+final class Writes {
     /** Keys of this interface never meet the request ids of others. */
     private static final String CLIENT = "http";
+
+    private final KvService kv;
+    private final RepeatableWrites repeatable;
+
+    Writes(KvService kv, RepeatableWrites repeatable) {
+        this.kv = kv;
+        this.repeatable = repeatable;
+    }
 
     /**
      * What a txn has returned.

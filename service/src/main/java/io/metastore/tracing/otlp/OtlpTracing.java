@@ -56,18 +56,27 @@ public final class OtlpTracing implements Tracing {
         AttributesBuilder resource = Attributes.builder();
         settings.resource().forEach(resource::put);
         Sampler share = Sampler.traceIdRatioBased(settings.perMillion() / MILLION);
-        var batches = BatchSpanProcessor.builder(delivery).setScheduleDelay(BATCH_DELAY);
-        batches.setMaxQueueSize(SpanDelivery.WAITING_SPANS_MAX);
-        var builder = SdkTracerProvider.builder().setResource(Resource.create(resource.build()));
-        builder.setSampler(Sampler.parentBased(share)).addSpanProcessor(batches.build());
-        provider = builder.build();
+        BatchSpanProcessor batches =
+                BatchSpanProcessor.builder(delivery)
+                        .setMaxQueueSize(SpanDelivery.WAITING_SPANS_MAX)
+                        .setScheduleDelay(BATCH_DELAY)
+                        .build();
+        provider =
+                SdkTracerProvider.builder()
+                        .setResource(Resource.create(resource.build()))
+                        .setSampler(Sampler.parentBased(share))
+                        .addSpanProcessor(batches)
+                        .build();
         tracer = provider.get("io.metastore");
     }
 
     /** The connection to the collector opens with the first batch. */
     public static Tracing start(TracingSettings settings, SpanCounts counts) {
-        var builder = OtlpGrpcSpanExporter.builder().setEndpoint(settings.collector().toString());
-        SpanExporter collector = builder.setTimeout(SENDING_MAX).build();
+        SpanExporter collector =
+                OtlpGrpcSpanExporter.builder()
+                        .setEndpoint(settings.collector().toString())
+                        .setTimeout(SENDING_MAX)
+                        .build();
         String address = settings.collector().getAuthority();
         return new OtlpTracing(
                 settings,

@@ -1,9 +1,17 @@
 package io.metastore.cli.bench.run;
 
 /** Sends requests one after the other, each when it is due. Runs on the network threads. */
-record LoadClient(Operation operation, Phase phase) {
+final class LoadClient {
     /** Prevents a busy loop if requests fail immediately. */
     static final long PAUSE_AFTER_FAILURE_NANOS = 50_000_000;
+
+    private final Operation operation;
+    private final Phase phase;
+
+    LoadClient(Operation operation, Phase phase) {
+        this.operation = operation;
+        this.phase = phase;
+    }
 
     void next() {
         long due = phase.pacing().next();

@@ -12,13 +12,28 @@ import org.jspecify.annotations.Nullable;
  * Runs the phases of a load, shows their progress, and stops them if the cluster stalls. Used by
  * one thread.
  */
-record Measurement(
-        ToolContext context, LoadOptions options, LoadContext loadContext, Interrupt interrupt) {
+final class Measurement {
     private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long SHOW_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** Time to wait for responses after Ctrl-C. */
     private static final long LAST_ANSWERS_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+
+    private final ToolContext context;
+    private final LoadOptions options;
+    private final LoadContext loadContext;
+    private final Interrupt interrupt;
+
+    Measurement(
+            ToolContext context,
+            LoadOptions options,
+            LoadContext loadContext,
+            Interrupt interrupt) {
+        this.context = context;
+        this.options = options;
+        this.loadContext = loadContext;
+        this.interrupt = interrupt;
+    }
 
     /** Runs a phase until it is complete, the user interrupts it, or the cluster stalls. */
     PhaseResult run(Workload workload, List<Operation> clients, LoadLimit limit, String what) {

@@ -17,7 +17,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the members that receive the load, and checks that they respond. */
-record Targets(ConnectionOptions options) {
+final class Targets {
+    private final ConnectionOptions options;
+
+    Targets(ConnectionOptions options) {
+        this.options = options;
+    }
+
     /**
      * Finds the members.
      *

@@ -22,10 +22,12 @@ public final class RoleCommands {
     private RoleCommands() {}
 
     public static Command command() {
-        String grants = "Allows a role to use a key or a range of keys.";
-        String granted = "<role> <read|write|readwrite> <key> [endkey]";
         Command grantPermission =
-                Command.of("grant-permission", granted, grants, RoleCommands::grant)
+                Command.of(
+                                "grant-permission",
+                                "<role> <read|write|readwrite> <key> [endkey]",
+                                "Allows a role to use a key or a range of keys.",
+                                RoleCommands::grant)
                         .with(PermissionRange.FLAGS)
                         .examples("role grant-permission app readwrite /app/ --prefix");
         Command revokePermission =

@@ -36,13 +36,19 @@ public final class UserCommands {
                                 Flag.text("new-user-password", "", "The password of the user."),
                                 Flag.bool("no-password", "The user signs in with a certificate."))
                         .examples("user add alice", "user add machine --no-password");
-        String gives = "Gives a role to a user.";
         Command grantRole =
-                Command.of("grant-role", "<name> <role>", gives, UserCommands::grantRole)
+                Command.of(
+                                "grant-role",
+                                "<name> <role>",
+                                "Gives a role to a user.",
+                                UserCommands::grantRole)
                         .examples("user grant-role alice app");
-        String takes = "Takes a role from a user.";
         Command revokeRole =
-                Command.of("revoke-role", "<name> <role>", takes, UserCommands::revokeRole);
+                Command.of(
+                        "revoke-role",
+                        "<name> <role>",
+                        "Takes a role from a user.",
+                        UserCommands::revokeRole);
         return Command.group(
                 "user",
                 "Manages users.",

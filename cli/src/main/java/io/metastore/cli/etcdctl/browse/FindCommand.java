@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,10 +73,18 @@ public final class FindCommand {
         } catch (QueryException wrong) {
             throw new CommandFailure("--" + wrong.part() + " " + wrong.reason());
         }
-        int most = arguments.isGiven("prefix") ? 1 : 2;
-        String usage = "find needs the text to search for, or conditions with -l or --where";
+        Predicate<Integer> isValidCount =
+                count ->
+                        switch (count) {
+                            case 0 -> !query.isEmpty(); // Only conditions.
+                            case 1 -> true; // The text.
+                            case 2 -> !arguments.isGiven("prefix"); // The text and the prefix.
+                            default -> false;
+                        };
         List<String> words =
-                arguments.words(count -> count <= most && (count > 0 || !query.isEmpty()), usage);
+                arguments.words(
+                        isValidCount,
+                        "find needs the text to search for, or conditions with -l or --where");
         words.stream().limit(1).map(Numbers::bytes).forEach(search::setText);
         words.stream().skip(1).map(Numbers::bytes).forEach(search::setPrefix);
         this.call = call;

@@ -55,13 +55,19 @@ public final class IndexCommands {
                                 "index add by-node --prefix /registry/pods/ --field spec.nodeName",
                                 "# For find -l app.kubernetes.io/name=web:",
                                 "index add by-app --prefix /registry/pods/ --label app.kubernetes.io/name");
-        String lists = "Lists the indexes, with their state at the member that responds.";
         Command list =
-                Command.of("list", "", lists, IndexCommands::list)
+                Command.of(
+                                "list",
+                                "",
+                                "Lists the indexes, with their state at the member that responds.",
+                                IndexCommands::list)
                         .examples("index list", "index list -w json");
-        String removes = "Removes an index. No key changes.";
         Command remove =
-                Command.of("remove", "<name>", removes, IndexCommands::remove)
+                Command.of(
+                                "remove",
+                                "<name>",
+                                "Removes an index. No key changes.",
+                                IndexCommands::remove)
                         .examples("index remove by-node");
         return Command.group("index", "Manages indexes, which make find fast.", add, list, remove)
                 .explained(ABOUT);

@@ -211,10 +211,14 @@ The exit code is 1 after a fault, and also if a member could not be checked. The
                     .map(ControlCharacters::escaped)
                     .forEach(call.output()::line);
         }
-        String requests = "%d writes and %d reads".formatted(seen.count(true), seen.count(false));
         String line =
-                "%s: %d faults in %s; %d requests failed"
-                        .formatted(fields.get("result"), faults.size(), requests, seen.failures());
+                "%s: %d faults in %d writes and %d reads; %d requests failed"
+                        .formatted(
+                                fields.get("result"),
+                                faults.size(),
+                                seen.count(true),
+                                seen.count(false),
+                                seen.failures());
         call.print(new LineAnswer(line, ByteString.EMPTY, fields));
         return passed ? ExitCodes.OK : ExitCodes.ERROR;
     }

@@ -76,11 +76,12 @@ public final class CheckDatascaleCommand {
     }
 
     private static double memory(Invocation call, String endpoint, String when) {
-        String failure =
-                "FAIL: Could not read process_resident_memory_bytes "
-                        + when
-                        + " the put operations.";
         return MemberMemory.residentBytes(call, endpoint)
-                .orElseThrow(() -> new CommandFailure(failure));
+                .orElseThrow(
+                        () ->
+                                new CommandFailure(
+                                        "FAIL: Could not read process_resident_memory_bytes "
+                                                + when
+                                                + " the put operations."));
     }
 }

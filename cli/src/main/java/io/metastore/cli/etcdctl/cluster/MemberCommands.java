@@ -34,11 +34,6 @@ public final class MemberCommands {
     private MemberCommands() {}
 
     public static Command command() {
-        String lists = "Lists the members of the cluster.";
-        String adds = "Adds a member, and prints the settings to start it with.";
-        String promotes = "Promotes a learner to a voting member.";
-        String updates = "Changes the peer URLs of a member.";
-        String removes = "Removes a member from the cluster. The member stops.";
         Flag consistency =
                 Flag.choice(
                         "consistency",
@@ -48,31 +43,47 @@ public final class MemberCommands {
         Flag learner =
                 Flag.bool("learner", "Add the member as a non-voting learner; promote it later.");
         Command list =
-                Command.of("list", "", lists, MemberCommands::list)
+                Command.of("list", "", "Lists the members of the cluster.", MemberCommands::list)
                         .explained(
                                 "A member that has not started yet has no name and no client URLs.")
                         .with(consistency)
                         .examples("member list -w table");
         Command add =
-                Command.of("add", "<name>", adds, MemberCommands::add)
+                Command.of(
+                                "add",
+                                "<name>",
+                                "Adds a member, and prints the settings to start it with.",
+                                MemberCommands::add)
                         .explained(
                                 "Set them as environment variables, exactly as printed, or pass the flags --name, --initial-cluster, --initial-advertise-peer-urls and --initial-cluster-state existing.")
                         .with(PEER_URLS, learner)
                         .examples("member add m4 --peer-urls http://10.0.0.4:2380 --learner");
         Command promote =
-                Command.of("promote", "<memberID>", promotes, MemberCommands::promote)
+                Command.of(
+                                "promote",
+                                "<memberID>",
+                                "Promotes a learner to a voting member.",
+                                MemberCommands::promote)
                         .explained(
                                 "Fails until the learner has caught up with the leader; retry until it succeeds.")
                         .examples("member promote 8e9e05c52164694d");
         Command update =
-                Command.of("update", "<memberID>", updates, MemberCommands::update)
+                Command.of(
+                                "update",
+                                "<memberID>",
+                                "Changes the peer URLs of a member.",
+                                MemberCommands::update)
                         .explained(
                                 "Afterwards, restart the member with a matching --listen-peer-urls.")
                         .with(PEER_URLS)
                         .examples(
                                 "member update 8e9e05c52164694d --peer-urls http://10.0.0.4:2381");
         Command remove =
-                Command.of("remove", "<memberID>", removes, MemberCommands::remove)
+                Command.of(
+                                "remove",
+                                "<memberID>",
+                                "Removes a member from the cluster. The member stops.",
+                                MemberCommands::remove)
                         .explained(
                                 "Its data cannot be reused. To bring the member back, add it again and start it with an empty data directory.")
                         .examples("member remove 8e9e05c52164694d");

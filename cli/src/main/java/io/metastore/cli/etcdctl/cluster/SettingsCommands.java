@@ -41,14 +41,20 @@ public final class SettingsCommands {
     private SettingsCommands() {}
 
     public static Command settings() {
-        String shows = "Shows the settings in effect that do not have their defaults.";
         Command show =
-                Command.of("show", "", shows, SettingsCommands::show)
+                Command.of(
+                                "show",
+                                "",
+                                "Shows the settings in effect that do not have their defaults.",
+                                SettingsCommands::show)
                         .with(Members.CLUSTER)
                         .examples("settings show", "settings show --cluster -w json");
-        String reloads = "Lets members read their configuration files again.";
         Command reload =
-                Command.of("reload", "", reloads, SettingsCommands::reload)
+                Command.of(
+                                "reload",
+                                "",
+                                "Lets members read their configuration files again.",
+                                SettingsCommands::reload)
                         .explained(RELOAD)
                         .with(Members.CLUSTER)
                         .examples("settings reload", "settings reload --cluster -w json");

@@ -40,15 +40,20 @@ public final class UpgradeCommands {
     private UpgradeCommands() {}
 
     public static Command command() {
-        String shows =
-                "Shows the programs of all members, the level of the cluster and the next step.";
         Command status =
-                Command.of("status", "", shows, UpgradeCommands::status)
+                Command.of(
+                                "status",
+                                "",
+                                "Shows the programs of all members, the level of the cluster and the next step.",
+                                UpgradeCommands::status)
                         .explained(STATUS)
                         .examples("upgrade status", "upgrade status -w json");
-        String raises = "Raises the level of the cluster to that of its new programs.";
         Command finish =
-                Command.of("finish", "", raises, UpgradeCommands::finish)
+                Command.of(
+                                "finish",
+                                "",
+                                "Raises the level of the cluster to that of its new programs.",
+                                UpgradeCommands::finish)
                         .explained(FINISH)
                         .with(Flag.bool("yes", "Finish without a question.").or('y'))
                         .examples("upgrade finish", "upgrade finish --user root --yes");

@@ -28,9 +28,14 @@ final class CompareLine {
         Matcher term = TERM.matcher(line.substring(parenthesis + 1));
         boolean complete = term.matches() && term.group(3) != null;
         if (!complete) {
-            String got =
-                    "%s(%s) %s \"\"".formatted(target, part(term, 1, "\"\""), part(term, 2, ""));
-            throw invalid("malformed comparison: %s; got %s".formatted(line, got));
+            throw invalid(
+                    "malformed comparison: %s; got %s(%s) %s %s"
+                            .formatted(
+                                    line,
+                                    target,
+                                    part(term, 1, "\"\""),
+                                    part(term, 2, ""),
+                                    "\"\""));
         }
         QuotedWords.checkEnd(line, parenthesis + 1 + term.end(3));
         Compare.Builder compare =

@@ -93,8 +93,10 @@ public final class TimeFlags {
 
     /** Asks for the revision at the end of a second. */
     public static RevisionAtResponse ask(Invocation call, Instant time, boolean serializable) {
-        var request = RevisionAtRequest.newBuilder().setUnixSeconds(time.getEpochSecond());
-        request.setSerializable(serializable);
+        var request =
+                RevisionAtRequest.newBuilder()
+                        .setUnixSeconds(time.getEpochSecond())
+                        .setSerializable(serializable);
         try {
             return call.client().stub(AdminGrpc::newBlockingStub).revisionAt(request.build());
         } catch (StatusRuntimeException failure) {

@@ -166,8 +166,12 @@ final class Plan {
         }
         String fields = change.before().map(old -> UIDS.apply(old.getValue()).fields()).orElse("");
         var uids = JSON.readTree(fields);
-        String owner = uids.path(OWNER).asText("");
-        steps.add(new Step(file.add(change), turn, uids.path(UID).asText(""), owner));
+        steps.add(
+                new Step(
+                        file.add(change),
+                        turn,
+                        uids.path(UID).asText(""),
+                        uids.path(OWNER).asText("")));
         count = count.plus(change);
     }
 

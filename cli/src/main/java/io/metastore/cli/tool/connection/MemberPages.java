@@ -15,11 +15,19 @@ import java.nio.charset.StandardCharsets;
 import javax.net.ssl.HttpsURLConnection;
 
 /** Reads pages that members serve over HTTP, such as their metrics. */
-record MemberPages(TlsOptions tls, int timeoutMillis) {
+final class MemberPages {
     private static final int TEMPORARY_REDIRECT = 307;
     private static final int KNOCK_MILLIS = 50;
     private static final String ONLY_GRPC =
             "it serves only gRPC here, and HTTP at its --listen-client-http-urls";
+
+    private final TlsOptions tls;
+    private final int timeoutMillis;
+
+    MemberPages(TlsOptions tls, int timeoutMillis) {
+        this.tls = tls;
+        this.timeoutMillis = timeoutMillis;
+    }
 
     /**
      * Reads a page. If the member serves HTTP at another address, it says so.

@@ -70,15 +70,21 @@ public final class PoolCommands {
      * @param drain needs libraries that this module lacks
      */
     public static Command command(Command drain) {
-        String prints = "Prints a configuration for HAProxy.";
-        String leads = "Makes each host name lead to the cluster that has its tenant.";
         Command haproxy =
-                Command.of("haproxy", "<pool file>", prints, PoolCommands::haproxy)
+                Command.of(
+                                "haproxy",
+                                "<pool file>",
+                                "Prints a configuration for HAProxy.",
+                                PoolCommands::haproxy)
                         .explained(
                                 "It also creates the map of host names, if that is missing. Repeat it, and reload HAProxy, when members or clusters change.")
                         .examples("pool haproxy pool.yaml > haproxy.cfg");
         Command sync =
-                Command.of("sync", "<pool file>", leads, PoolCommands::sync)
+                Command.of(
+                                "sync",
+                                "<pool file>",
+                                "Makes each host name lead to the cluster that has its tenant.",
+                                PoolCommands::sync)
                         .explained(
                                 "The commands for tenants do that themselves. Use it for a new HAProxy, or after a change without --pool.")
                         .with(Addresses.COMMAND)

@@ -290,12 +290,14 @@ final class ApplyCommand implements StepOrder.Sender {
             table.row(step.tenant(), action, changes.isEmpty() ? "" : changes.get(0));
             changes.stream().skip(1).forEach(change -> table.row("", "", change));
         }
-        String kept = "Not in the file, and kept without --prune: ";
         return (steps.isEmpty() ? "" : table.toString())
                 + (has(Action.await)
                         ? "A tenant that awaits its data serves nobody until metastore tenant restore has filled it. --empty adds it empty.\n"
                         : "")
-                + (unlisted.isEmpty() ? "" : kept + String.join(", ", unlisted) + ".\n");
+                + (unlisted.isEmpty()
+                        ? ""
+                        : "Not in the file, and kept without --prune: %s.\n"
+                                .formatted(String.join(", ", unlisted)));
     }
 
     private String summary() {

@@ -57,20 +57,31 @@ final class PoolListing {
     private static String json(Survey survey, Comparator<TenantInfo> order, List<String> problems) {
         List<ClusterJson> clusters = new ArrayList<>();
         for (var cluster : survey.listings().entrySet()) {
-            var told = cluster.getValue();
-            var tenants = told.getTenantsList().stream().sorted(order).map(TenantJson::of).toList();
-            long promised = TenantFacts.promisedBytes(told);
-            long quota = told.getQuotaBytes();
+            ListTenantsResponse listing = cluster.getValue();
+            List<TenantJson> tenants =
+                    listing.getTenantsList().stream().sorted(order).map(TenantJson::of).toList();
             clusters.add(
                     new ClusterJson(
-                            cluster.getKey(), quota, promised, tenants, told.getMissingList()));
+                            cluster.getKey(),
+                            listing.getQuotaBytes(),
+                            TenantFacts.promisedBytes(listing),
+                            tenants,
+                            listing.getMissingList()));
         }
         return JsonText.line(new PoolJson(clusters, problems));
     }
 
     private static String tables(Survey survey, Comparator<TenantInfo> order) {
-        String headings = "cluster,tenants,size,their quotas,quota,writes/s,reads/s,watchers";
-        var clusters = new TextTable(headings.split(",", -1));
+        var clusters =
+                new TextTable(
+                        "cluster",
+                        "tenants",
+                        "size",
+                        "their quotas",
+                        "quota",
+                        "writes/s",
+                        "reads/s",
+                        "watchers");
         survey.listings().forEach((name, listing) -> addRow(listing, clusters, name));
         survey.failures()
                 .keySet()

@@ -77,9 +77,6 @@ public final class TenantCommands {
      * @param move likewise
      */
     public static Command command(Command restore, Command move) {
-        String lists = "Lists the tenants with their sizes and loads.";
-        String sets = "Changes the host names, authorities or limits of a tenant.";
-        String removes = "Deletes a tenant with all its data.";
         String summary = "Manages tenants: many separate stores in one cluster.";
         Command add =
                 Command.of("add", "<name>", "Adds an empty tenant.", TenantCommands::add)
@@ -98,15 +95,26 @@ public final class TenantCommands {
                                 "# Look into it:",
                                 "ls --tenant shop");
         Command list =
-                Command.of("list", "", lists, TenantCommands::list)
+                Command.of(
+                                "list",
+                                "",
+                                "Lists the tenants with their sizes and loads.",
+                                TenantCommands::list)
                         .with(Flag.choice("sort", "name", Order.class, "What comes first."))
                         .examples("tenant list --sort size", "tenant list -w json");
-        String shows = "Shows a tenant with its limits.";
         Command show =
-                Command.of("show", "<name>", shows, TenantCommands::show)
+                Command.of(
+                                "show",
+                                "<name>",
+                                "Shows a tenant with its limits.",
+                                TenantCommands::show)
                         .examples("tenant show acme");
         Command set =
-                Command.of("set", "<name>", sets, TenantCommands::set)
+                Command.of(
+                                "set",
+                                "<name>",
+                                "Changes the host names, authorities or limits of a tenant.",
+                                TenantCommands::set)
                         .explained(
                                 "What is not given stays. A higher quota also clears the tenant's alarm NOSPACE. Taking a host name or an authority away closes the tenant's connections.")
                         .with(TenantFlags.all(false))
@@ -115,7 +123,11 @@ public final class TenantCommands {
                                 "# While clients change to a new authority:",
                                 "tenant set acme --authority old-ca.crt,new-ca.crt");
         Command remove =
-                Command.of("remove", "<name>", removes, TenantCommands::remove)
+                Command.of(
+                                "remove",
+                                "<name>",
+                                "Deletes a tenant with all its data.",
+                                TenantCommands::remove)
                         .explained(
                                 "It asks first; without a terminal, it needs --yes. Only a backup brings the data back.")
                         .with(YES)

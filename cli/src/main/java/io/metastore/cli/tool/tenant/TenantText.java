@@ -97,8 +97,18 @@ public final class TenantText {
      */
     static String table(List<TenantInfo> tenants, List<String> clusters) {
         List<List<Object>> rows = new ArrayList<>();
-        String headings = "name,reached by,keys,size,quota,used,writes/s,reads/s,watchers,state";
-        rows.add(List.of((Object[]) headings.split(",", -1)));
+        rows.add(
+                List.of(
+                        "name",
+                        "reached by",
+                        "keys",
+                        "size",
+                        "quota",
+                        "used",
+                        "writes/s",
+                        "reads/s",
+                        "watchers",
+                        "state"));
         for (TenantInfo tenant : tenants) {
             var hosts = tenant.getSettings().getHosts().getValuesList();
             List<String> ways = new ArrayList<>(hosts.stream().limit(1).toList());

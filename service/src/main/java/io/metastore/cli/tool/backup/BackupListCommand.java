@@ -150,8 +150,15 @@ public final class BackupListCommand {
     }
 
     private static String table(List<Span> spans) {
-        String headings = "timeline,from,until,first revision,last revision,bases,gap before";
-        var table = new TextTable(headings.split(",", -1));
+        var table =
+                new TextTable(
+                        "timeline",
+                        "from",
+                        "until",
+                        "first revision",
+                        "last revision",
+                        "bases",
+                        "gap before");
         for (Span span : spans) {
             table.row(
                     span.first().getTimeline(),

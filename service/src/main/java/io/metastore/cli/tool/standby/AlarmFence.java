@@ -100,13 +100,19 @@ final class AlarmFence implements Fence {
         }
         Predicate<Member> isUnseen = member -> !reached.contains(member.getID());
         List<String> unseen = all.stream().filter(isUnseen).map(Member::getName).toList();
-        String who = stop.command().isEmpty() ? "You stop" : "--stop-command stops";
-        String blind = " This command cannot see whether %s has stopped.";
-        String doubt = unseen.isEmpty() ? "" : blind.formatted(String.join(", ", unseen));
+        String stopStep =
+                stop.command().isEmpty()
+                        ? "You stop all members of etcd."
+                        : "--stop-command stops all members of etcd.";
+        if (!unseen.isEmpty()) {
+            stopStep +=
+                    " This command cannot see whether %s has stopped."
+                            .formatted(String.join(", ", unseen));
+        }
         return List.of(
                 "The alarm CORRUPT is raised in etcd: it rejects writes, and its health checks fail.",
                 "The last changes are copied.",
-                who + " all members of etcd." + doubt);
+                stopStep);
     }
 
     private static List<Member> members(ClusterClient etcd) {

@@ -18,8 +18,19 @@ import java.util.concurrent.RejectedExecutionException;
  * library's threads, because it may take long, and because the library does not expect a failure
  * before it has finished sending.
  */
-record LibraryCallback(long member, Message request, InvokeCallback callback, PeerOptions options)
-        implements AnswerReceiver<Message> {
+final class LibraryCallback implements AnswerReceiver<Message> {
+    private final long member;
+    private final Message request;
+    private final InvokeCallback callback;
+    private final PeerOptions options;
+
+    LibraryCallback(long member, Message request, InvokeCallback callback, PeerOptions options) {
+        this.member = member;
+        this.request = request;
+        this.callback = callback;
+        this.options = options;
+    }
+
     @Override
     public void answered(Message answer) {
         options.stamps().answered(member, request);

@@ -14,8 +14,16 @@ import java.nio.file.StandardOpenOption;
  * What a start has read of the last segment. The disk may lack it: after a failed sync, Linux keeps
  * the bytes in its cache, and later syncs succeed without writing them.
  */
-record ScannedBytes(Path file, ByteBuffer bytes) {
+final class ScannedBytes {
     private static final int PART_BYTES = 1 << 20;
+
+    private final Path file;
+    private final ByteBuffer bytes;
+
+    ScannedBytes(Path file, ByteBuffer bytes) {
+        this.file = file;
+        this.bytes = bytes;
+    }
 
     /**
      * Replaces the file with a copy. Writing in place would expose acknowledged entries to a power
