@@ -49,16 +49,14 @@ import io.metastore.rest.session.SessionResource;
 import io.metastore.rest.store.StoreEndpoints;
 import io.metastore.rest.txn.TxnEndpoints;
 import io.metastore.turns.Budget;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.regex.Pattern;
 
-/** All paths of the REST interface. */
+/** All paths of the REST interface. {@link RouteAccess} says who may call each. */
 public final class RestRoutes {
     /** What Quarkus REST serves. The other routes are in {@link #table}. */
     static final List<Class<?>> RESOURCES =
@@ -79,16 +77,6 @@ public final class RestRoutes {
     /** They are the same for all tenants, because a resource asks its call for the tenant. */
     private static final List<Route> RESOURCE_ROUTES =
             RESOURCES.stream().flatMap(resource -> ResourceRoutes.of(resource).stream()).toList();
-
-    private static final Set<Route> RESOURCE_SET = Set.copyOf(RESOURCE_ROUTES);
-
-    /**
-     * The resources that a tenant has. The others are only for the administrator, and concern the
-     * cluster.
-     */
-    private static final Pattern OF_TENANTS =
-            Pattern.compile(
-                    "/api/v1/(alarms|authentication|compaction|recent/backups|revision|roles|session|status|top|users)(/.*)?");
 
     private static final int OK = 200;
 
@@ -150,7 +138,7 @@ public final class RestRoutes {
                         : new BrowserRules(member.corsOrigins(), Set.of()).withAnyHost();
         scopes =
                 route -> {
-                    if (isOfTenants(route)) {
+                    if (RouteAccess.audience(route).isOfTenant(entered)) {
                         return own;
                     }
                     if (!entered) {
@@ -167,13 +155,6 @@ public final class RestRoutes {
      */
     public RestRoutes ofTenant(Tenant other, Callers itsCallers, boolean entered) {
         return new RestRoutes(this, new Scope(other, itsCallers), entered);
-    }
-
-    /** A POST to the store adds a member. */
-    private static boolean isOfTenants(Route route) {
-        return RESOURCE_SET.contains(route)
-                ? OF_TENANTS.matcher(route.template()).matches()
-                : !(route.method().equals(HttpMethod.POST) && route.template().endsWith("/{key}"));
     }
 
     /** Answers a request that no route has seen. */
@@ -198,7 +179,7 @@ public final class RestRoutes {
         return handler(rootTable());
     }
 
-    private RestHandler handler(RouteTable routes) {
+    RestHandler handler(RouteTable routes) {
         int bytesMax = settings.requestBytesMax();
         var facts =
                 new RestHandler.MemberFacts(
@@ -254,7 +235,7 @@ public final class RestRoutes {
      * What the interface is, and the same as {@code /store} if that is switched on. For paths
      * without any other handler.
      */
-    private RouteTable rootTable() {
+    RouteTable rootTable() {
         List<Route> routes = new ArrayList<>();
         routes.add(Route.get("/", RootDocument::get).opened());
         if (settings.storeAtRoot()) {

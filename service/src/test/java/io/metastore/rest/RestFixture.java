@@ -45,6 +45,7 @@ public final class RestFixture implements BeforeAllCallback, AfterAllCallback {
     private static final MessageWork WORK = new MessageWork(AmpleMemory::open);
 
     private SoloMember member;
+    private RestRoutes routes;
     private HttpFixture http;
 
     @Override
@@ -56,7 +57,7 @@ public final class RestFixture implements BeforeAllCallback, AfterAllCallback {
     void start(SoloMember started) throws Exception {
         member = started;
         Node node = member.node();
-        var routes = new RestRoutes(node, node.tenant().callers(), List.of(), SETTINGS, WORK);
+        routes = new RestRoutes(node, node.tenant().callers(), List.of(), SETTINGS, WORK);
         http =
                 new HttpFixture(
                         router -> {
@@ -91,6 +92,10 @@ public final class RestFixture implements BeforeAllCallback, AfterAllCallback {
 
     public Node node() {
         return member.node();
+    }
+
+    RestRoutes ofDefault() {
+        return routes;
     }
 
     /** All routes but those at the root. */

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 
 /**
  * One row of the table that says how a member treats each request. A request without a row is
- * served nowhere.
+ * served nowhere. The routes of REST refer to these rows too.
  *
  * @param name that of its message
  * @param atStandby whether a standby serves it whatever its kind, because it needs no keys
@@ -30,7 +30,15 @@ public record RequestRow(
         /** The administrator, in any tenant. */
         ADMINISTRATOR,
         /** Only the clients of "default". */
-        CLUSTER
+        CLUSTER;
+
+        /**
+         * Whether a tenant besides "default" serves it, to its own clients or to the administrator
+         * who has entered it.
+         */
+        public boolean isOfTenant(boolean entered) {
+            return this == TENANT || this == (entered ? ADMINISTRATOR : SIGN_IN);
+        }
     }
 
     /** The rate of its tenant that it counts for. */
@@ -171,17 +179,19 @@ public record RequestRow(
 
     public static RequestRow of(Message request) {
         // The descriptor would take a start longer to load.
-        RequestRow type = BY_NAME.get(request.getClass().getSimpleName());
-        if (type == null) {
-            throw new IllegalStateException(
-                    "the table of requests has no row for " + request.getClass().getName());
+        return named(request.getClass().getSimpleName());
+    }
+
+    public static RequestRow named(String name) {
+        RequestRow row = BY_NAME.get(name);
+        if (row == null) {
+            throw new IllegalStateException("the table of requests has no row for " + name);
         }
-        return type;
+        return row;
     }
 
     /** Whether a tenant besides "default" has it, for its own clients or for the administrator. */
     public boolean isOfTenant(boolean entered) {
-        return audience == Audience.TENANT
-                || audience == (entered ? Audience.ADMINISTRATOR : Audience.SIGN_IN);
+        return audience.isOfTenant(entered);
     }
 }

@@ -6,6 +6,7 @@
  *
  * <ul>
  *   <li>Its name is the operation's id, and its class is listed in {@code RestRoutes}.
+ *   <li>Its row in {@code RouteAccess} says whether tenants may call it.
  *   <li>It takes {@code @Context Call}, at most one {@code @PathParam}, and a record for the body.
  *   <li>{@code @Parameter} names each query parameter; {@code Call.parameters()} has the values.
  *   <li>It returns a {@code Uni} of a record, and fails with a problem or an error of the node.
