@@ -10,6 +10,7 @@ import io.metastore.log.LogOutputs;
 import io.metastore.log.LogSettings;
 import io.metastore.log.Occasional;
 import io.metastore.node.disk.Ballast;
+import io.metastore.raft.OtherHistoryException;
 import io.metastore.settings.SettingException;
 import io.quarkus.runtime.LaunchMode;
 import java.io.IOException;
@@ -21,6 +22,10 @@ import org.jboss.logging.Logger;
 /** Runs a node in this process. */
 public final class QuarkusNode {
     private static final int FAILURE = 1;
+
+    /** Tells a service manager that another start would end in the same way. */
+    private static final int OTHER_HISTORY = 3;
+
     private static final Logger LOG = Logger.getLogger(QuarkusNode.class);
 
     /** Returns the exit code after the node has stopped. Errors have been printed. */
@@ -36,7 +41,10 @@ public final class QuarkusNode {
             LOG.warn(warning);
         }
         try {
-            new StartChecks(settings.origins()).run(settings.node());
+            // Between two starts, the development mode keeps the client port open.
+            if (LaunchMode.current() != LaunchMode.DEVELOPMENT) {
+                new StartChecks(settings.origins()).run(settings.node());
+            }
             new Ballast(settings.node().member().walDirectory()).releaseIfDiskIsFull();
             DirectoryGuard.prepare(settings.node());
             NodeConfig.Member member = settings.node().member();
@@ -59,8 +67,11 @@ public final class QuarkusNode {
                     startFailure.set(cause);
                     stopped(code, cause, exitCode);
                 });
-        StoppedRepair.run(settings.node(), startFailure.get());
-        return exitCode.get();
+        boolean repairPending = StoppedRepair.run(settings.node(), startFailure.get());
+        boolean otherHistory =
+                StoppedRepair.causes(startFailure.get(), FatalFailure.cause()).stream()
+                        .anyMatch(OtherHistoryException.class::isInstance);
+        return otherHistory && !repairPending ? OTHER_HISTORY : exitCode.get();
     }
 
     private static void writeLog(LogSettings settings) {

@@ -59,24 +59,27 @@ public final class StoppedRepair {
      * Returns only if there is nothing to repair, or if the process has to end for another reason.
      *
      * @param startFailure why the member did not start; null if it did
+     * @return whether the next start can go on with a repair
      */
-    public static void run(NodeConfig config, @Nullable Throwable startFailure) {
+    public static boolean run(NodeConfig config, @Nullable Throwable startFailure) {
         List<Throwable> causes = causes(startFailure, FatalFailure.cause());
         if (!config.values().flag("auto-repair") || causes.isEmpty()) {
-            return;
+            return false;
         }
         try {
             boolean damaged = isDamage(causes, startFailure != null);
             if (!damaged && causes.stream().noneMatch(MemberRemovedException.class::isInstance)) {
-                return;
+                return false;
             }
-            new ClusterFile(config.member().walDirectory())
+            return new ClusterFile(config.member().walDirectory())
                     .read()
                     // Below that level, a removal cannot have been a repair.
                     .filter(owner -> damaged || owner.getLayout() >= Level.REPAIR.number())
-                    .ifPresent(owner -> new StoppedRepair(config, owner).repair());
+                    .map(owner -> new StoppedRepair(config, owner).repair())
+                    .orElse(false);
         } catch (RuntimeException e) {
             LOG.fatal("cannot repair this member: " + e.getMessage());
+            return true;
         }
     }
 
@@ -107,12 +110,13 @@ public final class StoppedRepair {
                 || (cause instanceof InconsistentDataException wrong && wrong.isOutvoted());
     }
 
-    private void repair() {
+    /** Returns whether the data directory now names a successor. */
+    private boolean repair() {
         FatalFailure.keepProcess();
         // The hooks of the platform would wait for an application that has ended.
         StopSignals.handle(() -> Runtime.getRuntime().halt(0));
         if (StopSignals.isReceived()) {
-            return;
+            return false;
         }
         Optional<RepairResponse> replaced = inquire();
         if (replaced.isPresent()) {
@@ -125,6 +129,7 @@ public final class StoppedRepair {
                     "the process cannot start again by itself: %s. Start it to complete the repair",
                     ProcessRestart.inPlace());
         }
+        return replaced.isPresent();
     }
 
     private Optional<RepairResponse> inquire() {

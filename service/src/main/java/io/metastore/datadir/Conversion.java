@@ -1,6 +1,7 @@
 package io.metastore.datadir;
 
 import io.metastore.migration.EtcdFiles;
+import io.metastore.text.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

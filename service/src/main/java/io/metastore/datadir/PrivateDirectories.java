@@ -3,6 +3,7 @@ package io.metastore.datadir;
 import io.metastore.disk.DurableFiles;
 import io.metastore.disk.PrivateFiles;
 import io.metastore.raft.jraft.storage.DataDirectory;
+import io.metastore.text.ShellWord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -5,6 +5,7 @@ import io.metastore.raft.Consensus;
 import io.metastore.raft.ConsensusStatus;
 import io.metastore.raft.GroupChange;
 import io.metastore.raft.GroupConfiguration;
+import io.metastore.raft.Lineage;
 import io.metastore.raft.NotLeaderException;
 import io.metastore.raft.Peer;
 import io.metastore.raft.PeerHandler;
@@ -58,12 +59,18 @@ public final class FakeConsensus implements Consensus {
     public final List<Long> successors = new ArrayList<>();
 
     public boolean aside;
+    public Optional<Lineage> lineage = Optional.empty();
 
     private List<Peer> addresses = List.of();
 
     @Override
     public Activity activity() {
         return activity.get();
+    }
+
+    @Override
+    public Optional<Lineage> lineage() {
+        return lineage;
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.metastore.api.admin.HistoryInfo.Cause;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.peer.Standing;
 import io.metastore.raft.Lineage;
+import io.metastore.text.ShellWord;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -182,7 +183,9 @@ record Encounter(Standing own, Standing other) {
                         .collect(Collectors.joining(","));
         String at =
                 " --endpoints "
-                        + (endpoints.isEmpty() ? "CLIENT_URL_OF_ANOTHER_MEMBER" : word(endpoints));
+                        + (endpoints.isEmpty()
+                                ? "CLIENT_URL_OF_ANOTHER_MEMBER"
+                                : ShellWord.quote(endpoints));
         // The list of a member that has joined lacks it until its log is replayed.
         String removal =
                 entryIn(other, own)
@@ -194,7 +197,10 @@ record Encounter(Standing own, Standing other) {
                         .orElse("");
         String addition =
                 "\"metastore member add %s --peer-urls %s%s\""
-                        .formatted(word(name), word(String.join(",", peerUrls)), at);
+                        .formatted(
+                                ShellWord.quote(name),
+                                ShellWord.quote(String.join(",", peerUrls)),
+                                at);
         String why =
                 lists(other, own)
                         ? "a majority has other data"
@@ -210,11 +216,6 @@ record Encounter(Standing own, Standing other) {
                         : "To join, " + rejoin;
         return "this member stops, because %s: %s. %s. A member with a configuration file takes its settings only from there. See docs/running/histories.md"
                 .formatted(why, difference(), ways);
-    }
-
-    /** Quotes a text if a shell would change it. */
-    private static String word(String text) {
-        return text.matches("[\\w.,:/@=+-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 
     private String nameOfOther() {

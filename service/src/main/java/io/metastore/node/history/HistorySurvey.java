@@ -4,6 +4,7 @@ import io.metastore.api.HistoryText;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.jdk.Background;
 import io.metastore.log.LogLine;
+import io.metastore.log.Occasional;
 import io.metastore.member.Identity;
 import io.metastore.metrics.Meters;
 import io.metastore.node.membership.ClusterView;
@@ -17,6 +18,7 @@ import io.metastore.peer.Standing;
 import io.metastore.raft.Consensus;
 import io.metastore.raft.OtherHistoryException;
 import io.metastore.raft.Peer;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,9 +64,10 @@ public final class HistorySurvey {
     private final NodeEnvironment environment;
     private final NodeEvents events;
     private final TaskScheduler timer;
+    private final Occasional failureLog;
 
     /** The last question to each member. */
-    private final Map<Long, CompletableFuture<Boolean>> questions = new HashMap<>();
+    private final Map<Long, CompletableFuture<Void>> questions = new HashMap<>();
 
     private final Map<Long, Standing> firstAnswers = new HashMap<>();
 
@@ -97,6 +100,7 @@ public final class HistorySurvey {
         this.environment = environment;
         events = environment.events();
         timer = environment.timer();
+        failureLog = new Occasional(Duration.ofMinutes(1), timer::nanoTime);
     }
 
     public void measure(Meters meters) {
@@ -192,34 +196,33 @@ public final class HistorySurvey {
                 && (cluster.isRemoved(id) || ageNanos > REMEMBERED_NANOS);
     }
 
-    /** Completes with whether the member has answered, and never fails. */
-    private CompletionStage<Boolean> ask(Member member) {
+    /** Completes when the answer is judged, or when none has come. */
+    private CompletionStage<Void> ask(Member member) {
         long id = member.getID();
         Optional<Peer> address = consensus.addressOf(id);
         if (stopped || address.isEmpty()) {
-            return CompletableFuture.completedStage(false);
+            return CompletableFuture.completedStage(null);
         }
         questions.values().removeIf(CompletableFuture::isDone);
         return questions.computeIfAbsent(id, idle -> exchange(address.get()).toCompletableFuture());
     }
 
-    private CompletionStage<Boolean> exchange(Peer member) {
+    private CompletionStage<Void> exchange(Peer member) {
         return hasMajority()
-                .thenComposeAsync(
-                        majority ->
-                                requests.standing(
-                                                member,
-                                                standing(member.id(), majority),
-                                                ANSWER_MILLIS_MAX)
-                                        .thenAcceptAsync(other -> answered(majority, other), timer),
-                        timer)
+                .thenComposeAsync(majority -> send(member, majority), timer)
                 .handleAsync(
                         (done, failure) -> {
+                            // A member that is down is asked again later.
                             Background.reportError(failure);
-
-                            return failure == null;
+                            return null;
                         },
                         timer);
+    }
+
+    /** The answer is judged in a task of its own, whose failure stops this member. */
+    private CompletionStage<Void> send(Peer member, boolean hasMajority) {
+        return requests.standing(member, standing(member.id(), hasMajority), ANSWER_MILLIS_MAX)
+                .thenAccept(other -> timer.execute(() -> answered(hasMajority, other)));
     }
 
     private void answered(boolean hasMajority, Standing other) {
@@ -231,14 +234,23 @@ public final class HistorySurvey {
 
     /** Answers the question of another process, and learns from it. Any thread. */
     public CompletionStage<Standing> answer(Standing other) {
-        return hasMajority()
-                .thenApplyAsync(
-                        majority -> {
-                            Standing own = standing(other.getMemberId(), majority);
-                            judge(own, other);
-                            return own;
-                        },
-                        timer);
+        return hasMajority().thenApplyAsync(majority -> asked(majority, other), timer);
+    }
+
+    /** Any process can ask, so a question that cannot be judged does not stop this member. */
+    private Standing asked(boolean hasMajority, Standing other) {
+        Standing own = standing(other.getMemberId(), hasMajority);
+        try {
+            judge(own, other);
+        } catch (RuntimeException e) {
+            if (failureLog.takeTurn()) {
+                events.happened(
+                        LogLine.warn(
+                                "cannot compare the history of member %x with this one: %s"
+                                        .formatted(other.getMemberId(), e)));
+            }
+        }
+        return own;
     }
 
     /** Knowing a leader is no proof: this process may have been paused. */

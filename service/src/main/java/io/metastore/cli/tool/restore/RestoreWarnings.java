@@ -2,7 +2,7 @@ package io.metastore.cli.tool.restore;
 
 import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.datadir.RestoredState;
-import io.metastore.datadir.ShellWord;
+import io.metastore.text.ShellWord;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,8 +2,8 @@ package io.metastore.cli.tool.snapshot;
 
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.continuous.Location;
-import io.metastore.datadir.ShellWord;
 import io.metastore.s3.ObjectLocation;
+import io.metastore.text.ShellWord;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

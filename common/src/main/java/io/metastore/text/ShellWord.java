@@ -1,4 +1,4 @@
-package io.metastore.datadir;
+package io.metastore.text;
 
 import java.util.regex.Pattern;
 
