@@ -73,16 +73,15 @@ built_tests() {
 }
 
 # by_tags MODULE TAGS [MAVEN_OPTION...]
-by_tags() { built_tests failsafe-reports "$plugin-failsafe-plugin:"{integration-test,verify} -pl "$1" -am "-De2e.tags=$2" "${@:3}"; }
+by_tags() {
+  built_tests failsafe-reports "$plugin-failsafe-plugin:"{integration-test,verify} -pl "$1" -am -Dservice.skipITs "-De2e.tags=$2" "${@:3}"
+}
 
-# The next four run the tests that have one of TAGS, which commas separate; none() stands for those without a tag.
+# The next three run the tests that have one of TAGS, which commas separate; none() stands for those without a tag.
 # src/test/checks/orphans.py reads their calls, so TAGS is never a variable.
 
 # unit_tests TAGS [MAVEN_OPTION...]
 unit_tests() { built_tests surefire-reports "$plugin-surefire-plugin:test" "-Dgroups=$1" "${@:2}"; }
-
-# wiring_tests TAGS
-wiring_tests() { by_tags service "$1" -Dservice.skipITs=false; }
 
 # end_to_end TAGS [MAVEN_OPTION...]
 end_to_end() { by_tags src/test "$@"; }

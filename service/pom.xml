@@ -19,8 +19,8 @@
     <!-- Tests that do not run need not be compiled. -->
     <maven.test.skip>${skipUnitTests}</maven.test.skip>
     <tests.processes>1C</tests.processes>
-    <!-- The test that starts Quarkus runs in .ci/run. -->
-    <service.skipITs>true</service.skipITs>
+    <!-- The tiers of .ci that test other modules leave out the test that starts Quarkus. -->
+    <service.skipITs>false</service.skipITs>
     <!-- The class archive takes longer than it saves a build's tests. ./metastore makes it when it is missing. -->
     <archive.skip>true</archive.skip>
   </properties>
@@ -403,6 +403,10 @@
         <groupId>io.quarkus</groupId>
         <artifactId>quarkus-maven-plugin</artifactId>
         <extensions>true</extensions>
+        <configuration>
+          <!-- For quarkus:dev. -->
+          <jvmArgs>-Dio.metastore.development=true</jvmArgs>
+        </configuration>
         <executions>
           <execution>
             <goals>
@@ -445,10 +449,32 @@
 
   <profiles>
     <profile>
-      <id>full</id>
+      <!-- For quarkus:dev; CONTRIBUTING.md has the command. -->
+      <id>dev</id>
       <properties>
-        <service.skipITs>false</service.skipITs>
+        <maven.test.skip>true</maven.test.skip>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>dev-sources</id>
+                <goals>
+                  <goal>add-source</goal>
+                </goals>
+                <configuration>
+                  <sources combine.self="override">
+                    <source>src/dev/java</source>
+                  </sources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- What ./metastore adds for the Java of the default base. Another base may not know these options. -->

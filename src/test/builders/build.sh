@@ -67,6 +67,11 @@ provide_compose() {
     fi
 }
 
+# The checker of GitHub's workflows, unless it is on the PATH
+provide_actionlint() {
+    if has actionlint; then from_path actionlint; else from_conda actionlint-1.7.12 actionlint=1.7.12; fi
+}
+
 # Helm, unless it is on the PATH
 provide_helm() {
     if has helm; then from_path helm; else from_conda helm-3 kubernetes-helm=3; fi

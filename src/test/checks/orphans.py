@@ -20,7 +20,7 @@ GATES = (".ci/run", ".ci/long")
 BY_HAND = "src/test/checks/by-hand.txt"
 END_TO_END = "src/test"
 UNITS = "the unit tests"
-SELECTING = {"end_to_end": END_TO_END, "operator_tests": "operator", "wiring_tests": "service", "unit_tests": UNITS}
+SELECTING = {"end_to_end": END_TO_END, "operator_tests": "operator", "unit_tests": UNITS}
 NO_TAG = "none()"
 
 JAVA_TEST = r"@(?:[\w.]+\.)?(?:Test|ParameterizedTest|RepeatedTest|TestFactory|TestTemplate|ArchTest)\b"

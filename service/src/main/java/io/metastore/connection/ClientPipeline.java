@@ -89,9 +89,21 @@ public final class ClientPipeline extends ChannelInboundHandlerAdapter {
     /** Must see every request, before the route that serves it. */
     public static Handler<RoutingContext> route(ClientConnections clients) {
         return routing -> {
+            Channel channel = VertxInternals.channel(routing.request());
+            if (isOfFormerMember(channel)) {
+                // Browsers repeat the request on a new connection.
+                var unused = channel.close();
+                return;
+            }
             begin(clients, routing.request());
             routing.next();
         };
+    }
+
+    /** When quarkus:dev reloads the classes, a connection may keep handlers of the old ones. */
+    private static boolean isOfFormerMember(Channel channel) {
+        Object pipeline = channel.attr(KEY).get();
+        return pipeline != null && !(pipeline instanceof ClientPipeline);
     }
 
     private static void begin(ClientConnections clients, HttpServerRequest request) {
