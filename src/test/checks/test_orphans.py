@@ -24,7 +24,7 @@ ORPHANS = {
     UNIT + "LonelyContract.java": java(kind="abstract class LonelyContract"),
     UNIT + "FullTest.java": java(method="void works() { if (FULL)"),
     "client/src/test/java/NoFailsafeIT.java": java(),
-    "operator/src/test/java/UnknownTagIT.java": java('@Tag("planted")'),
+    "operator/src/test/java/LeftOutIT.java": java('@Tag("left-out")'),
     SCENARIO + "NoSurefireTest.java": java(),
     SCENARIO + "EtcdOnlyIT.java": java('@Tag("s3")\n@OnCluster(products = Product.ETCD)'),
     UNIT + "LeftOutTest.java": java('@Tag("left-out")\n@Tag("any-java")'),
@@ -63,6 +63,7 @@ class OrphansTest(unittest.TestCase):
     def test_each_planted_orphan_is_named_and_no_test_that_runs(self) -> None:
         self.tree |= ORPHANS | RUNNING
         self.replace("pom.xml", "<tests.without>real-time", "<tests.without>left-out,real-time")
+        self.replace("operator/pom.xml", "<operator.without>none()", "<operator.without>left-out,none()")
         named = {problem.partition(":")[0] for problem in orphans.orphans(self.tree)}
         self.assertEqual(named & (ORPHANS | RUNNING).keys(), set(ORPHANS))
 
