@@ -1,7 +1,12 @@
 #!/usr/bin/env bash
-# Makes the images of the acceptance run, offline but for what Maven and Go have not fetched before.
+# Makes the images for the lab, offline but for what Maven and Go have not fetched before.
 #
-# usage: images.sh DIRECTORY     leaves *.tar there, for containerd to import
+# usage: images.sh DIRECTORY KIND...     leaves *.tar there, for containerd to import
+#
+#   tools      pause, etcdctl, and the clients that record acknowledged writes
+#   maven      members and operator, as Maven builds them with the Java of the base
+#   packaged   the same as deploy/images.sh builds them, with a class archive; needs a JDK 25
+#   release    members and operator of the last release
 #
 # METASTORE_ETCDCTL names etcdctl.
 set -euo pipefail
@@ -34,14 +39,52 @@ etcdctl_image() {
     rm -rf "$contents"
 }
 
-program_image "$here/pause" pause
-etcdctl_image
-program_image "$here/../go/acknowledged" acknowledged
+make_tools() {
+    program_image "$here/pause" pause
+    etcdctl_image
+    program_image "$here/../go/acknowledged" acknowledged
+}
 
-python3 "$here/lab/base_image.py" "$target/base"
-(cd "$root" && ./mvnw -B -ntp -q package -pl service,operator -am -Dmaven.test.skip \
-    -DskipUnitTests -Dspotless.check.skip com.google.cloud.tools:jib-maven-plugin:buildTar \
-    "-Dimage.base=tar://$target/base")
-for module in service operator; do
-    cp "$root/$module/target/jib-image.tar" "$target/metastore-$module.tar"
-done
+# package SOURCES OPTION...
+package() {
+    (cd "$1" && ./mvnw -B -ntp -q package -am -Dmaven.test.skip -DskipUnitTests -Dspotless.check.skip "${@:2}")
+}
+
+# jib SOURCES [OPTION...]
+jib() {
+    package "$@" -pl service,operator com.google.cloud.tools:jib-maven-plugin:buildTar "-Dimage.base=tar://$target/base"
+}
+
+# collect SOURCES PREFIX
+collect() {
+    local module
+    for module in service operator; do
+        cp "$1/$module/target/jib-image.tar" "$target/$2-$module.tar"
+    done
+}
+
+make_maven() {
+    jib "$root"
+    collect "$root" metastore
+}
+
+make_packaged() {
+    "$root/deploy/package.sh" --archives-only --output "$target/packages"
+    "$root/deploy/images.sh" --base "tar://$target/base" --packages "$target/packages"
+    collect "$root" metastore
+    rm -rf "$target/packages"
+}
+
+# The release that other tests share lacks the operator, which is therefore built in a copy.
+make_release() {
+    local release copy=$target/release
+    release=$("$here/../builders/build.sh" release)
+    cp -aT "$release" "$copy"
+    package "$copy" -pl operator -Derrorprone.warnings=-XepDisableAllChecks
+    jib "$copy" -Dmaven.main.skip -Dquarkus.build.skip
+    collect "$copy" release
+    rm -rf "$copy"
+}
+
+[[ -f $target/base ]] || python3 "$here/lab/base_image.py" "$target/base"
+for kind in "${@:2}"; do "make_$kind"; done

@@ -20,7 +20,7 @@ class Certificates:
     def path(self, name):
         return self.directory / name
 
-    def make(self, node, address, service_address):
+    def make(self, address, service_address):
         self._key("ca")
         self._openssl("req", "-x509", "-new", "-key", "ca.key", "-subj", "/CN=lab", "-days", DAYS,
                       "-out", "ca.crt")
@@ -28,11 +28,12 @@ class Certificates:
                  "kubernetes.default.svc.cluster.local"]
         self._certificate("apiserver", "/CN=kube-apiserver",
                           [f"IP:{address}", f"IP:{service_address}", *(f"DNS:{n}" for n in names)])
-        self._certificate("kubelet", f"/O=system:nodes/CN=system:node:{node}",
-                          [f"IP:{address}", f"DNS:{node}"])
         for name, subject in GROUPS.items():
             self._certificate(name, subject, [f"IP:{address}"])
         self._key("service-account")
+
+    def make_for_node(self, name, address):
+        self._certificate(name, f"/O=system:nodes/CN=system:node:{name}", [f"IP:{address}", f"DNS:{name}"])
 
     def kubeconfig(self, user, server):
         """Writes what lets `user` talk to the API server and tells where."""

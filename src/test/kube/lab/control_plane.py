@@ -1,4 +1,4 @@
-"""etcd, API server, controller manager and scheduler inside the namespace."""
+"""etcd, API server, controller manager, scheduler and DNS, in the namespace of the hub."""
 import subprocess
 import time
 
@@ -34,6 +34,13 @@ def start(processes, programs, etcd, certificates, directory):
         "--profiling=false")
     _await_ready(pki("ca.crt"), processes.namespace)
     _start_controllers(processes, programs, certificates)
+
+
+def start_dns(processes, program, kubeconfig, directory):
+    names = directory / "Corefile"
+    names.write_text(f".:53 {{\n bind {network.ADDRESS}\n errors\n kubernetes cluster.local {{\n"
+                     f"  kubeconfig {kubeconfig}\n  ttl 0\n }}\n}}\n")
+    processes.start("dns", program, "-conf", names)
 
 
 def _start_controllers(processes, programs, certificates):

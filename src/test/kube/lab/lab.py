@@ -1,14 +1,14 @@
 #!/usr/bin/env python3
-"""A whole Kubernetes cluster of one node in a network namespace of this machine.
+"""A whole Kubernetes cluster in namespaces of this machine.
 
-usage: lab.py up DIRECTORY IMAGE.tar...     starts it, with these images
-       lab.py down DIRECTORY                ends it and puts everything back
-       lab.py kubectl DIRECTORY ARGUMENT... talks to it
+usage: lab.py up DIRECTORY WORKERS IMAGE.tar...   starts it, with these images
+       lab.py import DIRECTORY IMAGE.tar...       adds or replaces images
+       lab.py kubectl DIRECTORY ARGUMENT...       talks to it
+       lab.py down DIRECTORY                      ends it; the logs stay
 
-METASTORE_KUBE, METASTORE_ETCD and METASTORE_KUBE_DNS name the programs; ../operator-acceptance.sh
-sets them."""
-import glob
-import json
+node-0 always exists. If there are workers, it is reserved for the operator and for clients, which must outlive them.
+METASTORE_KUBE, METASTORE_ETCD and METASTORE_KUBE_DNS name the programs; open.sh sets them."""
+import functools
 import os
 import pathlib
 import shutil
@@ -16,93 +16,104 @@ import subprocess
 import sys
 import time
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+
+import cgroups
 import control_plane
 import network
-import node
 from certificates import Certificates
+from node import Node
 from processes import Processes
 
-NAMESPACE = "metastore-lab"
+from client import Api, in_parallel
+
 NODE_SECONDS = 600
+ON_FIRST_NODE = {"nodeSelector": {"kubernetes.io/hostname": "node-0"}, "tolerations": [{"operator": "Exists"}]}
+IMAGES_OF_WORKERS = ("pause.tar", "-service.tar")
 
 
 class Lab:
     def __init__(self, directory):
         self.directory = pathlib.Path(directory).resolve()
-        self.directory.mkdir(parents=True, exist_ok=True)
-        self.programs = pathlib.Path(os.environ["METASTORE_KUBE"])
-        self.processes = Processes(self.directory, NAMESPACE)
+        self.volumes = self.directory / "volumes"
+        self.processes = Processes(self.directory, network.HUB)
         self.certificates = Certificates(self.directory / "pki")
-        self.runtime = node.Runtime(self.directory)
+        self.kubeconfig = self.certificates.path("admin.kubeconfig")
+        self.nodes = [Node(self.directory, number) for number, _ in enumerate(self.directory.glob("node-*/disk"))]
 
-    def up(self, images):
-        (self.directory / "kernel.json").write_text(json.dumps(node.kernel_settings()))
-        network.create(NAMESPACE)
-        self.certificates.make(node.NODE, network.ADDRESS, network.API_SERVICE_ADDRESS)
-        admin = self.certificates.kubeconfig("admin", control_plane.SERVER)
-        control_plane.start(self.processes, self.programs, os.environ["METASTORE_ETCD"],
+    @functools.cached_property
+    def api(self):
+        """Only for a process in the namespace of the hub."""
+        return Api(control_plane.SERVER, self.certificates.directory)
+
+    def up(self, workers):
+        network.create_hub()
+        cgroups.create(network.HUB)
+        self.certificates.make(network.ADDRESS, network.API_SERVICE_ADDRESS)
+        self.certificates.kubeconfig("admin", control_plane.SERVER)
+        control_plane.start(self.processes, pathlib.Path(os.environ["METASTORE_KUBE"]), os.environ["METASTORE_ETCD"],
                             self.certificates, self.directory)
-        self.runtime.start(self.processes)
-        for image in images:
-            self.runtime.ctr("images", "import", image)
-        node.start_kubelet(self.processes, self.programs, self.certificates, control_plane.SERVER,
-                           self.runtime, self.directory / "kubelet")
-        node.start_services(self.processes, self.programs, os.environ["METASTORE_KUBE_DNS"], admin,
-                            self.directory)
+        control_plane.start_dns(self.processes, os.environ["METASTORE_KUBE_DNS"], self.kubeconfig, self.directory)
+        self._start_volumes()
+        self.nodes = [Node(self.directory, number) for number in range(1 + workers)]
+        for node in self.nodes:
+            node.install(self.certificates)
+            node.power_on()
+        for node in self.nodes:
+            self._await_node(node)
+        if workers:
+            self.kubectl("taint", "node", self.nodes[0].name, "clients:NoSchedule")
+
+    def _start_volumes(self):
+        self.volumes.mkdir()
+        # Nodes see what is mounted below a shared mount after their start.
+        subprocess.run(["mount", "--bind", "--make-shared", self.volumes, self.volumes], check=True)
+        self.processes.start("volumes", sys.executable, pathlib.Path(__file__).with_name("volumes.py"), self.directory)
+
+    def _await_node(self, node):
         until = time.monotonic() + NODE_SECONDS
-        while "True" not in self.kubectl(
-                "get", "node", node.NODE, "-o",
-                "jsonpath={.status.conditions[?(@.type=='Ready')].status}", check=False).stdout:
+        while self.kubectl("wait", "node", node.name, "--for=condition=Ready", check=False).returncode:
             if time.monotonic() > until:
-                raise TimeoutError("the node did not become ready")
-            time.sleep(0.5)
+                raise TimeoutError(f"{node.name} did not become ready")
+            time.sleep(1)
+
+    def import_images(self, files):
+        for file in files:
+            nodes = self.nodes if file.endswith(IMAGES_OF_WORKERS) else self.nodes[:1]
+            in_parallel(lambda node, file=file: node.ctr("images", "import", file), nodes)
 
     def kubectl(self, *arguments, check=True, text=None, timeout=120):
-        return subprocess.run(
-            self.kubectl_command(*arguments), check=check, capture_output=True, text=True,
-            input=text, timeout=timeout, env={**os.environ, "KUBECACHEDIR": str(self.directory / "kubectl")})
+        return subprocess.run(self.kubectl_command(*arguments), check=check, capture_output=True, text=True,
+                              input=text, timeout=timeout)
 
     def kubectl_command(self, *arguments):
-        return ["nsenter", f"--net=/run/netns/{NAMESPACE}", str(self.programs / "kubectl"),
-                f"--kubeconfig={self.certificates.path('admin.kubeconfig')}", *map(str, arguments)]
+        return [*network.inside(network.HUB), f"{os.environ['METASTORE_KUBE']}/kubectl",
+                f"--kubeconfig={self.kubeconfig}", f"--cache-dir={self.directory / 'kubectl'}", *map(str, arguments)]
 
     def down(self):
-        # Without kubelet nothing is started again.
-        self.processes.stop("kubelet", "controllers", "scheduler")
-        for task in self.runtime.ctr("tasks", "ls", "-q", check=False).stdout.split():
-            self.runtime.ctr("tasks", "resume", task, check=False)
-            self.runtime.ctr("tasks", "rm", "-f", task, check=False)
-        for container in self.runtime.ctr("containers", "ls", "-q", check=False).stdout.split():
-            self.runtime.ctr("containers", "rm", container, check=False)
+        for node in self.nodes:
+            node.remove()
         self.processes.stop()
-        self._unmount()
-        for pattern in ("/sys/fs/cgroup/*/kubepods", "/sys/fs/cgroup/kubepods"):
-            for root in glob.glob(pattern):
-                subprocess.run(["find", root, "-depth", "-type", "d", "-delete"], check=False,
-                               capture_output=True)
-        network.remove(NAMESPACE)
-        before = self.directory / "kernel.json"
-        if before.exists():
-            for name, value in json.loads(before.read_text()).items():
-                subprocess.run(["sysctl", "-qw", f"{name}={value}"], check=False)
-        for name in ("containerd", "etcd", "kubelet", "volumes"):
+        self.processes.table.unlink(missing_ok=True)
+        network.remove(network.HUB)
+        cgroups.remove(network.HUB)
+        subprocess.run(["umount", "--recursive", "--lazy", self.volumes], check=False, capture_output=True)
+        for name in ("etcd", "volumes"):
             shutil.rmtree(self.directory / name, ignore_errors=True)
-
-    def _unmount(self):
-        mounts = [line.split()[1] for line in pathlib.Path("/proc/mounts").read_text().splitlines()]
-        for mount in sorted(mounts, reverse=True):
-            if mount.startswith(f"{self.directory}/"):
-                subprocess.run(["umount", "-l", mount], check=False)
 
 
 def main(command, directory, *arguments):
+    # No proxy can be reached from the lab.
+    os.environ.update(no_proxy="*", NO_PROXY="*")
     lab = Lab(directory)
     if command == "up":
-        lab.up(arguments)
+        lab.up(int(arguments[0]))
+        lab.import_images(arguments[1:])
+    elif command == "import":
+        lab.import_images(arguments)
     elif command == "down":
         lab.down()
     elif command == "kubectl":
-        os.environ["KUBECACHEDIR"] = str(lab.directory / "kubectl")
         os.execvp("nsenter", lab.kubectl_command(*arguments))
     else:
         sys.exit(__doc__)

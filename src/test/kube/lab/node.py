@@ -1,48 +1,96 @@
-"""The one node: containerd with runc, kubelet, kube-proxy and the cluster's DNS."""
+"""A node: containerd with runc, kubelet and kube-proxy, in namespaces of their own."""
 import json
+import os
+import pathlib
+import shutil
+import signal
 import subprocess
 import time
 
+import cgroups
+import control_plane
 import network
+from processes import Processes
 
-NODE = "node-0"
+BOOT = pathlib.Path(__file__).resolve().with_name("boot.sh")
 PAUSE_IMAGE = "localhost/pause:1"
-RUNTIME_SECONDS = 300
-# kubelet changes these for the whole machine; they are put back in the end.
-KERNEL_SETTINGS = ("vm.overcommit_memory", "vm.panic_on_oom", "kernel.panic", "kernel.panic_on_oops",
-                   "kernel.keys.root_maxkeys", "kernel.keys.root_maxbytes")
+# Nothing else of the machine's environment reaches a node, such as a proxy.
+ENVIRONMENT = ("env", "-i", "PATH=/usr/sbin:/usr/bin:/sbin:/bin")
 
 
-class Runtime:
-    """containerd with directories of its own, beside any other on the machine."""
+class Node:
+    def __init__(self, lab_directory, number):
+        self.name = f"node-{number}"
+        self.zone = "zone-" + "cab"[number % 3]
+        self.home = lab_directory / self.name
+        self.socket = self.home / "containerd.sock"
+        self.network = network.NodeNetwork(number)
+        self.processes = Processes(self.home, self.network.namespace)
 
-    def __init__(self, directory):
-        self.directory = directory / "containerd"
-        self.socket = self.directory / "containerd.sock"
+    def install(self, certificates):
+        certificates.make_for_node(self.name, self.network.address)
+        for directory in ("disk", "plugins"):
+            (self.home / directory).mkdir(exist_ok=True)
+        files = {
+            "kubeconfig": certificates.kubeconfig(self.name, control_plane.SERVER).read_text(),
+            "resolv.conf": f"nameserver {network.ADDRESS}\nsearch cluster.local\noptions ndots:5\n",
+            "plugins/lab.conflist": json.dumps(self.network.plugins(self.home / "disk/addresses")),
+            "containerd.toml": self._containerd(),
+            "kubelet.json": json.dumps(self._kubelet(certificates)),
+            "proxy.json": json.dumps(self._proxy(certificates)),
+        }
+        for name, text in files.items():
+            (self.home / name).write_text(text)
 
-    def start(self, processes):
-        plugins = self.directory / "plugins"
-        plugins.mkdir(parents=True, exist_ok=True)
-        (plugins / "lab.conflist").write_text(
-            json.dumps(network.plugins(self.directory / "addresses")))
-        config = self.directory / "config.toml"
-        config.write_text(self._config(plugins))
-        processes.start("containerd", "containerd", "-c", config)
-        until = time.monotonic() + RUNTIME_SECONDS
-        while self.ctr("version", check=False).returncode:
-            if time.monotonic() > until:
-                raise TimeoutError("containerd did not become ready")
-            time.sleep(0.2)
+    def is_on(self):
+        return self._first_process() is not None
 
-    def ctr(self, *arguments, check=True):
-        return subprocess.run(["ctr", "-a", self.socket, "-n", "k8s.io", *map(str, arguments)],
-                              check=check, capture_output=True, text=True)
+    def power_on(self):
+        self.network.create()
+        cgroups.create(self.network.namespace)
+        self.processes.start(
+            "node", "unshare", "--mount", "--propagation=slave", "--uts", "--pid", "--fork", "--kill-child",
+            "--mount-proc", *ENVIRONMENT, BOOT, self.home, self.network.address, self.zone,
+            os.environ["METASTORE_KUBE"])
 
-    def _config(self, plugins):
+    def power_off(self):
+        """All processes end at once, and no connection is closed. What they have written stays, synced or not."""
+        self.network.remove()
+        cgroups.thaw(self.network.namespace)
+        if first := self._first_process():
+            os.kill(first, signal.SIGKILL)
+        while self.is_on():
+            time.sleep(0.1)
+        cgroups.remove(self.network.namespace)
+
+    def remove(self):
+        """Only the logs and the settings stay."""
+        self.power_off()
+        shutil.rmtree(self.home / "disk", ignore_errors=True)
+
+    def run(self, *command, text=None):
+        """Runs a program of the machine on this node, where it reaches services by their names."""
+        return subprocess.run(
+            ["nsenter", f"--target={self._first_process()}", "--net", "--mount", *ENVIRONMENT, *map(str, command)],
+            input=text, check=False, capture_output=True, text=True)
+
+    def ctr(self, *arguments):
+        subprocess.run(["ctr", "-a", self.socket, "-n", "k8s.io", *arguments], check=True, stdout=subprocess.DEVNULL)
+
+    def tag(self, image, tag):
+        self.ctr("images", "tag", "--force", f"docker.io/{image}", f"docker.io/{image.rpartition(':')[0]}:{tag}")
+
+    def _first_process(self):
+        """The child of unshare. The kernel ends all other processes of the node with it."""
+        for _, parent in self.processes.started():
+            if child := subprocess.run(["pgrep", "-P", str(parent)], check=False, capture_output=True).stdout:
+                return int(child)
+        return None
+
+    def _containerd(self):
         # No AppArmor and no lowering of OOM scores: the machine may itself be a container.
         return f'''version = 2
-root = "{self.directory}/root"
-state = "{self.directory}/state"
+root = "{self.home}/disk/containerd"
 disabled_plugins = ["io.containerd.snapshotter.v1.btrfs", "io.containerd.snapshotter.v1.zfs",
     "io.containerd.snapshotter.v1.devmapper", "io.containerd.internal.v1.opt",
     "io.containerd.internal.v1.tracing"]
@@ -56,68 +104,48 @@ disabled_plugins = ["io.containerd.snapshotter.v1.btrfs", "io.containerd.snapsho
   netns_mounts_under_state_dir = true
   [plugins."io.containerd.grpc.v1.cri".cni]
     bin_dir = "/usr/lib/cni"
-    conf_dir = "{plugins}"
+    conf_dir = "{self.home}/plugins"
 '''
 
+    def _kubelet(self, certificates):
+        return {
+            "apiVersion": "kubelet.config.k8s.io/v1beta1",
+            "kind": "KubeletConfiguration",
+            "address": self.network.address,
+            "authentication": {"anonymous": {"enabled": False}, "webhook": {"enabled": False},
+                               "x509": {"clientCAFile": str(certificates.path("ca.crt"))}},
+            "authorization": {"mode": "AlwaysAllow"},
+            "tlsCertFile": str(certificates.path(f"{self.name}.crt")),
+            "tlsPrivateKeyFile": str(certificates.path(f"{self.name}.key")),
+            "containerRuntimeEndpoint": f"unix://{self.socket}",
+            "cgroupDriver": "cgroupfs",
+            "cgroupRoot": f"/{self.network.namespace}",
+            "failCgroupV1": False,
+            "failSwapOn": False,
+            "oomScoreAdj": 0,
+            "makeIPTablesUtilChains": False,
+            "clusterDomain": "cluster.local",
+            "clusterDNS": [network.ADDRESS],
+            # A changed secret reaches its pods within this time, instead of a minute.
+            "syncFrequency": "15s",
+            # The node shares the machine: what others use of it is no reason to evict anything.
+            "evictionHard": {"memory.available": "100Mi", "nodefs.available": "1%",
+                             "imagefs.available": "1%", "nodefs.inodesFree": "1%"},
+            "imageGCHighThresholdPercent": 100,
+            "imageGCLowThresholdPercent": 99,
+            "podLogsDir": str(self.home / "log/pods"),
+            "volumePluginDir": "/run/volume-plugins",
+        }
 
-def kernel_settings():
-    return {name: subprocess.run(["sysctl", "-n", name], check=True, capture_output=True,
-                                 text=True).stdout.strip() for name in KERNEL_SETTINGS}
-
-
-def start_kubelet(processes, programs, certificates, server, runtime, directory):
-    directory.mkdir(parents=True, exist_ok=True)
-    (directory / "resolv.conf").write_text(f"nameserver {network.ADDRESS}\n")
-    config = directory / "config.json"
-    config.write_text(json.dumps({
-        "apiVersion": "kubelet.config.k8s.io/v1beta1",
-        "kind": "KubeletConfiguration",
-        "address": network.ADDRESS,
-        "authentication": {"anonymous": {"enabled": False}, "webhook": {"enabled": False},
-                           "x509": {"clientCAFile": str(certificates.path("ca.crt"))}},
-        "authorization": {"mode": "AlwaysAllow"},
-        "tlsCertFile": str(certificates.path("kubelet.crt")),
-        "tlsPrivateKeyFile": str(certificates.path("kubelet.key")),
-        "containerRuntimeEndpoint": f"unix://{runtime.socket}",
-        "cgroupDriver": "cgroupfs",
-        "failCgroupV1": False,
-        "failSwapOn": False,
-        "makeIPTablesUtilChains": False,
-        "resolvConf": str(directory / "resolv.conf"),
-        "clusterDomain": "cluster.local",
-        "clusterDNS": [network.ADDRESS],
-        # The node shares the machine: what others use of it is no reason to evict anything.
-        "evictionHard": {"memory.available": "100Mi", "nodefs.available": "1%",
-                         "imagefs.available": "1%", "nodefs.inodesFree": "1%"},
-        "imageGCHighThresholdPercent": 100,
-        "imageGCLowThresholdPercent": 99,
-        "podLogsDir": str(directory / "pod-logs"),
-    }))
-    kubeconfig = certificates.kubeconfig("kubelet", server)
-    processes.start("kubelet", programs / "kubelet", f"--config={config}",
-                    f"--kubeconfig={kubeconfig}", f"--root-dir={directory / 'root'}",
-                    f"--cert-dir={directory / 'pki'}", f"--hostname-override={NODE}",
-                    f"--node-ip={network.ADDRESS}")
-
-
-def start_services(processes, programs, dns, kubeconfig, directory):
-    """Names and addresses of services."""
-    names = directory / "Corefile"
-    names.write_text(f".:53 {{\n bind {network.ADDRESS}\n errors\n kubernetes cluster.local {{\n"
-                     f"  kubeconfig {kubeconfig}\n  ttl 0\n }}\n}}\n")
-    processes.start("dns", dns, "-conf", names)
-    config = directory / "proxy.json"
-    config.write_text(json.dumps({
-        "apiVersion": "kubeproxy.config.k8s.io/v1alpha1",
-        "kind": "KubeProxyConfiguration",
-        "mode": "nftables",
-        # All pods are on one bridge: answers would go past the translation of addresses.
-        "nftables": {"masqueradeAll": True},
-        "hostnameOverride": NODE,
-        "clientConnection": {"kubeconfig": str(kubeconfig)},
-        "clusterCIDR": network.POD_NETWORK,
-        # Leaves the machine's own limits alone.
-        "conntrack": {"maxPerCore": 0, "min": 0, "tcpEstablishedTimeout": "0s",
-                      "tcpCloseWaitTimeout": "0s"},
-    }))
-    processes.start("proxy", programs / "kube-proxy", f"--config={config}")
+    @staticmethod
+    def _proxy(certificates):
+        return {
+            "apiVersion": "kubeproxy.config.k8s.io/v1alpha1",
+            "kind": "KubeProxyConfiguration",
+            "mode": "nftables",
+            "clientConnection": {"kubeconfig": str(certificates.path("admin.kubeconfig"))},
+            "clusterCIDR": network.POD_NETWORK,
+            "oomScoreAdj": 0,
+            # Leaves the machine's own limits alone.
+            "conntrack": {"maxPerCore": 0, "min": 0, "tcpEstablishedTimeout": "0s", "tcpCloseWaitTimeout": "0s"},
+        }

@@ -6,6 +6,9 @@ import signal
 import subprocess
 import time
 
+import cgroups
+import network
+
 STOP_SECONDS = 15
 
 
@@ -29,7 +32,7 @@ class Processes:
     def start(self, name, *command, env=None):
         with open(self.logs / f"{name}.log", "ab") as log:
             process = subprocess.Popen(
-                ["nsenter", f"--net=/run/netns/{self.namespace}", *map(str, command)],
+                [*cgroups.inside(self.namespace), *network.inside(self.namespace), *map(str, command)],
                 stdin=subprocess.DEVNULL, stdout=log, stderr=log, process_group=0,
                 env={**os.environ, **(env or {})})
         with open(self.table, "a", encoding="ascii") as table:

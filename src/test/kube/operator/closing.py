@@ -18,6 +18,7 @@ class Closing:
 
     def backup(self):
         self.saved_at_least = self.transcript.load.report(0)["acknowledged"]
+        self.cluster.create_claim("backups")
         self.cluster.apply({
             "apiVersion": "metastore.io/v1alpha1",
             "kind": "MetaStoreBackup",
@@ -58,7 +59,7 @@ class Closing:
         for name in (COPY, self.cluster.name):
             self.cluster.kubectl("delete", "msc", name, "--timeout=120s")
             await_true(f"no pods of {name}", lambda name=name: not self.cluster.listed(
-                "pods", f"app.kubernetes.io/instance={name},app.kubernetes.io/component=member"))
+                "pod", f"app.kubernetes.io/instance={name},app.kubernetes.io/component=member"))
         left = len(self.cluster.listed("pvc", f"app.kubernetes.io/instance={self.cluster.name}"))
         assert left == 3, left
         return "the pods and services are deleted, the claims remain"

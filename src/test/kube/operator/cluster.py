@@ -1,14 +1,26 @@
 """What steps do and see: kubectl, the resource, pods and their processes."""
+import base64
 import json
 import pathlib
 import subprocess
 import time
 
-import network
+from client import Failure
 
 REPOSITORY = pathlib.Path(__file__).resolve().parents[4]
 OPERATOR_NAMESPACE = "metastore-operator"
 WAIT_SECONDS = 600
+# Waits read these from the API server itself, because kubectl takes a tenth of a second of CPU time.
+PATHS = {
+    "msc": "/apis/metastore.io/v1alpha1/namespaces/{}/metastoreclusters",
+    "msb": "/apis/metastore.io/v1alpha1/namespaces/{}/metastorebackups",
+    "pod": "/api/v1/namespaces/{}/pods",
+    "pvc": "/api/v1/namespaces/{}/persistentvolumeclaims",
+    "secret": "/api/v1/namespaces/{}/secrets",
+    "node": "/api/v1/nodes",
+    "lease": "/apis/coordination.k8s.io/v1/namespaces/{}/leases",
+    "networkpolicy": "/apis/networking.k8s.io/v1/namespaces/{}/networkpolicies",
+}
 
 
 class Cluster:
@@ -32,11 +44,17 @@ class Cluster:
         return answer.stderr.strip()
 
     def get(self, kind, name, namespace="default"):
-        return json.loads(self.kubectl("-n", namespace, "get", kind, name, "-o", "json"))
+        return self.lab.api.get(f"{PATHS[kind].format(namespace)}/{name}")
 
     def listed(self, kind, selector, namespace="default"):
-        return json.loads(self.kubectl(
-            "-n", namespace, "get", kind, "-l", selector, "-o", "json"))["items"]
+        return self.lab.api.get(PATHS[kind].format(namespace), labelSelector=selector)["items"]
+
+    def secret_text(self, secret, key):
+        return base64.b64decode(self.get("secret", secret)["data"][key]).decode()
+
+    def create_claim(self, name):
+        self.apply({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": name},
+                    "spec": {"accessModes": ["ReadWriteMany"], "resources": {"requests": {"storage": "1Gi"}}}})
 
     def apply(self, manifest):
         return self.kubectl("apply", "-f", "-", text=json.dumps(manifest))
@@ -80,12 +98,22 @@ class Cluster:
         status = self.pod(pod)["status"]["containerStatuses"][0]
         return status["containerID"].removeprefix("containerd://")
 
-    def process(self, container):
-        rows = self.lab.runtime.ctr("tasks", "ls").stdout.splitlines()
-        return next(int(row.split()[1]) for row in rows if row.startswith(container))
+    def pods(self):
+        """Those of the members."""
+        return self.listed("pod", f"app.kubernetes.io/instance={self.name},app.kubernetes.io/component=member")
 
-    def link(self, pod):
-        return network.link_of(self.lab.processes.namespace, self.process(self.container(pod)))
+    def starts(self):
+        """Names of the members' pods, with what changes when they restart."""
+        return {pod["metadata"]["name"]: (pod["metadata"]["uid"], sum(
+            container["restartCount"] for container in pod["status"].get("containerStatuses", [])))
+            for pod in self.pods()}
+
+    def member_at(self, pod):
+        return next((m["id"] for m in self.status()["members"] if m["pod"] == pod), None)
+
+    def node_of(self, pod):
+        name = self.pod(pod)["spec"]["nodeName"]
+        return next(node for node in self.lab.nodes if node.name == name)
 
     def await_ready(self, pod):
         def ready():
@@ -94,7 +122,7 @@ class Cluster:
         await_true(f"{pod} is ready", ready)
 
     def operator_pods(self):
-        return self.listed("pods", "app.kubernetes.io/name=metastore-operator", OPERATOR_NAMESPACE)
+        return self.listed("pod", "app.kubernetes.io/name=metastore-operator", OPERATOR_NAMESPACE)
 
     def operator_leader(self):
         return await_true("a leader of the operator", lambda: self.get(
@@ -110,7 +138,7 @@ def await_true(what, condition, seconds=WAIT_SECONDS):
             found = condition()
             if found:
                 return found
-        except (AssertionError, KeyError, subprocess.TimeoutExpired) as missing:
+        except (AssertionError, Failure, KeyError, OSError, subprocess.TimeoutExpired) as missing:
             last = missing
         time.sleep(1)
     raise AssertionError(f"waited {seconds} s in vain: {what}" + (f" ({last})" if last else ""))

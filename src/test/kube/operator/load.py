@@ -3,6 +3,7 @@ import json
 import time
 import urllib.request
 
+from lab import ON_FIRST_NODE
 from security import USER
 
 PORT = 8080
@@ -10,9 +11,11 @@ ANSWER_SECONDS = 120
 
 
 class Load:
-    def __init__(self, cluster, members):
+    def __init__(self, cluster, members, *flags):
         self.cluster = cluster
         self.members = members
+        self.flags = flags
+        self.pod = f"load-{cluster.name}"
         self.address = None
 
     def start(self):
@@ -21,23 +24,24 @@ class Load:
         self.cluster.apply({
             "apiVersion": "v1",
             "kind": "Pod",
-            "metadata": {"name": "load"},
+            "metadata": {"name": self.pod, "labels": {"app": "load"}},
             "spec": {
+                **ON_FIRST_NODE,
                 "securityContext": {"runAsNonRoot": True, "runAsUser": 10001},
                 "containers": [{
                     "name": "load",
                     "image": "localhost/acknowledged:1",
                     "imagePullPolicy": "Never",
                     "args": [f"--service=https://{name}-client.default.svc:2379",
-                             f"--members={','.join(hosts)}", f"--listen=:{PORT}", "--tls=/tls"],
+                             f"--members={','.join(hosts)}", f"--listen=:{PORT}", "--tls=/tls", *self.flags],
                     "volumeMounts": [{"name": "tls", "mountPath": "/tls"}],
                     "readinessProbe": {"tcpSocket": {"port": PORT}, "periodSeconds": 1},
                 }],
                 "volumes": [{"name": "tls", "secret": {"secretName": f"{name}.{USER}"}}],
             },
         })
-        self.cluster.await_ready("load")
-        self.address = self.cluster.pod("load")["status"]["podIP"]
+        self.cluster.await_ready(self.pod)
+        self.address = self.cluster.pod(self.pod)["status"]["podIP"]
 
     def _call(self, method, path):
         request = urllib.request.Request(f"http://{self.address}:{PORT}{path}", method=method)

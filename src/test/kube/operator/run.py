@@ -11,16 +11,12 @@ HERE = pathlib.Path(__file__).resolve().parent
 sys.path[:0] = [str(HERE.parent / "lab"), str(HERE.parent)]
 
 # pylint: disable=wrong-import-position
-import control_plane
-import node
-from client import Api
 from closing import Closing
 from cluster import Cluster
 from lab import Lab
 from security import Security
 from steps import Steps
 from transcript import Transcript
-from volumes import Volumes
 
 NAME = "acceptance"
 
@@ -64,18 +60,11 @@ def run(steps, security, closing, do):
 
 def main(directory, page):
     lab = Lab(directory)
-    volumes = Volumes(Api(control_plane.SERVER, lab.certificates.directory),
-                      lab.directory / "volumes", node.NODE)
-    volumes.start()
     cluster = Cluster(lab, NAME)
-    cluster.kubectl("apply", "-f", HERE / "storage.yaml")
     transcript = Transcript()
     began = datetime.datetime.now(datetime.timezone.utc)
-    try:
-        run(Steps(cluster, transcript), Security(cluster), Closing(cluster, transcript), transcript.run)
-    finally:
-        volumes.stop()
-    versions = cluster.get("node", node.NODE)["status"]["nodeInfo"]
+    run(Steps(cluster, transcript), Security(cluster), Closing(cluster, transcript), transcript.run)
+    versions = cluster.get("node", lab.nodes[0].name)["status"]["nodeInfo"]
     pathlib.Path(page).write_text(transcript.page([
         f"Date: {began:%Y-%m-%d %H:%M} UTC",
         f"Kubernetes {versions['kubeletVersion']}: API server, controller manager, scheduler, "

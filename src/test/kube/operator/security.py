@@ -1,5 +1,4 @@
 """Who gets in, and how certificates change."""
-import base64
 import json
 import ssl
 
@@ -41,7 +40,7 @@ class Security:
         foreign = lab.certificates.path("admin.crt"), lab.certificates.path("admin.key")
         own = lab.directory / f"{USER}.crt", lab.directory / f"{USER}.key"
         for file, key in zip(own, ("tls.crt", "tls.key")):
-            file.write_text(self._text(f"{self.cluster.name}.{USER}", key))
+            file.write_text(self.cluster.secret_text(f"{self.cluster.name}.{USER}", key))
         address = self.cluster.pod(self.cluster.leader())["status"]["podIP"]
         assert alert((address, CLIENT_PORT), *own) is None
         for port, certificate in ((CLIENT_PORT, ()), (CLIENT_PORT, foreign),
@@ -57,32 +56,23 @@ class Security:
 
     def renew(self):
         """The certificate of the members expires soon. The operator looks at it when the specification changes."""
-        pods = self._restarts()
+        pods = self.cluster.starts()
         aged = self._authority().shorten(
-            self._text(self.members, "tls.crt"), self._text(self.members, "tls.key"))
+            self.cluster.secret_text(self.members, "tls.crt"), self.cluster.secret_text(self.members, "tls.key"))
         self._replace(aged)
         self.cluster.patch({"auth": {**AUTH, "users": [*AUTH["users"], {"name": "audit", "roles": [USER]}]}})
-        await_true("a renewed certificate", lambda: self._text(self.members, "tls.crt") != aged)
-        renewed = ssl.PEM_cert_to_DER_cert(self._text(self.members, "tls.crt"))
+        await_true("a renewed certificate", lambda: self.cluster.secret_text(self.members, "tls.crt") != aged)
+        renewed = ssl.PEM_cert_to_DER_cert(self.cluster.secret_text(self.members, "tls.crt"))
         for pod in pods:
             address = self.cluster.pod(pod)["status"]["podIP"], CLIENT_PORT
             await_true(f"its use by {pod}", lambda there=address: ssl.PEM_cert_to_DER_cert(
                 ssl.get_server_certificate(there)) == renewed)
-        assert self._restarts() == pods
+        assert self.cluster.starts() == pods
         return "the operator renewed it; all members present the new one to clients, and no pod restarted"
 
-    def _restarts(self):
-        """Names of the members' pods, with what changes when they restart."""
-        pods = self.cluster.listed("pods", f"app.kubernetes.io/instance={self.cluster.name},"
-                                           "app.kubernetes.io/component=member")
-        return {pod["metadata"]["name"]: (pod["metadata"]["uid"],
-                                          pod["status"]["containerStatuses"][0]["restartCount"]) for pod in pods}
-
     def _authority(self):
-        return Authority(self._text(self.authority, "tls.crt"), self._text(self.authority, "tls.key"))
-
-    def _text(self, secret, key):
-        return base64.b64decode(self.cluster.get("secret", secret)["data"][key]).decode()
+        return Authority(self.cluster.secret_text(self.authority, "tls.crt"),
+                         self.cluster.secret_text(self.authority, "tls.key"))
 
     def _create_secret(self, name, certificate, key):
         self.cluster.apply({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name},

@@ -4,7 +4,6 @@ import os
 import signal
 import time
 
-import network
 from cluster import OPERATOR_NAMESPACE, REPOSITORY, await_true
 from load import Load
 from security import AUTH
@@ -120,15 +119,13 @@ class Steps:
         return f"the active replica was killed twice, and the other one continued; {members} members"
 
     def roll(self):
-        before = {pod["metadata"]["name"]: pod["metadata"]["uid"] for pod in self._pods()}
+        before = {pod["metadata"]["name"]: pod["metadata"]["uid"] for pod in self.cluster.pods()}
         leader = self.cluster.leader()
         # The same program with another tag. The test checks the order in which pods are replaced.
-        image = "docker.io/" + self._pods()[0]["spec"]["containers"][0]["image"]
-        self.cluster.lab.runtime.ctr("images", "tag", "--force", image,
-                                     image.rpartition(":")[0] + ":next")
+        self.cluster.node_of(leader).tag(self.cluster.pod(leader)["spec"]["containers"][0]["image"], "next")
         self.cluster.patch({"version": "next"})
         self.cluster.await_settled(len(before))
-        after = self._pods()
+        after = self.cluster.pods()
         assert all(pod["spec"]["containers"][0]["image"].endswith(":next") for pod in after)
         began = sorted((pod["status"]["startTime"], pod["metadata"]["name"]) for pod in after)
         order = [name for _, name in began]
@@ -137,33 +134,26 @@ class Steps:
         return f"all pods have the new image; they restarted in the order {', '.join(order)}; " \
                f"{leader} was the leader"
 
-    def _pods(self):
-        return self.cluster.listed("pods", f"app.kubernetes.io/instance={self.cluster.name},"
-                                           "app.kubernetes.io/component=member")
-
     def lose_pod(self):
         pod = self.cluster.leader()
         uid = self.cluster.pod(pod)["metadata"]["uid"]
-        member = self._member_at(pod)
+        member = self.cluster.member_at(pod)
         self.cluster.kubectl("delete", "pod", pod)
         self._await_other(pod, uid)
         status = self.cluster.await_settled(3)
-        assert self._member_at(pod) == member
+        assert self.cluster.member_at(pod) == member
         return f"{pod}, the leader, returned as the same member; {status['leader']} is the leader now"
 
     def lose_volume(self):
         pod = self.cluster.follower()
         uid = self.cluster.pod(pod)["metadata"]["uid"]
-        member = self._member_at(pod)
+        member = self.cluster.member_at(pod)
         self.cluster.kubectl("delete", "pvc", f"data-{pod}", "--wait=false")
         self.cluster.kubectl("delete", "pod", pod, "--grace-period=0", "--force")
         self._await_other(pod, uid)
-        await_true("a new member", lambda: self._member_at(pod) not in (None, member))
+        await_true("a new member", lambda: self.cluster.member_at(pod) not in (None, member))
         self.cluster.await_settled(3)
-        return f"{pod} was member {member} before and is member {self._member_at(pod)} now"
-
-    def _member_at(self, pod):
-        return next((m["id"] for m in self.cluster.status()["members"] if m["pod"] == pod), None)
+        return f"{pod} was member {member} before and is member {self.cluster.member_at(pod)} now"
 
     def _await_other(self, pod, uid):
         await_true(f"another {pod}", lambda: self.cluster.pod(pod)["metadata"]["uid"] != uid)
@@ -172,28 +162,23 @@ class Steps:
     def freeze(self):
         pod = self.cluster.leader()
         container = self.cluster.container(pod)
-        self.cluster.lab.runtime.ctr("tasks", "pause", container)
+        self.cluster.node_of(pod).ctr("tasks", "pause", container)
         try:
             time.sleep(FREEZE_SECONDS)
             other = await_true("another leader",
                                lambda: self.cluster.leader() != pod and self.cluster.leader())
         finally:
-            self.cluster.lab.runtime.ctr("tasks", "resume", container)
+            self.cluster.node_of(pod).ctr("tasks", "resume", container)
         self.cluster.await_settled(3)
         return (f"{pod}, the leader, was frozen for {FREEZE_SECONDS} s; {other} became the leader; "
                 "all three members are healthy again")
 
     def partition(self):
         pod = self.cluster.leader()
-        link = self.cluster.link(pod)
-        namespace = self.cluster.lab.processes.namespace
-        network.set_link(namespace, link, "down")
-        try:
+        with self.cluster.node_of(pod).network.pod_disconnected(self.cluster.pod(pod)["status"]["podIP"]):
             time.sleep(PARTITION_SECONDS)
             other = await_true("another leader",
                                lambda: self.cluster.leader() != pod and self.cluster.leader())
-        finally:
-            network.set_link(namespace, link, "up")
         self.cluster.await_settled(3)
         return (f"{pod}, the leader, was disconnected for {PARTITION_SECONDS} s; {other} became the "
                 "leader; all three members are healthy again")

@@ -1,4 +1,6 @@
 """A pod with etcdctl and the certificates of some users."""
+from lab import ON_FIRST_NODE
+
 CERTIFICATES = "/tls"
 
 
@@ -17,6 +19,7 @@ class Visitor:
             "kind": "Pod",
             "metadata": {"name": self.pod},
             "spec": {
+                **ON_FIRST_NODE,
                 "securityContext": {"runAsNonRoot": True, "runAsUser": 10001},
                 "containers": [{
                     "name": "etcdctl",
