@@ -45,6 +45,9 @@ public final class FakeApiServer implements AutoCloseable {
     /** Changes are refused if their path contains one of these. */
     public final Set<String> rejected = new CopyOnWriteArraySet<>();
 
+    /** The HTTP status with which those changes are refused. */
+    public volatile int rejectionCode = HttpURLConnection.HTTP_FORBIDDEN;
+
     public FakeApiServer(Clock clock) throws IOException {
         this.clock = clock;
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -66,7 +69,7 @@ public final class FakeApiServer implements AutoCloseable {
         byte[] body = exchange.getRequestBody().readAllBytes();
         if (!exchange.getRequestMethod().equals("GET")
                 && rejected.stream().anyMatch(path::contains)) {
-            reject(exchange, HttpURLConnection.HTTP_FORBIDDEN, "denied by a policy");
+            reject(exchange, rejectionCode, "denied by a policy");
             return;
         }
         if (exchange.getRequestURI().toString().contains("watch=true")) {

@@ -67,9 +67,11 @@ public final class BackupReconciler implements Reconciler<MetaStoreBackup> {
     public UpdateControl<MetaStoreBackup> reconcile(
             MetaStoreBackup backup, Context<MetaStoreBackup> context) {
         BackupStatus before = backup.getStatus();
-        boolean finished = before != null && before.hasEnded();
-        if (finished || backup.getMetadata().getDeletionTimestamp() != null) {
+        if (backup.getMetadata().getDeletionTimestamp() != null) {
             return UpdateControl.noUpdate();
+        }
+        if (before != null && before.hasEnded()) {
+            return describeEnded(backup, before);
         }
         BackupStatus status = schema.fit(withReadiness(backup, jobs.advance(backup)));
         if (status.equals(before)) {
@@ -78,6 +80,15 @@ public final class BackupReconciler implements Reconciler<MetaStoreBackup> {
         tell(backup, status);
         return UpdateControl.patchStatus(StatusPatch.of(new MetaStoreBackup(), backup, status))
                 .rescheduleAfter(WHILE_UNFINISHED);
+    }
+
+    /** A backup that has ended under an operator before 0.6.0 lacks its condition. */
+    private UpdateControl<MetaStoreBackup> describeEnded(
+            MetaStoreBackup backup, BackupStatus before) {
+        BackupStatus status = schema.fit(withReadiness(backup, before));
+        return status.equals(before)
+                ? UpdateControl.noUpdate()
+                : UpdateControl.patchStatus(StatusPatch.of(new MetaStoreBackup(), backup, status));
     }
 
     private BackupStatus withReadiness(MetaStoreBackup backup, BackupStatus status) {

@@ -29,6 +29,7 @@ import io.metastore.operator.member.MemberCallException;
 import io.metastore.operator.plan.Decision;
 import io.metastore.operator.plan.ObservedState;
 import io.metastore.operator.plan.Planner;
+import io.metastore.operator.plan.Step;
 import io.metastore.operator.reconcile.Failures;
 import io.metastore.operator.reconcile.Finding;
 import io.metastore.operator.reconcile.Retries;
@@ -49,6 +50,7 @@ import io.metastore.operator.reconcile.cluster.dependent.MonitoringInstalled;
 import io.metastore.operator.reconcile.cluster.dependent.PeerPolicy;
 import io.metastore.operator.reconcile.cluster.dependent.PeerPolicyWanted;
 import io.metastore.operator.reconcile.cluster.dependent.PeerService;
+import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -233,7 +235,13 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
             stepTaker.take(act.step(), cluster, observation);
             return new Outcome(decision, Optional.empty());
         } catch (KubernetesClientException e) {
-            failures.add(Failures.text(e));
+            // A kubelet often changes a pod between the look at it and its deletion.
+            boolean raced =
+                    act.step() instanceof Step.RestartPod
+                            && e.getCode() == HttpURLConnection.HTTP_CONFLICT;
+            if (!raced) {
+                failures.add(Failures.text(e));
+            }
             return new Outcome(decision, Optional.of(Failures.text(e)));
         } catch (MemberCallException e) {
             // Members refuse changes for a while after each one, so this is no rejected object.

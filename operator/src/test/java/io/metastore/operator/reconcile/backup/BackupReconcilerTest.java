@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobStatus;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.metastore.operator.api.BackupStatus;
 import io.metastore.operator.api.MetaStoreBackup;
 import io.metastore.operator.manifest.Images;
 import io.metastore.operator.reconcile.ClusterObjects;
@@ -38,6 +39,16 @@ final class BackupReconcilerTest extends ReconcilerFixture {
         client.resource(job).serverSideApply();
         assertThat(ready().getStatus()).isEqualTo("True");
         assertThat(backup.getStatus().observedGeneration()).isOne();
+    }
+
+    @Test
+    void a_backup_that_an_earlier_operator_has_completed_becomes_ready_without_a_job() {
+        backup.setStatus(
+                Serialization.unmarshal("phase: Completed\nfile: old.db", BackupStatus.class));
+
+        assertThat(ready().getStatus()).isEqualTo("True");
+        assertThat(backup.getStatus().file()).isEqualTo("old.db");
+        assertThat(ClusterObjects.of(client, cluster).job("monday-save").get()).isNull();
     }
 
     private Condition ready() {

@@ -10,6 +10,7 @@ import io.metastore.operator.manifest.StatefulSets;
 import io.metastore.operator.plan.Refusal;
 import io.metastore.operator.reconcile.ClusterObjects;
 import io.metastore.operator.reconcile.Conditions;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -74,6 +75,19 @@ final class ConditionsTest extends ReconcilerFixture {
         assertThat(members.list()).hasSize(2);
         assertThat(stateOf("Degraded")).isEqualTo("True MemberMissing");
         assertThat(conditionOf("Applied").getMessage()).isEqualTo("denied by a policy");
+    }
+
+    @Test
+    void a_pod_that_changes_before_its_restart_is_no_rejected_object() {
+        server.rejected.add("pods");
+        server.rejectionCode = HttpURLConnection.HTTP_CONFLICT;
+        specify("{replicas: 3, pod: {annotations: {restarted: now}}}");
+
+        reconcile();
+        reconcile();
+
+        assertThat(cluster.getStatus().step()).contains("restart pod", "will be retried");
+        assertThat(stateOf("Applied")).isEqualTo("True Applied");
     }
 
     @Test
