@@ -43,6 +43,9 @@ func listFolder(ctx context.Context, c *clientv3.Client, folder string, revision
 	options := []clientv3.OpOption{
 		clientv3.WithRange(clientv3.GetPrefixRangeEnd(folder)), clientv3.WithRev(revision), clientv3.WithLimit(*pageKeys),
 	}
+	if *keysOnly {
+		options = append(options, clientv3.WithKeysOnly())
+	}
 	for from, left := folder, *objects; left > 0; {
 		page := getPage(ctx, c, from, options)
 		if page.Count != int64(left) || len(page.Kvs) == 0 || page.More != (len(page.Kvs) < left) {

@@ -48,6 +48,8 @@ var (
 	repeat     = flag.String("repeat", "", "only send the same `put or range` again and again, as cheaply as possible")
 	listCall   = flag.String("list", "", "only list a folder of -objects again and again, with `range or stream`")
 	pageKeys   = flag.Int64("page", 0, "with -list, the keys of a page; 0 is all")
+	keysOnly   = flag.Bool("keys-only", false, "with -list, leave out the values")
+	catchUp    = flag.Bool("catch-up", false, "only let one watcher after the other read two versions of -objects from the history")
 	versions   = flag.Int("versions", 0, "only write -objects, and then this many small versions of other keys")
 	resume     = flag.String("resume", "", "after -versions, only let -watchers clients resume in this way: `same, own, large, ranges or connect`")
 
@@ -87,6 +89,8 @@ func main() {
 		fillStore(ctx, connect(addresses)[0])
 	case *listCall != "":
 		timeLists(ctx, connect(addresses)[0])
+	case *catchUp:
+		timeCatchUps(ctx, connect(addresses)[0])
 	case *versions > 0:
 		writeVersions(ctx, connect(addresses)[0])
 	case *resume != "":

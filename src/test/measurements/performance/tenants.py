@@ -13,6 +13,7 @@ from pathlib import Path
 
 import load
 import ordinary
+import parity
 from cluster import Cluster, Setup, output
 from members import Failure, Member
 from ordinary import Turn
@@ -23,6 +24,7 @@ PARTS = {
     "clusters": "12 tenants with 5 MB and 10 writes per second each on three members, and 12 clusters of three etcd processes",
     "thousand": "1,000 idle tenants, beside a member without any",
     "neighbour": "100 writes per second in one tenant, while another does all that its default limits allow",
+    "parity": "writes, lists and watchers that catch up in a tenant with raised limits, beside default; three members with TLS",
 }
 MORE: dict[str, str] = {}
 # The flags of kubeload. A tenant can only delete as many keys as it may write.
@@ -50,6 +52,7 @@ ROWS = [
         Row(f"{harm}-high", "The upper end of its interval"),
         Row(f"{harm}-rate", "The neighbour's requests per second")]),
     Row("largest", "Beside one deletion of as many keys as a write may have: the slowest write, ms"),
+    *parity.ROWS,
 ]
 WRITES_PER_STORE = 10
 
@@ -76,6 +79,9 @@ def measure(setup: Setup, report: Report, products: Sequence[str], parts: set[st
         for product in [product for product in products if product != "etcd" and name in parts]:
             with Cluster(setup, report, product, []) as cluster, cluster.part(name):
                 part(cluster, scale)
+    for product in [product for product in products if product != "etcd" and "parity" in parts]:
+        with Cluster(setup, report, product, [], tls=True) as cluster, cluster.part("parity"):
+            parity.measure(cluster, scale.objects, scale.turn_seconds, scale.turns + scale.turns // 3, scale.warm_turns)
 
 
 def call(member: Member, method: str, path: str, body: object, host: str = "") -> float:
