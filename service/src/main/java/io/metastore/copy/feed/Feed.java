@@ -46,6 +46,12 @@ public final class Feed implements AutoCloseable {
 
         void mark(Moment moment, Position position) throws IOException;
 
+        /**
+         * The next mark has this compaction, too. A standby needs its room for the events before
+         * that.
+         */
+        default void compaction(Changes step, Position position) {}
+
         /** The steps up to the next mark may lack changes of users after this time. */
         default void usersUntil(long millis) throws IOException {}
 
@@ -291,6 +297,11 @@ public final class Feed implements AutoCloseable {
         @Override
         public void events(Changes step, Position position) throws IOException {
             receiver.events(step, position);
+        }
+
+        @Override
+        public void compaction(Changes step, Position position) {
+            receiver.compaction(step, position);
         }
 
         @Override

@@ -64,6 +64,9 @@ final class FeedReader implements AutoCloseable {
         /** A mark has been read. Its events follow, which may be those of a long time. */
         void sighted(Sight sight) throws IOException;
 
+        /** A step with only the compaction of that mark, as early among its events as possible. */
+        void compaction(Changes step, Position position);
+
         void mark(Sight sight, Position position) throws IOException;
     }
 
@@ -85,6 +88,7 @@ final class FeedReader implements AutoCloseable {
     private Watch watch;
     private Position position;
     private long compactRevision;
+    private long passedCompactRevision;
 
     /** Whether the revision of the position may still come again. */
     private boolean checking;
@@ -289,14 +293,22 @@ final class FeedReader implements AutoCloseable {
 
     private void passMark() throws IOException {
         Sight reached = sight;
-        if (reached != null
-                && !mustMatch()
-                && open == null
-                && reached.mark().getRevision() == position.getRevision()) {
+        if (reached == null || mustMatch() || open != null) {
+            return;
+        }
+        long revision = position.getRevision();
+        long compact = reached.mark().getCompactRevision();
+        if (reached.mark().getRevision() == revision) {
             sight = null;
             marked = true;
+            passedCompactRevision = compact;
             leases.named(reached.mark());
             receiver.mark(reached, position);
+        } else if (compact > passedCompactRevision && compact <= revision) {
+            passedCompactRevision = compact;
+            receiver.compaction(
+                    Changes.newBuilder().setRevision(revision).setCompactRevision(compact).build(),
+                    position);
         }
     }
 

@@ -256,6 +256,11 @@ final class Relay implements AutoCloseable {
         }
 
         @Override
+        public void compaction(Changes step, Position position) {
+            events(step, position);
+        }
+
+        @Override
         public void mark(Feed.Moment moment, Position position) {
             status.lag.expect(moment.mark().getTimeMillis());
             add(

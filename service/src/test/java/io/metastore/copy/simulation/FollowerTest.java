@@ -9,6 +9,8 @@ import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -107,6 +109,30 @@ class FollowerTest {
         assertThat(follower.lines)
                 .filteredOn(line -> line.contains("taking a snapshot"))
                 .hasSize(2);
+    }
+
+    @Test
+    void a_follower_that_catches_up_sends_a_compaction_before_the_events_that_need_its_room() {
+        start();
+        stage.work(3 * SECOND);
+        stage.assertFollowed(10 * SECOND);
+        follower.kill();
+        source.compact(0);
+        long compacted = source.cluster.leader().revision();
+        IntStream.range(0, 100).forEach(version -> source.put("key/large", 10_000));
+        Store standby = stage.standby.leader();
+        List<Long> compactRevisions = new ArrayList<>();
+        stage.standby.observer =
+                () -> {
+                    if (standby.revision() > compacted) {
+                        compactRevisions.add(standby.stores.keys().compactRevision());
+                    }
+                };
+
+        start();
+
+        stage.assertFollowed(10 * SECOND);
+        assertThat(compactRevisions).containsOnly(compacted);
     }
 
     @Test
