@@ -13,15 +13,19 @@ import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import io.metastore.connection.ClientPipeline;
 import io.metastore.connection.ConnectionExtension;
 import io.metastore.message.Drain;
 import io.metastore.message.VertxInternals;
+import io.metastore.node.runtime.NodeExecutors;
 import io.netty.channel.ChannelPipeline;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
@@ -317,6 +321,24 @@ final class ArchitectureTest {
                             target(owner(assignableTo(Route.class)))
                                     .and(target(nameMatching("order|last"))));
 
+    /**
+     * A wrapper for tenants would inherit a slow default. The two exceptions are only shorthands.
+     */
+    @ArchTest
+    static final ArchRule each_engine_and_wrapper_decides_on_each_fast_path =
+            ArchRuleDefinition.methods()
+                    .that()
+                    .areDeclaredInClassesThat(
+                            JavaClass.Predicates.INTERFACES
+                                    .and(resideInAPackage("io.metastore.engine"))
+                                    .or(name(NodeExecutors.class.getName())))
+                    .and()
+                    .areNotStatic()
+                    .and()
+                    .haveNameNotMatching("list|count")
+                    .should()
+                    .haveModifier(JavaModifier.ABSTRACT);
+
     @ArchTest
     static final ArchRule bbolt_knows_rows_and_pages_only =
             noClasses()
@@ -428,7 +450,7 @@ final class ArchitectureTest {
                                     .and(
                                             resideOutsideOfPackages(
                                                     "io.metastore.tls..",
-                                                    "io.metastore.turns..",
+                                                    "io.metastore.sharing..",
                                                     "io.metastore.log..",
                                                     "io.metastore.jdk..",
                                                     "io.metastore.api.tls..",
@@ -501,8 +523,8 @@ final class ArchitectureTest {
                     .definedBy("io.metastore.node.membership")
                     .layer("repair")
                     .definedBy("io.metastore.node.repair")
-                    .layer("admission")
-                    .definedBy("io.metastore.node.admission")
+                    .layer("limits")
+                    .definedBy("io.metastore.node.limits")
                     .layer("state")
                     .definedBy("io.metastore.node.state")
                     .layer("access")
@@ -524,7 +546,7 @@ final class ArchitectureTest {
                     .whereLayer("raftkv")
                     .mayNotBeAccessedByAnyLayer()
                     .whereLayer("auth")
-                    .mayOnlyBeAccessedByLayers("node")
+                    .mayOnlyBeAccessedByLayers("node", "limits")
                     .whereLayer("top")
                     .mayOnlyBeAccessedByLayers("node")
                     .whereLayer("remote")
@@ -544,13 +566,14 @@ final class ArchitectureTest {
                             "node", "maintenance", "raftkv", "remote", "repair", "top")
                     .whereLayer("repair")
                     .mayOnlyBeAccessedByLayers("node")
-                    .whereLayer("admission")
+                    .whereLayer("limits")
                     .mayOnlyBeAccessedByLayers("node", "kv", "lease", "maintenance")
                     .whereLayer("state")
-                    .mayOnlyBeAccessedByLayers("node", "admission")
+                    .mayOnlyBeAccessedByLayers("node", "maintenance", "limits")
                     .whereLayer("access")
                     .mayOnlyBeAccessedByLayers(
                             "node",
+                            "limits",
                             "auth",
                             "browse",
                             "kv",
@@ -564,7 +587,7 @@ final class ArchitectureTest {
                     .whereLayer("replication")
                     .mayOnlyBeAccessedByLayers(
                             "node",
-                            "admission",
+                            "limits",
                             "auth",
                             "browse",
                             "kv",
@@ -576,12 +599,7 @@ final class ArchitectureTest {
                             "state")
                     .whereLayer("disk")
                     .mayOnlyBeAccessedByLayers(
-                            "node",
-                            "admission",
-                            "maintenance",
-                            "membership",
-                            "repair",
-                            "replication");
+                            "node", "limits", "maintenance", "membership", "repair", "replication");
 
     /** Whole folders, such as {@code node} with all its packages. */
     @ArchTest

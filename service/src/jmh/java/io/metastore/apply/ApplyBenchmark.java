@@ -58,7 +58,7 @@ public class ApplyBenchmark {
     private final SplittableRandom random = new SplittableRandom(7);
     private final ByteString value = ByteString.copyFrom(new byte[VALUE_BYTES]);
     private final Applier applier =
-            new Applier(
+            Appliers.ofOneTenant(
                     stores,
                     revision -> ResponseHeader.newBuilder().setRevision(revision).build(),
                     () -> false);

@@ -83,9 +83,10 @@ final class ClientRoutes {
         var member = new MetricsHandler(registry::scrape);
         var all =
                 new MetricsHandler(
-                        () -> registry.scrape() + TenantMetrics.text(node.tenants().all()));
+                        () -> registry.scrape() + TenantMetrics.text(node.tenants().added()));
         return routing -> {
-            if (node.tenants().all().isEmpty() || ExtraListeners.isMonitoring(routing.request())) {
+            if (node.tenants().added().isEmpty()
+                    || ExtraListeners.isMonitoring(routing.request())) {
                 all.handle(routing);
                 return;
             }

@@ -15,7 +15,7 @@ import io.metastore.jdk.Background;
 import io.metastore.log.LogLine;
 import io.metastore.log.LogOutputs;
 import io.metastore.node.Node;
-import io.metastore.node.admission.SpaceLimits;
+import io.metastore.node.limits.SpaceLimits;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.QuarkusApplication;

@@ -10,7 +10,6 @@ import io.metastore.log.LogLine;
 import io.metastore.log.LogOutputs;
 import io.metastore.metrics.Meters;
 import io.metastore.node.Node;
-import io.metastore.node.SettingsChange;
 import io.metastore.node.settings.SettingsService;
 import io.metastore.settings.SettingException;
 import jakarta.enterprise.inject.Disposes;
@@ -36,8 +35,7 @@ final class ReloadProducer {
         current.follow(config -> clients.setLimits(config.connections()));
         current.follow(
                 config ->
-                        SettingsChange.apply(
-                                node, NodeSettingsMapping.from(current, node.identity(), false)));
+                        node.configure(NodeSettingsMapping.from(current, node.identity(), false)));
         // The thread starts with its first task, so most members never have it.
         var thread = new ScheduledThreadPoolExecutor(1, Threads.named("metastore-reload"));
         thread.setRemoveOnCancelPolicy(true);
@@ -46,7 +44,7 @@ final class ReloadProducer {
                 new LogLevel(
                         current.get().logging().level(), LogOutputs::setLevel, timeline, thread);
         Function<NodeConfig, List<String>> review =
-                next -> reviewQuota(current.get(), next, node.tenant().guards().stateBytes());
+                next -> reviewQuota(current.get(), next, node.tenant().sizeBytes());
         var reloads = new Reloads(current, NodeApplication.files(), level, review, thread);
         reloads.measure(meters);
         return reloads;

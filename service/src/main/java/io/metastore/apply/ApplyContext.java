@@ -31,7 +31,7 @@ final class ApplyContext {
     private final List<Change> changes = new ArrayList<>();
 
     /** That of the present command. */
-    Spending spending = Spending.FREE;
+    AllowanceCheck allowance = AllowanceCheck.NONE;
 
     /** What the keys of the leases that have ended take in the batch. */
     long revokedBytes;

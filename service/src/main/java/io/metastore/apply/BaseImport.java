@@ -84,7 +84,7 @@ final class BaseImport {
     }
 
     private void detach(byte[] key) {
-        byte[] before = stores.leases().isEmpty() ? null : batch.getMetadata(key);
+        byte[] before = stores.leases().isEmpty() ? null : batch.getMetadata(Keyspace.LATEST, key);
         if (before != null) {
             context.leases().detach(KeyMetadata.parse(before).lease(), key);
         }

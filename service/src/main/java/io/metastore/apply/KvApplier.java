@@ -23,7 +23,7 @@ final class KvApplier {
     static PutResponse put(ApplyContext context, PutRequest request) {
         WriteTxn txn = context.begin();
         checkPut(context, txn, request);
-        context.spending.settle(0);
+        context.allowance.settle(0);
         PutResponse response = put(context, txn, request, context::header);
         context.end(txn);
         return response;
@@ -55,7 +55,7 @@ final class KvApplier {
         if (ignoresAnything(request) && before.metadata(request.getKey()) == null) {
             throw EtcdError.KEY_NOT_FOUND.exception();
         }
-        context.spending.put(before, request);
+        context.allowance.put(before, request);
     }
 
     /** Puts a key after {@link #checkPut}, and updates its lease. */

@@ -72,7 +72,7 @@ final class LeaseApplier {
      */
     private static long revoke(ApplyContext context, long id) {
         long bytesMax =
-                Math.max(SMALL_BYTES, context.spending.revokedBytesMax() - context.revokedBytes);
+                Math.max(SMALL_BYTES, context.allowance.revokedBytesMax() - context.revokedBytes);
         long[] bytes = {0};
         Predicate<byte[]> fits =
                 key -> {

@@ -16,4 +16,12 @@ public sealed interface Outcome {
 
     /** The command changed nothing, because only the primary at these URLs carries it out. */
     record NotPrimary(String primary) implements Outcome {}
+
+    /** The command changed nothing, because it needs more room than its proposer has seen. */
+    record OverAllowance(long costBytes) implements Outcome {}
+
+    /** Whether the command was rejected for its content or its size. */
+    default boolean isRefusal() {
+        return this instanceof Refused || this instanceof OverAllowance;
+    }
 }

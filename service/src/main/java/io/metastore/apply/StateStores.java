@@ -91,12 +91,14 @@ public record StateStores(
                 : RetryTable.Limits.TENANT;
     }
 
-    /** Reloads what the stores keep in memory, after the state of the engine was replaced. */
+    /** Reloads what all tenants share, after the state of the engine was replaced. */
+    public void reloadShared() {
+        level.reload();
+        tenants.reload();
+    }
+
+    /** Reloads what this tenant keeps in memory, after {@link #reloadShared}. */
     public void reload() {
-        if (isDefault()) {
-            level.reload();
-            tenants.reload();
-        }
         leases.reload();
         alarms.reload();
         auth.reload();

@@ -35,10 +35,10 @@ final class TenantApplier {
     private final TenantStore store;
     private final Register register;
     private final WriteBatch batch;
-    private final TenantParts parts;
+    private final EntryParts parts;
     private final boolean hasLedger;
 
-    TenantApplier(StateStores cluster, WriteBatch batch, TenantParts parts) {
+    TenantApplier(StateStores cluster, WriteBatch batch, EntryParts parts) {
         this.store = cluster.tenants();
         this.hasLedger = cluster.level().isAtLeast(Level.LEDGER);
         this.register = store.register();
@@ -117,7 +117,7 @@ final class TenantApplier {
     }
 
     private TenantRecord place(TenantRecord before, TenantRecord values) {
-        Applier.Part part = partOf(before);
+        CommandApplier.Part part = partOf(before);
         TenantRecord tenant = rules(before).placed(register, values);
         if (before.getPlace() == TenantPlace.LEAVING && tenant.getPlace() == TenantPlace.HERE) {
             // Their owners have been kept out.
@@ -171,7 +171,7 @@ final class TenantApplier {
     }
 
     private TenantRecord set(TenantRecord before, TenantChange change) {
-        Applier.Part part = partOf(before);
+        CommandApplier.Part part = partOf(before);
         boolean signsIn = part.stores().auth().state().isEnabled();
         TenantRecord changed = TenantRules.changed(register, before, change, signsIn);
         TenantRecord tenant = shared(register, before, changed, change);
@@ -218,7 +218,7 @@ final class TenantApplier {
     }
 
     private TenantRecord finishRestore(TenantRecord replaced, TenantRecord copy) {
-        Applier.Part loaded = partOf(copy);
+        CommandApplier.Part loaded = partOf(copy);
         if (loaded.stores().standby().applied().getMode() != Mode.STANDBY) {
             throw new Rejected(
                     Rejection.CONFLICT, copy.getName() + " has not received a whole copy");
@@ -232,8 +232,8 @@ final class TenantApplier {
         return tenant;
     }
 
-    private Applier.Part partOf(TenantRecord tenant) {
-        Applier.Part part = parts.partOf(tenant.getNumber());
+    private CommandApplier.Part partOf(TenantRecord tenant) {
+        CommandApplier.Part part = parts.partOf(tenant.getNumber());
         if (part == null) {
             throw new Rejected(
                     Rejection.CONFLICT,

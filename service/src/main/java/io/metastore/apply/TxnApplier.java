@@ -32,7 +32,7 @@ final class TxnApplier {
 
     private TxnResponse apply(TxnRequest request) {
         evaluate(request);
-        context.spending.settle(0);
+        context.allowance.settle(0);
         TxnResponse.Builder response = execute(request);
         response.setHeader(context.header(txn.revision()));
         context.end(txn);
@@ -42,7 +42,7 @@ final class TxnApplier {
     /** Records the selected branch of each txn, outermost first, and checks its operations. */
     private void evaluate(TxnRequest request) {
         boolean succeeded =
-                Compares.hold(txn, request.getCompareList(), context.spending::compared);
+                Compares.hold(txn, request.getCompareList(), context.allowance::compared);
         branches.addLast(succeeded);
         for (RequestOp op : branch(request, succeeded)) {
             switch (op.getRequestCase()) {

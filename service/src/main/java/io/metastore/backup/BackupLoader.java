@@ -123,7 +123,8 @@ final class BackupLoader {
                 return false;
             }
             // Large values are in the history, where each would cost a random read.
-            byte[] metadata = Objects.requireNonNull(loaded.getMetadata(latest.key()));
+            byte[] metadata =
+                    Objects.requireNonNull(loaded.getMetadata(Keyspace.LATEST, latest.key()));
             long lease = KeyMetadata.parse(metadata).lease();
             if (lease != 0 && writer.exists(lease)) {
                 writer.attach(lease, latest.key());

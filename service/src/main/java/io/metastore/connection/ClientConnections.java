@@ -4,7 +4,7 @@ import io.metastore.log.LimitWarning;
 import io.metastore.log.LogLine;
 import io.metastore.log.Occasional;
 import io.metastore.metrics.Meters;
-import io.metastore.node.kv.MessageMemory;
+import io.metastore.node.limits.MessageMemory;
 import io.netty.channel.Channel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;

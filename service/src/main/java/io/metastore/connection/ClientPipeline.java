@@ -2,7 +2,7 @@ package io.metastore.connection;
 
 import io.metastore.jdk.Background;
 import io.metastore.message.VertxInternals;
-import io.metastore.node.kv.MessageMemory;
+import io.metastore.node.limits.MessageMemory;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;

@@ -2,7 +2,7 @@ package io.metastore.connection;
 
 import io.metastore.log.LimitWarning;
 import io.metastore.message.UnfinishedMessage;
-import io.metastore.node.kv.MessageMemory;
+import io.metastore.node.limits.MessageMemory;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.util.collection.IntObjectHashMap;

@@ -1,7 +1,7 @@
 package io.metastore.connection;
 
 import com.google.common.base.Suppliers;
-import io.metastore.node.kv.MessageMemory;
+import io.metastore.node.limits.MessageMemory;
 import io.netty.channel.Channel;
 import java.util.Collections;
 import java.util.Comparator;

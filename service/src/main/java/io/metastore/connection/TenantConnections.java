@@ -1,8 +1,8 @@
 package io.metastore.connection;
 
 import io.metastore.jdk.Background;
-import io.metastore.node.kv.MessageMemory;
-import io.metastore.turns.Budget;
+import io.metastore.node.limits.MessageMemory;
+import io.metastore.sharing.Budget;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;

@@ -1,6 +1,6 @@
 package io.metastore.connection;
 
-import io.metastore.node.kv.MessageMemory;
+import io.metastore.node.limits.MessageMemory;
 import io.metastore.node.replication.ProposalLimits;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import java.util.HashMap;

@@ -52,7 +52,13 @@ public record RestoredState(
                 engine.count(Keyspace.LATEST, new byte[0], null),
                 alarms.toList(),
                 tenants.size(),
-                engine.count(Keyspace.TENANT_LATEST, new byte[0], null),
+                tenants.stream()
+                        .mapToLong(
+                                tenant ->
+                                        new TenantEngine(engine, tenant.getNumber(), () -> {})
+                                                .usage()
+                                                .keys())
+                        .sum(),
                 awaiting(engine),
                 tenants.stream()
                         .filter(tenant -> tenant.getPlace() == TenantPlace.LEAVING)

@@ -1,7 +1,6 @@
 package io.metastore.engine;
 
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 
 /**
  * The rows of a scan, in order. Starts before the first row. Used by one thread, which must close
@@ -15,14 +14,7 @@ public interface Cursor extends AutoCloseable {
      * Moves to the first row at or above {@code key}. Returns false if there is none. The cursor
      * must scan forward, and be on a row below the key.
      */
-    default boolean skipTo(byte[] key) {
-        while (next()) {
-            if (Arrays.compareUnsigned(key(), key) >= 0) {
-                return true;
-            }
-        }
-        return false;
-    }
+    boolean skipTo(byte[] key);
 
     /** The key of the current row. Callers must not modify it. */
     byte[] key();
@@ -34,28 +26,31 @@ public interface Cursor extends AutoCloseable {
      * The value of the current row, in an array that the cursor may reuse once it has moved. Long
      * scans that keep nothing leave less garbage this way. Callers must not modify the bytes.
      */
-    default ByteBuffer borrowValue() {
-        return ByteBuffer.wrap(value());
-    }
+    ByteBuffer borrowValue();
 
     /**
      * The value of the current row, for a caller that skips most of it. An engine that has it in
      * memory makes no copy, so the buffer may have no array. Callers must not modify the bytes.
      */
-    default ByteBuffer peekValue() {
-        return ByteBuffer.wrap(value());
-    }
+    ByteBuffer peekValue();
 
     /** The size of the value of the current row. Some engines know it without reading the value. */
-    default int valueBytes() {
-        return value().length;
-    }
+    int valueBytes();
 
     /** Whether the current row would take less space after {@link WriteBatch#putShared}. */
-    default boolean isWorthSharing() {
-        return false;
-    }
+    boolean isWorthSharing();
 
     @Override
     void close();
+
+    /** Counts the rows of a new cursor, but no more than {@code max}, and closes it. */
+    static long countUpTo(Cursor rows, long max) {
+        try (rows) {
+            long count = 0;
+            while (count < max && rows.next()) {
+                count++;
+            }
+            return count;
+        }
+    }
 }

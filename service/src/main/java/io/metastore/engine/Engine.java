@@ -17,14 +17,10 @@ public interface Engine extends View, AutoCloseable {
      * LongScanException}: an engine may have to pass any number of deleted rows to find the next.
      * So does any read that would wait for the disk.
      */
-    default Snapshot briefSnapshot() {
-        return snapshot();
-    }
+    Snapshot briefSnapshot();
 
     /** Whether reads that miss the cache have lately waited for the disk. */
-    default boolean waitsForDisk() {
-        return false;
-    }
+    boolean waitsForDisk();
 
     /**
      * A snapshot that stays open for as long as a client takes to read it.
@@ -32,24 +28,18 @@ public interface Engine extends View, AutoCloseable {
      * @param end runs on any thread when it holds too much memory. It must not block, and must get
      *     the snapshot closed
      */
-    default Snapshot slowSnapshot(Runnable end) {
-        return snapshot();
-    }
+    Snapshot slowSnapshot(Runnable end);
 
     /** The most memory that such snapshots hold besides the newest state. */
-    default long oldStatesBytes() {
-        return 0;
-    }
+    long oldStatesBytes();
 
     /** The part of {@link #sizeInUseBytes} that belongs to "default". */
-    default long defaultBytes() {
-        return sizeInUseBytes();
-    }
+    long defaultBytes();
 
     /**
      * Releases the space of a removed tenant, whose rows have been deleted. Does not wait for that.
      */
-    default void release(int tenant) {}
+    void release(int tenant);
 
     /**
      * Replaces the whole state in one step. Readers see the old state until the new one is
@@ -78,22 +68,16 @@ public interface Engine extends View, AutoCloseable {
     long nativeMemoryBytes();
 
     /** What the engine has to write for a Raft snapshot that begins now. May be an estimate. */
-    default long snapshotBytes() {
-        return sizeBytes();
-    }
+    long snapshotBytes();
 
     /** Whether the engine is rewriting its files, so that it takes more of the disk for a while. */
-    default boolean isMerging() {
-        return false;
-    }
+    boolean isMerging();
 
     /** Holds back the merges for which the disk has no room now, and resumes the others. */
-    default void fitMergesToDisk() {}
+    void fitMergesToDisk();
 
     /** How the engine has made commits wait. */
-    default WriteStalls writeStalls() {
-        return WriteStalls.NONE;
-    }
+    WriteStalls writeStalls();
 
     /**
      * Releases unused space. Blocks until this is done, but does not block reads and writes. Any

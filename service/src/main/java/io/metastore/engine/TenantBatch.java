@@ -39,11 +39,18 @@ public final class TenantBatch extends TenantView implements WriteBatch {
     @Override
     public byte @Nullable [] get(Keyspace keyspace, byte[] key) {
         byte[] value = super.get(keyspace, key);
-        if (keyspace == Keyspace.LATEST) {
-            lastKey = key;
-            lastExists = value != null;
-        }
-        return value;
+        return keyspace == Keyspace.LATEST ? remember(key, value) : value;
+    }
+
+    @Override
+    public byte @Nullable [] getMetadata(Keyspace latest, byte[] key) {
+        return remember(key, super.getMetadata(latest, key));
+    }
+
+    private byte @Nullable [] remember(byte[] key, byte @Nullable [] found) {
+        lastKey = key;
+        lastExists = found != null;
+        return found;
     }
 
     @Override
@@ -53,9 +60,9 @@ public final class TenantBatch extends TenantView implements WriteBatch {
     }
 
     @Override
-    public void putShared(byte[] key, byte[] historyKey, byte[] value) {
-        account(Keyspace.LATEST, key, value);
-        batch.putSharedTwin(stored(key), stored(historyKey), value);
+    public void putShared(Keyspace latest, byte[] key, byte[] historyKey, byte[] value) {
+        account(latest, key, value);
+        batch.putShared(latest.twin(), stored(key), stored(historyKey), value);
     }
 
     @Override
@@ -68,7 +75,9 @@ public final class TenantBatch extends TenantView implements WriteBatch {
         switch (keyspace) {
             case LATEST -> {
                 boolean existed =
-                        Arrays.equals(key, lastKey) ? lastExists : get(keyspace, key) != null;
+                        Arrays.equals(key, lastKey)
+                                ? lastExists
+                                : getMetadata(keyspace, key) != null;
                 int more = (value == null ? 0 : 1) - (existed ? 1 : 0);
                 keys += more;
                 storedBytes += more == 0 ? 0 : more * TenantUsage.rowBytes(keyspace, key, 0);

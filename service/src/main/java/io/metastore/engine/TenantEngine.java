@@ -106,6 +106,48 @@ public final class TenantEngine extends TenantView implements Engine {
     }
 
     @Override
+    public boolean waitsForDisk() {
+        return cluster.waitsForDisk();
+    }
+
+    @Override
+    public boolean isMerging() {
+        return cluster.isMerging();
+    }
+
+    @Override
+    public void fitMergesToDisk() {
+        cluster.fitMergesToDisk();
+    }
+
+    @Override
+    public void release(int tenant) {
+        cluster.release(tenant);
+    }
+
+    // The figures below are those of the whole engine, which reports them once.
+
+    @Override
+    public long defaultBytes() {
+        return 0;
+    }
+
+    @Override
+    public long snapshotBytes() {
+        return 0;
+    }
+
+    @Override
+    public long oldStatesBytes() {
+        return 0;
+    }
+
+    @Override
+    public WriteStalls writeStalls() {
+        return WriteStalls.NONE;
+    }
+
+    @Override
     public long nativeMemoryBytes() {
         return 0;
     }

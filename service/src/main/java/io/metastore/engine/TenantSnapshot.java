@@ -22,16 +22,6 @@ public final class TenantSnapshot extends TenantView implements Snapshot {
     }
 
     @Override
-    public byte @Nullable [] getMetadata(byte[] key) {
-        return cluster.getTwinMetadata(stored(key));
-    }
-
-    @Override
-    public Cursor scanMetadata(byte[] from, byte @Nullable [] to, Direction direction) {
-        return new Rows(cluster.scanTwinMetadata(stored(from), end(to), direction));
-    }
-
-    @Override
     public long countUpTo(Keyspace keyspace, byte[] from, byte @Nullable [] to, long max) {
         return keyspace == Keyspace.LATEST && from.length == 0 && to == null
                 ? Math.min(max, usage.keys())

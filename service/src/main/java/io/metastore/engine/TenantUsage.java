@@ -146,8 +146,13 @@ public record TenantUsage(long bytes, long keys, long storedBytes, long count) {
     }
 
     void write(WriteBatch cluster, int number) {
-        var sizes = ByteBuffer.allocate(4 * Long.BYTES).putLong(bytes).putLong(keys);
-        byte[] row = sizes.putLong(storedBytes).putLong(count).array();
+        byte[] row =
+                ByteBuffer.allocate(4 * Long.BYTES)
+                        .putLong(bytes)
+                        .putLong(keys)
+                        .putLong(storedBytes)
+                        .putLong(count)
+                        .array();
         cluster.put(Keyspace.TENANT_META, TenantView.prefixed(number, KEY), row);
     }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * and their keys begin with the number of the tenant in four bytes. A tenant has no members.
  */
 public class TenantView implements View {
-    static final int NUMBER_BYTES = Integer.BYTES;
+    public static final int NUMBER_BYTES = Integer.BYTES;
 
     final int number;
     private final View all;
@@ -49,12 +49,23 @@ public class TenantView implements View {
     }
 
     @Override
+    public byte @Nullable [] getMetadata(Keyspace latest, byte[] key) {
+        return all.getMetadata(latest.twin(), stored(key));
+    }
+
+    @Override
+    public Cursor scanMetadata(
+            Keyspace latest, byte[] from, byte @Nullable [] to, Direction direction) {
+        return new Rows(all.scanMetadata(latest.twin(), stored(from), end(to), direction));
+    }
+
+    @Override
     public long countUpTo(Keyspace keyspace, byte[] from, byte @Nullable [] to, long max) {
         return all.countUpTo(keyspace.twin(), stored(from), end(to), max);
     }
 
     /** Takes the number off the keys. */
-    final class Rows implements Cursor {
+    private final class Rows implements Cursor {
         private final Cursor rows;
         private byte @Nullable [] key;
 

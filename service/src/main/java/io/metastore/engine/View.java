@@ -5,7 +5,13 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Ordered reads of a state. Keys compare as unsigned bytes. */
+/**
+ * Ordered reads of a state. Keys compare as unsigned bytes.
+ *
+ * <p>A method that some engine can do faster has no default, here and in the other interfaces of
+ * this package. A class that wraps an engine, such as {@link TenantView}, would inherit the slow
+ * way without a compiler error.
+ */
 public interface View {
     /** Returns the value of {@code key}, or null. Callers must not modify it. */
     byte @Nullable [] get(Keyspace keyspace, byte[] key);
@@ -13,10 +19,10 @@ public interface View {
     /**
      * Returns the {@link RowMetadata} of the row of {@link Keyspace#LATEST} at {@code key}, or the
      * whole value if that is not slower, or null if there is no row. Callers must not modify it.
+     *
+     * @param latest LATEST or its twin
      */
-    default byte @Nullable [] getMetadata(byte[] key) {
-        return get(Keyspace.LATEST, key);
-    }
+    byte @Nullable [] getMetadata(Keyspace latest, byte[] key);
 
     /**
      * Scans the rows with {@code from <= key < to}.
@@ -26,9 +32,7 @@ public interface View {
     Cursor scan(Keyspace keyspace, byte[] from, byte @Nullable [] to, Direction direction);
 
     /** Like a scan of {@link Keyspace#LATEST}, with the values of {@link #getMetadata}. */
-    default Cursor scanMetadata(byte[] from, byte @Nullable [] to, Direction direction) {
-        return scan(Keyspace.LATEST, from, to, direction);
-    }
+    Cursor scanMetadata(Keyspace latest, byte[] from, byte @Nullable [] to, Direction direction);
 
     /** What a function reads from each row with {@code from <= key < to}, in ascending order. */
     default <T> List<T> list(
@@ -48,13 +52,5 @@ public interface View {
     }
 
     /** The number of rows with {@code from <= key < to}, or {@code max} if there are more. */
-    default long countUpTo(Keyspace keyspace, byte[] from, byte @Nullable [] to, long max) {
-        long rows = 0;
-        try (Cursor cursor = scan(keyspace, from, to, Direction.FORWARD)) {
-            while (rows < max && cursor.next()) {
-                rows++;
-            }
-        }
-        return rows;
-    }
+    long countUpTo(Keyspace keyspace, byte[] from, byte @Nullable [] to, long max);
 }

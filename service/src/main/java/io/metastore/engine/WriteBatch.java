@@ -16,17 +16,11 @@ public interface WriteBatch extends View, AutoCloseable {
      * Writes a row of {@link Keyspace#LATEST} whose value the engine need not store again. Programs
      * below the level of large stores cannot read the result.
      *
+     * @param latest LATEST or its twin
      * @param historyKey a row of {@link Keyspace#HISTORY} with this value. The commit must have it,
      *     and it must stay as it is until this row has been replaced or deleted
      */
-    default void putShared(byte[] key, byte[] historyKey, byte[] value) {
-        put(Keyspace.LATEST, key, value);
-    }
-
-    /** Like {@link #putShared}, in the twins of the two keyspaces. */
-    default void putSharedTwin(byte[] key, byte[] historyKey, byte[] value) {
-        put(Keyspace.TENANT_LATEST, key, value);
-    }
+    void putShared(Keyspace latest, byte[] key, byte[] historyKey, byte[] value);
 
     /** Deletes a row, if it exists. */
     void delete(Keyspace keyspace, byte[] key);

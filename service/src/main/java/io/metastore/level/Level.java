@@ -146,9 +146,9 @@ public enum Level {
 
     /**
      * All members show each other which history their data belongs to. A standby remembers that of
-     * its primary.
+     * its primary. NOSPACE is not raised from an outdated size.
      */
-    HISTORIES(9, "0.6.0");
+    HISTORIES(9, "0.6.0", "metastore.Command.space_version");
 
     /** The highest level that this program can run at. */
     public static final Level HIGHEST = values()[values().length - 1];

@@ -1,6 +1,6 @@
 package io.metastore.message;
 
-import io.metastore.node.kv.MessageMemory.Reservation;
+import io.metastore.node.limits.MessageMemory.Reservation;
 import io.metastore.tls.member.ClientThreads;
 import io.metastore.tls.member.ClientTurns;
 import io.vertx.core.Future;

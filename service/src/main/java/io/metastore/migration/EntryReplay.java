@@ -3,7 +3,7 @@ package io.metastore.migration;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.metastore.api.etcdserverpb.ResponseHeader;
-import io.metastore.apply.Applier;
+import io.metastore.apply.CommandApplier;
 import io.metastore.apply.StateStores;
 import io.metastore.command.Command;
 import io.metastore.engine.Engine;
@@ -30,7 +30,7 @@ final class EntryReplay implements AutoCloseable {
 
     private final Engine engine;
     private final LeaseStore leases;
-    private final Applier applier;
+    private final CommandApplier applier;
     private @Nullable WriteBatch batch;
     private int batchEntries;
     private long batchBytes;
@@ -40,7 +40,8 @@ final class EntryReplay implements AutoCloseable {
         StateStores stores = StateStores.of(engine);
         this.leases = stores.leases();
         this.applier =
-                new Applier(stores, revision -> ResponseHeader.getDefaultInstance(), () -> false);
+                new CommandApplier(
+                        stores, revision -> ResponseHeader.getDefaultInstance(), () -> false);
     }
 
     /**

@@ -57,6 +57,11 @@ public final class Compactor {
         return MetaRows.compacted(engine);
     }
 
+    /** Whether a compaction has not been carried out to its end. Any thread. */
+    public boolean hasWork() {
+        return CompactionProgress.of(engine) != null;
+    }
+
     /** The number of revisions that the last step has passed; 0 if it has ended a compaction. */
     public long stepRevisions() {
         return stepRevisions;

@@ -27,7 +27,7 @@ public final class HistoryRows {
         if (kind == ChangeKind.TOMBSTONE) {
             batch.delete(Keyspace.LATEST, userKey);
         } else if (userKey.length > 0) {
-            batch.putShared(userKey, historyKey, record);
+            batch.putShared(Keyspace.LATEST, userKey, historyKey, record);
         }
     }
 

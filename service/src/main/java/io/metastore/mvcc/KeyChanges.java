@@ -17,7 +17,15 @@ import java.util.function.Predicate;
  * compaction leaves, although superseded versions may still be there for a while. So the answer
  * does not depend on the progress of this member.
  */
-record KeyChanges(View view, long compactRevision) {
+final class KeyChanges {
+    private final View view;
+    private final long compactRevision;
+
+    KeyChanges(View view, long compactRevision) {
+        this.view = view;
+        this.compactRevision = compactRevision;
+    }
+
     /**
      * Passes the changes to the visitor until it returns false.
      *

@@ -30,7 +30,7 @@ final class LatestRows implements StoredVersion, AutoCloseable {
         cursor =
                 values
                         ? view.scan(Keyspace.LATEST, range.from(), range.to(), direction)
-                        : view.scanMetadata(range.from(), range.to(), direction);
+                        : view.scanMetadata(Keyspace.LATEST, range.from(), range.to(), direction);
     }
 
     boolean next() {

@@ -13,7 +13,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The newest version of each live key. A read costs one lookup, or one scan that stops early. */
-record LatestVersions(View view) implements Versions {
+final class LatestVersions implements Versions {
+    private final View view;
+
+    LatestVersions(View view) {
+        this.view = view;
+    }
+
     @Override
     public @Nullable KeyValue get(ByteString key) {
         return get(key.toByteArray());
@@ -25,7 +31,7 @@ record LatestVersions(View view) implements Versions {
     }
 
     @Nullable KeyMetadata metadata(byte[] key) {
-        byte[] row = view.getMetadata(key);
+        byte[] row = view.getMetadata(Keyspace.LATEST, key);
         return row == null ? null : KeyMetadata.parse(row);
     }
 
@@ -60,7 +66,7 @@ record LatestVersions(View view) implements Versions {
             return 0;
         }
         if (range.isSingle()) {
-            return view.getMetadata(range.from()) == null ? 0 : 1;
+            return view.getMetadata(Keyspace.LATEST, range.from()) == null ? 0 : 1;
         }
         return view.count(Keyspace.LATEST, range.from(), range.to());
     }

@@ -99,7 +99,7 @@ final class ValueSharing {
             for (Copy copy : copies) {
                 // A key that was written since the snapshot has another mod revision.
                 if (KeyMetadata.parse(copy.record).equals(latest.metadata(copy.key))) {
-                    batch.putShared(copy.key, copy.historyKey, copy.record);
+                    batch.putShared(Keyspace.LATEST, copy.key, copy.historyKey, copy.record);
                 }
             }
             batch.commit();

@@ -163,7 +163,7 @@ public final class WriteTxn implements ReadView {
         byte[] row = version.toByteArray();
         byte[] historyKey = HistoryKey.of(main, changes.count(), ChangeKind.PUT);
         if (sharesValues) {
-            batch.putShared(key, historyKey, row);
+            batch.putShared(Keyspace.LATEST, key, historyKey, row);
         } else {
             batch.put(Keyspace.LATEST, key, row);
         }

@@ -1,10 +1,15 @@
 package io.metastore.node;
 
 import io.metastore.engine.Engine;
+import io.metastore.engine.StateStorage;
 import io.metastore.jdk.Background;
-import io.metastore.node.disk.DataDisks;
+import io.metastore.node.alarms.Alarms;
+import io.metastore.node.disk.DirectoryFigures;
 import io.metastore.node.disk.Footprint;
 import io.metastore.node.disk.StoredData;
+import io.metastore.node.runtime.NodeEnvironment;
+import io.metastore.node.state.SnapshotSaver;
+import io.metastore.raft.Consensus;
 import io.metastore.raft.LogDrop;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -14,43 +19,57 @@ final class MemberFiles implements StoredData {
     /** Without a majority, the log is dropped all the same. */
     private static final long ENTRY_MILLIS_MAX = 1000;
 
-    private final Node node;
-    private final boolean linked;
+    /**
+     * The state and its files.
+     *
+     * @param linked whether snapshots are on the disk of the engine, and so can share its files
+     */
+    record State(
+            StateStorage storage,
+            DirectoryFigures directories,
+            SnapshotSaver snapshots,
+            boolean linked) {}
 
-    MemberFiles(Node node) {
-        this.node = node;
-        linked =
-                DataDisks.areTogether(
-                        node.settings.consensus().directory(), node.settings.stateDirectory());
+    private final State state;
+    private final Consensus consensus;
+    private final Alarms alarms;
+    private final NodeEnvironment environment;
+    private final Engine engine;
+
+    MemberFiles(State state, Consensus consensus, Alarms alarms, NodeEnvironment environment) {
+        this.state = state;
+        this.consensus = consensus;
+        this.alarms = alarms;
+        this.environment = environment;
+        engine = state.storage().engine();
     }
 
     @Override
     public Footprint footprint() {
-        Engine engine = node.stores.engine();
-        return node.stores.storage().writesWholeState()
-                ? Footprint.ofMemory(engine, node.directories())
-                : Footprint.ofDatabase(engine, node.directories(), linked);
+
+        return state.storage().writesWholeState()
+                ? Footprint.ofMemory(engine, state.directories())
+                : Footprint.ofDatabase(engine, state.directories(), state.linked());
     }
 
     @Override
     public void count() {
-        node.directories().refresh();
+        state.directories().refresh();
     }
 
     @Override
     public boolean isBeingRewritten() {
-        return node.snapshots.isWriting() || node.stores.engine().isMerging();
+        return state.snapshots().isWriting() || engine.isMerging();
     }
 
     @Override
     public void fitMergesToDisk() {
-        node.stores.engine().fitMergesToDisk();
+        engine.fitMergesToDisk();
     }
 
     @Override
     public CompletionStage<Void> flush() {
-        return CompletableFuture.runAsync(
-                node.stores.engine()::flush, node.environment.executors().snapshots());
+        return CompletableFuture.runAsync(engine::flush, environment.executors().snapshots());
     }
 
     /**
@@ -60,20 +79,16 @@ final class MemberFiles implements StoredData {
     @Override
     public CompletionStage<Void> dropLog(LogDrop how) {
         if (how == LogDrop.UP_TO_LAST_SNAPSHOT) {
-            return node.consensus.dropLog(how);
+            return consensus.dropLog(how);
         }
         var advanced = new CompletableFuture<Void>();
         var unused =
-                node.tenant()
-                        .guards()
-                        .alarms()
-                        .listThroughLog()
+                alarms.listThroughLog()
                         // The response comes before Raft counts the entry as applied.
-                        .thenCompose(listed -> node.consensus.readBarrier())
+                        .thenCompose(listed -> consensus.readBarrier())
                         .whenComplete((index, failure) -> advanced.complete(null))
                         .whenComplete(Background::reportError);
-        node.environment.timer().after(ENTRY_MILLIS_MAX, () -> advanced.complete(null));
-        return advanced.thenComposeAsync(
-                done -> node.consensus.dropLog(how), node.environment.background());
+        environment.timer().after(ENTRY_MILLIS_MAX, () -> advanced.complete(null));
+        return advanced.thenComposeAsync(done -> consensus.dropLog(how), environment.background());
     }
 }

@@ -4,21 +4,20 @@ import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.api.etcdserverpb.StatusResponse;
+import io.metastore.apply.Applier;
 import io.metastore.engine.StateStorage;
 import io.metastore.jdk.Background;
 import io.metastore.level.Level;
 import io.metastore.member.Identity;
 import io.metastore.metrics.Meters;
 import io.metastore.node.access.UnavailableException;
-import io.metastore.node.admission.Alarms;
-import io.metastore.node.admission.Allowances;
-import io.metastore.node.admission.HeapShares;
-import io.metastore.node.disk.Ballast;
+import io.metastore.node.alarms.Alarms;
 import io.metastore.node.disk.DirectoryFigures;
-import io.metastore.node.disk.SpaceRecovery;
+import io.metastore.node.disk.DiskSpace;
 import io.metastore.node.health.MemberHealth;
-import io.metastore.node.history.HistorySurvey;
-import io.metastore.node.kv.MessageMemory;
+import io.metastore.node.limits.MemberLimits;
+import io.metastore.node.limits.MessageMemory;
+import io.metastore.node.maintenance.RevisionTimes;
 import io.metastore.node.membership.ClusterView;
 import io.metastore.node.membership.MemberPublisher;
 import io.metastore.node.membership.MembershipController;
@@ -29,7 +28,6 @@ import io.metastore.node.repair.AutoRepair;
 import io.metastore.node.replication.Leadership;
 import io.metastore.node.replication.LinearizableReads;
 import io.metastore.node.replication.Proposals;
-import io.metastore.node.runtime.CorruptionGuard;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.node.runtime.NodeStats;
 import io.metastore.node.runtime.TaskScheduler;
@@ -39,19 +37,17 @@ import io.metastore.node.state.Replica;
 import io.metastore.node.state.RoleTracker;
 import io.metastore.node.state.StateSnapshots;
 import io.metastore.node.state.Stores;
-import io.metastore.node.traffic.Traffic;
 import io.metastore.peer.ProgressResponse;
 import io.metastore.raft.Consensus;
 import io.metastore.raft.ConsensusStatus;
-import io.metastore.turns.Budget;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
-import java.util.function.ToLongFunction;
 
 /**
  * One member: the log, its part in the cluster, and the {@linkplain Tenant tenants} that the log
- * drives. It has no logic of its own; it creates the parts, starts and stops them.
+ * drives. It has no logic of its own; it creates the parts, starts and stops them. The {@link
+ * SharedParts} come first, then the tenants, and then what needs both.
  */
 public final class Node implements AutoCloseable {
     /** How often proposals are retried or given up, and waiting messages are admitted. */
@@ -60,38 +56,12 @@ public final class Node implements AutoCloseable {
     /** How often the files of the data directory are counted. */
     private static final long DIRECTORY_TICK_MILLIS = 10_000;
 
-    final NodeSettings settings;
-    final NodeEnvironment environment;
-    final Consensus consensus;
-    final CorruptionGuard guard;
-    final Stores stores;
-    final Replication replication;
-
-    final ApplyMeter meter;
-    final SpaceRecovery spaceRecovery;
-    final StateSnapshots snapshots;
-    final HistorySurvey histories;
-    final Traffic traffic = new Traffic();
-    final Budget indexMemory;
-    final Budget watchMemory =
-            new Budget(() -> HeapShares.watchBytes(Runtime.getRuntime().maxMemory()));
-
-    /** The part of that memory that long keys take. Events that wait keep no watcher out. */
-    final Budget watchedKeys = new Budget(watchMemory::limitBytes);
-
-    /** Counts the watchers of all tenants, not bytes. */
-    final Budget watchers = new Budget(() -> tenant().watches().limits().watchersMax());
-
-    private final NodeStats stats;
-
-    private final MessageMemory messages;
-
-    private final ClusterView cluster;
-    private final MembershipController membership;
-    private final MemberPublisher publisher;
-    private final DirectoryFigures directories;
+    private final SharedParts shared;
+    private final TenantLifecycle lifecycle;
     private final Tenant tenant;
-    private final Tenants tenants;
+    private final TenantTicks ticks;
+    private final MemberPublisher publisher;
+    private final Replica replica;
     private final DataChecks checks;
 
     private final NodeServices services;
@@ -105,177 +75,106 @@ public final class Node implements AutoCloseable {
             StateStorage storage,
             Consensus consensus,
             NodeEnvironment environment) {
-        this.settings = settings;
-        this.environment = environment;
-        this.consensus = consensus;
-        guard = new CorruptionGuard(environment.events()::failed);
-        stores = Stores.of(storage);
-        stores.level().beforeEachLevel(environment.events()::levelMet);
-        stats = new NodeStats(environment.nanoTime());
-        meter =
-                new ApplyMeter(
-                        stats,
-                        environment,
-                        () -> settings.values().millis("warning-apply-duration") * 1_000_000);
-        replication = Replication.of(settings, stores, consensus, environment, stats);
 
-        messages =
-                new MessageMemory(
-                        settings.space().messageBytes(),
-                        settings.proposals().timeoutMillis(),
-                        settings.values().millis("connection-stall-timeout"),
-                        environment.nanoTime());
-        cluster = new ClusterView(settings.identity(), stores.members(), settings.placement());
-        membership =
-                new MembershipController(
-                        cluster,
-                        settings.reconfiguration(),
-                        consensus,
-                        replication.leadership(),
-                        environment);
+        shared = new SharedParts(settings, storage, consensus, environment);
+        lifecycle = TenantLifecycle.open(shared);
+        tenant = shared.tenants.all().get(0);
+        ticks = new TenantTicks(shared.tenants, shared.replication, shared.stores, environment);
+        replica = replica(shared, lifecycle, ticks);
         publisher =
                 new MemberPublisher(
                         settings.identity(),
-                        stores.members(),
-                        replication.proposals(),
+                        shared.stores.members(),
+                        shared.replication.proposals(),
                         environment.timer(),
                         settings.consensus().forceNewCluster());
-        histories =
-                new HistorySurvey(
-                        settings.identity(),
-                        settings.consensus().forceNewCluster(),
-                        cluster,
-                        membership.peerHealth(),
-                        consensus,
-                        environment);
-        directories =
-                new DirectoryFigures(
-                        settings.consensus().directory(),
-                        settings.stateDirectory(),
-                        environment.wallMillis());
-        var ballast = new Ballast(settings.consensus().directory());
-        spaceRecovery =
-                new SpaceRecovery(replication.disk(), new MemberFiles(this), ballast, environment);
-        snapshots =
-                new StateSnapshots(
-                        stores,
-                        settings.values().whole("snapshot-count"),
-                        spaceRecovery::hasRoomForSnapshot,
-                        consensus,
-                        stats,
-                        environment);
-        indexMemory =
-                new Budget(
-                        () ->
-                                HeapShares.indexBytes(
-                                        settings.values().whole("index-memory-bytes"),
-                                        Runtime.getRuntime().maxMemory()));
-        tenant = new Tenant(this, stores, new TenantScope(this));
-        tenants = new Tenants(this);
-        tenant.guards().includeTenants(tenants::countedBytes);
-        // The administrator may have watchers in each.
-        stores.auth()
-                .onChange(
-                        () -> tenants.all().forEach(other -> other.watches().permissionsChanged()));
-        health().onRefusal(this::refuse);
-        stores.alarms().onChange(this::alarmsChanged);
-        checks = new DataChecks(this);
-        services = NodeServices.of(this);
-        services.upgrades().tellObstaclesOfLedger(tenants::obstaclesOfLedger);
-        measure(environment.meters());
+        checks = new DataChecks(shared);
+        services = NodeServices.of(shared, tenant, checks.repair());
         // From then on, clients may ask for the revision of an earlier time.
         ready =
-                histories
+                shared.histories
                         .passed()
                         .thenCompose(
                                 done -> services.upgrades().raiseNewCluster(environment.timer()))
-                        .thenRun(tenant.maintenance().revisionTimes()::sample)
+                        .thenRun(services.revisionTimes()::sample)
                         .whenComplete(Background::reportError);
+        listen();
+        measure(environment.meters());
+    }
+
+    private static Replica replica(
+            SharedParts shared, TenantLifecycle lifecycle, TenantTicks ticks) {
+        Stores stores = shared.stores;
+        Replication log = shared.replication;
+        NodeEnvironment environment = shared.environment;
+        NodeSettings settings = shared.settings;
+        var applier = new Applier(stores.state(), shared.tenants::applier);
+        var meter =
+                new ApplyMeter(
+                        shared.stats,
+                        environment,
+                        () -> settings.values().millis("warning-apply-duration") * 1_000_000);
+        var snapshots =
+                new StateSnapshots(
+                        stores,
+                        shared.snapshots,
+                        settings.values().whole("snapshot-count"),
+                        shared.spaceRecovery::hasRoomForSnapshot,
+                        shared.consensus,
+                        shared.stats,
+                        environment);
+        return new Replica(
+                stores,
+                new EntryApplier(stores.engine(), applier, log.proposals(), lifecycle, meter),
+                snapshots,
+                new RoleTracker(log.leadership(), log.leaseClock(), stores::clockMillis),
+                new StateReactions(shared.limits, shared.membership, lifecycle, ticks, environment),
+                environment.executors().readAhead(),
+                log.disk().reserveBytes());
+    }
+
+    private void listen() {
+        // The administrator is a user of "default", and may have watchers in each tenant.
+        shared.stores
+                .auth()
+                .onChange(
+                        () ->
+                                tenants()
+                                        .added()
+                                        .forEach(other -> other.watches().permissionsChanged()));
+        health().onRefusal(this::refuse);
+        shared.stores.alarms().onChange(this::alarmsChanged);
     }
 
     private void measure(Meters meters) {
-        meters.flag(
-                "etcd_server_id",
-                "The ID of this member in hexadecimal.",
-                () -> true,
-                "server_id",
-                Long.toHexString(identity().memberId()));
-        meters.gauge(
-                "etcd_server_proposals_committed_total",
-                "The index of the last committed entry.",
-                () -> consensus.status().committedIndex());
-        meters.gauge(
-                "etcd_server_proposals_applied_total",
-                "The index of the last applied entry.",
-                () -> consensus.status().appliedIndex());
+        shared.measure(meters);
+
         meters.counter(
                 "metastore_top_rejected_total",
                 "Number of measurements of traffic or space rejected because too many others ran.",
                 () -> services.top().rejected() + tenant.space().rejected());
 
-        stats.measure(meters);
-        messages.measure(meters);
-        meters.gauge(
-                "metastore_index_memory_bytes", "Memory of all indexes.", indexMemory::usedBytes);
-        meters.gauge(
-                "metastore_index_memory_limit_bytes",
-                "The limit of that memory.",
-                indexMemory::limitBytes);
-        meters.gauge(
-                "metastore_watch_memory_bytes",
-                "Memory for long keys of watchers, and for events that wait for clients who do not read.",
-                watchMemory::usedBytes);
-        meters.gauge(
-                "metastore_watch_memory_limit_bytes",
-                "The limit of that memory.",
-                watchMemory::limitBytes);
-        directories.measure(meters);
-        spaceRecovery.measure(meters);
-        replication.disk().measure(meters);
-        leadership().measure(meters);
-        proposals().measure(meters);
-        membership.measure(meters);
-        histories.measure(meters);
         repair().measure(meters);
         services.top().measure(meters);
         services.backupReports().measure(meters);
         services.upgrades().measure(meters);
-        tenants.measure(meters);
-        tenant.measure(tenants.sums.including(meters));
-    }
-
-    Allowances.Member allowances() {
-        long writeBytesMax =
-                Math.max(
-                        messages.bytesMax() / Budget.SHARES,
-                        2L * settings.proposals().requestBytesMax());
-        ToLongFunction<Tenant> users = other -> other.stores.auth().state().memoryBytes();
-        return new Allowances.Member(
-                identity().memberId(),
-                writeBytesMax,
-                Runtime.getRuntime().maxMemory(),
-                () -> tenant().guards(),
-                () -> tenants().all().stream().mapToLong(users).sum());
-    }
-
-    boolean isRecovering() {
-        return !histories.allowsServing();
+        tenant.standby().status().measure(meters);
+        tenant.histories().measure(meters);
     }
 
     private void refuse(String reason) {
         var refusal = reason.isEmpty() ? null : UnavailableException.stuck(reason);
-        tenant.gate.refuseWith(refusal);
-        replication.reads().refuseWith(refusal);
+        shared.gate.refuseWith(refusal);
+        shared.replication.reads().refuseWith(refusal);
         if (refusal != null) {
-            replication.proposals().giveUp();
+            shared.replication.proposals().giveUp();
         }
     }
 
     private void alarmsChanged(List<AlarmMember> raised) {
-        cluster.alarmsChanged(raised);
-        if (cluster.isCorrupt()) {
-            tenant.watches().endStreams(EtcdError.UNHEALTHY);
-            tenants.all().forEach(other -> other.watches().endStreams(EtcdError.UNHEALTHY));
+        shared.cluster.alarmsChanged(raised);
+        if (shared.cluster.isCorrupt()) {
+            shared.tenants.all().forEach(each -> each.watches().endStreams(EtcdError.UNHEALTHY));
         }
     }
 
@@ -286,64 +185,59 @@ public final class Node implements AutoCloseable {
      *     from that of the others and must not be served
      */
     public void start() {
-        tenants.open();
-        consensus.start(replica(), peerRequestHandler());
-        TaskScheduler timer = environment.timer();
-        timer.every(REQUEST_TICK_MILLIS, replication.proposals()::tick);
-        timer.every(REQUEST_TICK_MILLIS, messages::tick);
-        tenant.start();
-        tenants.start();
-        Alarms alarms = tenant.guards().alarms();
-        membership.start(
+        shared.consensus.start(replica, peerRequestHandler());
+        TaskScheduler timer = shared.environment.timer();
+        timer.every(REQUEST_TICK_MILLIS, shared.replication.proposals()::tick);
+        timer.every(REQUEST_TICK_MILLIS, messages()::tick);
+        lifecycle.start();
+        ticks.start();
+        limits().start(shared.environment.background());
+        shared.environment
+                .background()
+                .every(RevisionTimes.TICK_MILLIS, services.revisionTimes()::sample);
+        Alarms alarms = limits().alarms();
+        shared.membership.start(
                 publisher.published(), alarms::raised, id -> alarms.clear(id, AlarmType.CORRUPT));
-        environment.background().every(DIRECTORY_TICK_MILLIS, directories::refresh);
-        spaceRecovery.start();
-        membership.watchDisks(replication.disk());
-        membership.watchAddress(
+        shared.environment.background().every(DIRECTORY_TICK_MILLIS, shared.directories::refresh);
+        shared.spaceRecovery.start();
+        shared.membership.watchDisks(shared.replication.disk());
+        shared.membership.watchAddress(
                 new OwnAddress(
-                        settings.values().list("initial-advertise-peer-urls"),
-                        settings.consensus().listenHost(),
-                        settings.consensus().listenPort()),
-                ofAddress ->
-                        tenant.gate.explainRecovery(
-                                histories.obstacle().isEmpty() ? ofAddress : histories.obstacle()));
-        histories.start(publisher.published());
+                        shared.settings.values().list("initial-advertise-peer-urls"),
+                        shared.settings.consensus().listenHost(),
+                        shared.settings.consensus().listenPort()),
+                this::explainRecovery);
+        shared.histories.start(publisher.published());
         checks.start();
         publisher.publish();
     }
 
-    private Replica replica() {
-        tenant.applier.includeTenants(tenants::applier);
-        return new Replica(
-                stores,
-                new EntryApplier(
-                                stores,
-                                tenant.applier,
-                                replication.proposals(),
-                                tenant.watches(),
-                                meter)
-                        .includingTenants(tenants::applied),
-                snapshots,
-                new RoleTracker(
-                        replication.leadership(), replication.leaseClock(), stores::clockMillis),
-                new StateReactions(
-                        tenant.guards(),
-                        tenant.maintenance().compaction(),
-                        membership,
-                        tenant.expirer(),
-                        tenants,
-                        environment),
-                environment.executors().readAhead(),
-                replication.disk().reserveBytes());
+    private void explainRecovery(String ofAddress) {
+        String ofHistory = shared.histories.obstacle();
+        shared.gate.explainRecovery(ofHistory.isEmpty() ? ofAddress : ofHistory);
+    }
+
+    /**
+     * Passes reloaded settings to the parts that do not read them by name. None of them affects
+     * what an entry of the log does, so members may differ in all. Any thread.
+     */
+    public void configure(NodeSettings reloaded) {
+        limits().setQuotaBytes(reloaded.space().quotaBytes());
+        limits().setWatchersMax(reloaded.watches().watchersMax());
+        cluster().setLeaderPriority(reloaded.placement().leaderPriority());
+        proposals().setWaitingMax(reloaded.proposals().queuedCommandsMax());
+        lifecycle.configure(reloaded);
     }
 
     private PeerRequestHandler peerRequestHandler() {
         return new PeerRequestHandler(
                 this::progress,
-                replication.log(),
-                membership,
-                this,
-                new RemoteRequests(tenant.maintenance().defragmentation(), membership.transfer()),
+                shared.replication.log(),
+                shared.membership,
+                shared.tenants,
+                shared.histories,
+                new RemoteRequests(
+                        tenant.maintenance().defragmentation(), shared.membership.transfer()),
                 repair());
     }
 
@@ -352,7 +246,7 @@ public final class Node implements AutoCloseable {
         StatusResponse status = services.maintenance().status();
         return services.upgrades()
                 .report()
-                .mergeFrom(membership.candidacy(replication.disk().room()))
+                .mergeFrom(shared.membership.candidacy(shared.replication.disk().room()))
                 .setCommittedIndex(status.getRaftIndex())
                 .setAppliedIndex(status.getRaftAppliedIndex())
                 .setVersion(status.getVersion())
@@ -376,27 +270,25 @@ public final class Node implements AutoCloseable {
 
     public Parts parts() {
         return new Parts(
-                settings,
-                environment,
-                replication.reads(),
-                new PeerRequestSender(consensus),
-                stores.engine()::appliedIndex);
+                shared.settings,
+                shared.environment,
+                shared.replication.reads(),
+                new PeerRequestSender(shared.consensus),
+                shared.stores.engine()::appliedIndex);
     }
 
     /** Whether the cluster has a level, as far as this member has applied the log. */
     public boolean isAtLeast(Level level) {
-        return stores.level().isAtLeast(level);
+        return shared.stores.level().isAtLeast(level);
     }
 
-    /** The other tenants. */
     public Tenants tenants() {
-        return tenants;
+        return shared.tenants;
     }
 
     /** Ends the watches of all tenants, and takes no new ones. */
     public void closeWatches() {
-        tenant.watches().close();
-        tenants.all().forEach(other -> other.watches().close());
+        shared.tenants.all().forEach(each -> each.watches().close());
     }
 
     /** The tenant "default", with its services. */
@@ -405,7 +297,7 @@ public final class Node implements AutoCloseable {
     }
 
     public DirectoryFigures directories() {
-        return directories;
+        return shared.directories;
     }
 
     public NodeServices services() {
@@ -413,20 +305,20 @@ public final class Node implements AutoCloseable {
     }
 
     public Identity identity() {
-        return settings.identity();
+        return shared.settings.identity();
     }
 
     /** The member list as this member has applied it. */
     public ClusterView cluster() {
-        return cluster;
+        return shared.cluster;
     }
 
     public MembershipController membership() {
-        return membership;
+        return shared.membership;
     }
 
     public MemberHealth health() {
-        return membership.ownHealth();
+        return shared.membership.ownHealth();
     }
 
     public AutoRepair repair() {
@@ -434,29 +326,39 @@ public final class Node implements AutoCloseable {
     }
 
     public Leadership leadership() {
-        return replication.leadership();
+        return shared.replication.leadership();
     }
 
     public ConsensusStatus consensusStatus() {
-        return consensus.status();
+        return shared.consensus.status();
     }
 
     public Proposals proposals() {
-        return replication.proposals();
+        return shared.replication.proposals();
     }
 
     /** The memory that requests and responses take. */
     public MessageMemory messages() {
-        return messages;
+        return limits().messages();
+    }
+
+    /** What the member allows all tenants together. */
+    public MemberLimits limits() {
+        return shared.limits;
+    }
+
+    /** The disks that hold the log and the state. */
+    public DiskSpace disk() {
+        return shared.replication.disk();
     }
 
     public NodeStats stats() {
-        return stats;
+        return shared.stats;
     }
 
     /** Moves leadership to another member if this one leads. Blocks, but not for long. */
     public void handOver() {
-        membership.handOver(settings.consensus().electionTimeoutMillis());
+        shared.membership.handOver(shared.settings.consensus().electionTimeoutMillis());
     }
 
     /**
@@ -466,10 +368,10 @@ public final class Node implements AutoCloseable {
     @Override
     public void close() {
         handOver();
-        replication.proposals().stop();
+        shared.replication.proposals().stop();
         closeWatches();
-        consensus.close();
-        environment.executors().close();
-        stores.engine().close();
+        shared.consensus.close();
+        shared.environment.executors().close();
+        shared.stores.engine().close();
     }
 }

@@ -1,14 +1,19 @@
 package io.metastore.node;
 
+import io.metastore.member.Identity;
 import io.metastore.node.maintenance.BackupReports;
 import io.metastore.node.maintenance.MaintenanceEvents;
 import io.metastore.node.maintenance.MaintenanceService;
 import io.metastore.node.maintenance.RecentActivity;
+import io.metastore.node.maintenance.RevisionTimes;
 import io.metastore.node.membership.ClusterService;
 import io.metastore.node.membership.PeerRequestSender;
 import io.metastore.node.remote.RemoteMembers;
+import io.metastore.node.repair.AutoRepair;
 import io.metastore.node.runtime.NodeEnvironment;
+import io.metastore.node.state.Stores;
 import io.metastore.node.top.TopService;
+import io.metastore.node.upgrade.LedgerObstacles;
 import io.metastore.node.upgrade.UpgradeService;
 
 /** What a node does for its clients that concerns the whole cluster. Any thread. */
@@ -19,26 +24,36 @@ public record NodeServices(
         RecentActivity recent,
         BackupReports backupReports,
         RemoteMembers remoteMembers,
-        UpgradeService upgrades) {
-    static NodeServices of(Node node) {
-        Replication log = node.replication;
-        NodeEnvironment environment = node.environment;
-        Tenant tenant = node.tenant();
-        var peers = new PeerRequestSender(node.consensus);
+        UpgradeService upgrades,
+        RevisionTimes revisionTimes) {
+
+    /**
+     * @param tenant "default"
+     */
+    static NodeServices of(SharedParts shared, Tenant tenant, AutoRepair repair) {
+        Replication log = shared.replication;
+        NodeEnvironment environment = shared.environment;
+        Stores stores = shared.stores;
+        Identity identity = shared.settings.identity();
+        var peers = new PeerRequestSender(shared.consensus);
+        var obstacles =
+                new UpgradeService.Obstacles(
+                        repair::refusal,
+                        () -> LedgerObstacles.of(stores.engine(), stores.tenants().register()));
         var upgrades =
                 new UpgradeService(
-                        node.identity(),
-                        node.cluster(),
-                        node.stores.level(),
-                        node.consensus,
-                        log.proposals());
-        upgrades.tellRepairObstacle(node.repair()::refusal);
+                        identity,
+                        shared.cluster,
+                        stores.level(),
+                        shared.consensus,
+                        log.proposals(),
+                        obstacles);
         var events =
                 new MaintenanceEvents(
                         environment.events().timeline(),
-                        node.identity(),
-                        node::isRecovering,
-                        node.stores.keys()::compactRevision,
+                        identity,
+                        shared.gate::isRecovering,
+                        stores.keys()::compactRevision,
                         tenant.maintenance());
         return new NodeServices(
                 tenant.member().cluster(),
@@ -47,7 +62,8 @@ public record NodeServices(
                 new RecentActivity(events, environment.background()),
                 tenant.member().backupReports(),
                 new RemoteMembers(
-                        log.leadership(), peers, node.settings.proposals().timeoutMillis()),
-                upgrades);
+                        log.leadership(), peers, shared.settings.proposals().timeoutMillis()),
+                upgrades,
+                new RevisionTimes(tenant::revision, environment.nanoTime()));
     }
 }

@@ -1,9 +1,10 @@
 package io.metastore.node;
 
 import io.metastore.member.Identity;
-import io.metastore.node.admission.SpaceLimits;
 import io.metastore.node.auth.AuthSettings;
 import io.metastore.node.kv.KvLimits;
+import io.metastore.node.limits.MemberLimits;
+import io.metastore.node.limits.SpaceLimits;
 import io.metastore.node.maintenance.CompactionSettings;
 import io.metastore.node.maintenance.VerificationSettings;
 import io.metastore.node.membership.Placement;
@@ -68,5 +69,15 @@ public record NodeSettings(
 
     KvLimits kvLimits() {
         return new KvLimits(proposals.requestBytesMax(), values().count("max-txn-ops"));
+    }
+
+    MemberLimits.Settings limits() {
+        return new MemberLimits.Settings(
+                identity.memberId(),
+                space,
+                proposals,
+                watches.watchersMax(),
+                auth.bcryptCost(),
+                current);
     }
 }

@@ -3,6 +3,7 @@ package io.metastore.node;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.metastore.api.EtcdError;
+import io.metastore.node.history.HistorySurvey;
 import io.metastore.node.membership.MembershipController;
 import io.metastore.node.membership.PeerRequestSender;
 import io.metastore.node.remote.RemoteRequests;
@@ -20,17 +21,36 @@ import java.util.function.Supplier;
 /**
  * Answers everything that other processes send to the peer port, besides Raft itself: entries for
  * the leader's log, and the requests of {@link PeerRequestSender}. Transport threads; never blocks.
- *
- * @param progress returns what this member says about itself
  */
-record PeerRequestHandler(
-        Supplier<ProgressResponse> progress,
-        LeaderLog log,
-        MembershipController membership,
-        Node node,
-        RemoteRequests remote,
-        AutoRepair repair)
-        implements PeerHandler {
+final class PeerRequestHandler implements PeerHandler {
+    private final Supplier<ProgressResponse> progress;
+    private final LeaderLog log;
+    private final MembershipController membership;
+    private final Tenants tenants;
+    private final HistorySurvey histories;
+    private final RemoteRequests remote;
+    private final AutoRepair repair;
+
+    /**
+     * @param progress returns what this member says about itself
+     */
+    PeerRequestHandler(
+            Supplier<ProgressResponse> progress,
+            LeaderLog log,
+            MembershipController membership,
+            Tenants tenants,
+            HistorySurvey histories,
+            RemoteRequests remote,
+            AutoRepair repair) {
+        this.progress = progress;
+        this.log = log;
+        this.membership = membership;
+        this.tenants = tenants;
+        this.histories = histories;
+        this.remote = remote;
+        this.repair = repair;
+    }
+
     @Override
     public CompletionStage<byte[]> handleAsLeader(byte[] entry) {
         return log.appendForwarded(entry);
@@ -73,7 +93,7 @@ record PeerRequestHandler(
                 membership.placement().hold(request.getLeaderHold().getTerm());
                 yield CompletableFuture.completedStage(RequestOutcome.getDefaultInstance());
             }
-            case STANDING -> node.histories.answer(request.getStanding());
+            case STANDING -> histories.answer(request.getStanding());
             case REPAIR -> repair.answer(request.getRepair());
             case TOP ->
                     inTenant(request, tenant -> tenant.member().top().measure(request.getTop()));
@@ -83,17 +103,14 @@ record PeerRequestHandler(
                             tenant ->
                                     CompletableFuture.completedStage(
                                             tenant.member().backupReports().own()));
-            case TENANT_LOADS -> CompletableFuture.completedStage(node.tenants().loads());
+            case TENANT_LOADS -> CompletableFuture.completedStage(tenants.loads());
             case REQUEST_NOT_SET -> unknown();
         };
     }
 
     private <T> CompletionStage<T> inTenant(
             PeerRequest request, Function<Tenant, CompletionStage<T>> work) {
-        Tenant tenant =
-                request.getTenant() == 0
-                        ? node.tenant()
-                        : node.tenants().present().numbered(request.getTenant());
+        Tenant tenant = tenants.present().numbered(request.getTenant());
         return tenant == null
                 ? CompletableFuture.failedStage(EtcdError.TENANT_GONE.exception())
                 : work.apply(tenant);

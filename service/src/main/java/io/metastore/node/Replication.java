@@ -5,6 +5,7 @@ import io.metastore.level.Level;
 import io.metastore.node.disk.DataDisks;
 import io.metastore.node.disk.DiskSpace;
 import io.metastore.node.disk.LeaderDiskStatus;
+import io.metastore.node.limits.MemberLimits;
 import io.metastore.node.replication.EntryRouter;
 import io.metastore.node.replication.LeaderLog;
 import io.metastore.node.replication.Leadership;
@@ -77,5 +78,9 @@ record Replication(
                         stats,
                         timeoutMillis,
                         settings.count("max-waiting-reads")));
+    }
+
+    MemberLimits.Log forLimits() {
+        return new MemberLimits.Log(proposals, reads, disk, leaderDisk);
     }
 }

@@ -1,29 +1,34 @@
 package io.metastore.node;
 
-import io.metastore.node.admission.SpaceGuards;
-import io.metastore.node.lease.LeaseExpirer;
-import io.metastore.node.maintenance.Compaction;
+import io.metastore.node.limits.MemberLimits;
 import io.metastore.node.membership.MembershipController;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.node.state.Replica;
 
 /** Informs the other parts of a node about changes in the replicated state. */
-record StateReactions(
-        SpaceGuards space,
-        Compaction compaction,
-        MembershipController membership,
-        LeaseExpirer leases,
-        Tenants tenants,
-        NodeEnvironment environment)
-        implements Replica.Listener {
-    @Override
-    public void applied(int entryBytes) {
-        space.applied(entryBytes);
+final class StateReactions implements Replica.Listener {
+    private final MemberLimits limits;
+    private final MembershipController membership;
+    private final TenantLifecycle tenants;
+    private final TenantTicks ticks;
+    private final NodeEnvironment environment;
+
+    StateReactions(
+            MemberLimits limits,
+            MembershipController membership,
+            TenantLifecycle tenants,
+            TenantTicks ticks,
+            NodeEnvironment environment) {
+        this.limits = limits;
+        this.membership = membership;
+        this.tenants = tenants;
+        this.ticks = ticks;
+        this.environment = environment;
     }
 
     @Override
-    public void compacted() {
-        compaction.wake();
+    public void applied(int entryBytes) {
+        limits.applied(entryBytes);
     }
 
     @Override
@@ -33,14 +38,13 @@ record StateReactions(
 
     @Override
     public void stateReplaced() {
-        membership.membersChanged();
-        compaction.wake();
         tenants.stateReplaced();
+        membership.membersChanged();
     }
 
     @Override
     public void leadershipStarted() {
-        environment.timer().execute(leases::tick);
+        environment.timer().execute(ticks::tick);
     }
 
     @Override

@@ -1,112 +1,62 @@
 package io.metastore.node;
 
 import io.metastore.api.TenantPhase;
-import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.tenant.ListRepeatableWritesResponse;
 import io.metastore.api.tenant.TenantLimits;
 import io.metastore.api.tenant.TenantLoad;
-import io.metastore.api.tenant.TenantPlace;
-import io.metastore.apply.Applier;
+import io.metastore.apply.CommandApplier;
+import io.metastore.apply.EntryResult;
 import io.metastore.apply.retries.RetryTable;
 import io.metastore.auth.AuthStore;
 import io.metastore.command.TenantRecord;
 import io.metastore.engine.Snapshot;
 import io.metastore.lease.LeaseRows;
-import io.metastore.level.Level;
-import io.metastore.metrics.Buckets;
 import io.metastore.metrics.Meters;
-import io.metastore.mvcc.HistoryReader;
-import io.metastore.node.access.Caller;
 import io.metastore.node.access.Callers;
-import io.metastore.node.access.LeaseLookup;
-import io.metastore.node.access.MemberGate;
-import io.metastore.node.admission.Alarms;
-import io.metastore.node.admission.Allowances;
-import io.metastore.node.admission.SpaceGuards;
+import io.metastore.node.alarms.Alarms;
 import io.metastore.node.auth.Authentication;
 import io.metastore.node.browse.BrowseService;
-import io.metastore.node.browse.Restorer;
-import io.metastore.node.browse.StateReader;
 import io.metastore.node.browse.TimeService;
 import io.metastore.node.history.HistoryService;
 import io.metastore.node.index.IndexService;
 import io.metastore.node.index.Indexes;
-import io.metastore.node.kv.KvReader;
 import io.metastore.node.kv.KvService;
-import io.metastore.node.kv.KvWriter;
-import io.metastore.node.kv.MessageMemory;
 import io.metastore.node.kv.RepeatableWrites;
-import io.metastore.node.kv.ResponseBuilder;
-import io.metastore.node.kv.WatchPages;
 import io.metastore.node.lease.LeaseExpirer;
-import io.metastore.node.lease.LeaseGrants;
 import io.metastore.node.lease.LeasePages;
-import io.metastore.node.lease.LeaseReader;
 import io.metastore.node.lease.LeaseService;
+import io.metastore.node.limits.MessageMemory;
 import io.metastore.node.limits.TenantCounts;
-import io.metastore.node.limits.TenantPacing;
+import io.metastore.node.limits.TenantShare;
 import io.metastore.node.lock.ElectionService;
 import io.metastore.node.lock.LockEnvironment;
 import io.metastore.node.lock.LockPages;
 import io.metastore.node.lock.LockService;
 import io.metastore.node.lock.Waiters;
-import io.metastore.node.maintenance.Compaction;
+import io.metastore.node.maintenance.AutoCompactionSettings;
 import io.metastore.node.maintenance.CompactionService;
-import io.metastore.node.maintenance.Defragmentation;
-import io.metastore.node.maintenance.HashService;
 import io.metastore.node.maintenance.Maintenance;
-import io.metastore.node.maintenance.QuotaWarning;
-import io.metastore.node.maintenance.RevisionTimes;
-import io.metastore.node.replication.Headers;
-import io.metastore.node.replication.LinearizableReads;
-import io.metastore.node.replication.Proposer;
-import io.metastore.node.runtime.NodeEnvironment;
-import io.metastore.node.runtime.TaskScheduler;
+import io.metastore.node.maintenance.Verification;
 import io.metastore.node.standby.StandbyService;
-import io.metastore.node.standby.StandbyStatus;
+import io.metastore.node.state.EntryApplier;
 import io.metastore.node.state.Stores;
+import io.metastore.node.state.TenantTimes;
 import io.metastore.node.top.SpaceService;
-import io.metastore.tenant.PlaceRules;
-import io.metastore.turns.Budget;
-import io.metastore.watch.WatchEnvironment;
 import io.metastore.watch.WatchHub;
-import io.metastore.watch.WatchQuota;
-import java.util.SplittableRandom;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.IntSupplier;
-import java.util.function.LongConsumer;
-import java.util.function.Supplier;
 
 /**
  * One tenant: its keys, leases, watchers, users and quota, and the services over them. All that
- * tenants share belongs to the {@link Node}. Each service exists once, because some of them count
- * and limit requests. Any thread.
+ * tenants share belongs to the {@link SharedParts}. Each service exists once, because some of them
+ * count and limit requests. Any thread.
  */
 public final class Tenant {
-    /**
-     * How often the leader looks for expired leases, the watch hub for due reports, and indexes for
-     * changes.
-     */
-    static final long LEASE_TICK_MILLIS = 250;
-
-    private static final int IMPORT_BYTES_MIN = 64 << 10;
-
-    final MemberGate gate;
-    final Headers headers;
     final Stores stores;
-    final Applier applier;
-    final TenantScope scope;
 
-    volatile long changedIndex;
+    final CommandApplier applier;
+    final Verification.Data comparedData;
 
-    private final Node node;
-    private final NodeSettings settings;
-    private final NodeEnvironment environment;
-
-    private final Proposer proposer;
-    private final LinearizableReads reads;
-    private final SpaceGuards guards;
+    private final TenantProfile profile;
+    private final TenantShare share;
     private final WatchHub watches;
     private final Waiters lockWaiters;
     private final Authentication authentication;
@@ -129,238 +79,77 @@ public final class Tenant {
     private final StandbyService standby;
     private final MemberServices member;
 
-    Tenant(Node node, Stores stores, TenantScope scope) {
-        this.node = node;
-        this.stores = stores;
-        this.scope = scope;
-        settings = node.settings;
-        environment = scope.environment;
-        proposer = new Allowances(scope.proposer, stores, node.allowances());
-        Replication log = node.replication;
-        reads = log.reads();
-        headers =
-                new Headers(
-                        clusterId(),
-                        settings.identity().memberId(),
-                        log.leadership(),
-                        stores.keys()::revision,
-                        this::generation);
-        gate = scope.gate;
-        TaskScheduler timer = environment.timer();
-        var alarms = new Alarms(stores.alarms(), proposer, timer, settings.identity().memberId());
-        guards = scope.guards.apply(alarms);
-        IntSupplier waitersMax = settings.count("max-lock-waiters");
-        lockWaiters = new Waiters(() -> Math.max(1, waitersMax.getAsInt() / scope.shares));
-        watches = createWatchHub();
-        applier = new Applier(stores.state(), headers, watches::isPrevKvWanted);
-        stores.auth().onChange(watches::permissionsChanged);
-        authentication =
-                new Authentication(
-                        settings.auth(),
-                        stores.auth(),
-                        reads,
-                        proposer,
-                        headers,
-                        environment,
-                        isDefault() ? "" : Long.toHexString(clusterId()));
-        maintenance = createMaintenance();
-        expirer =
-                new LeaseExpirer(
-                        stores.leases(),
-                        log.leaseClock(),
-                        this::isLedFromHere,
-                        proposer,
-                        environment.timer());
+    private final HistoryService histories;
+    private volatile long changedIndex;
 
-        var pages = new ResponseBuilder(messages(), environment.executors().browsing());
-        var reader = new StateReader(stores.keys(), reads, pages, node.guard);
-        callers = createCallers();
-        kv = createKv();
-        repeatableWrites = new RepeatableWrites(kv, reads, stores.engine(), headers);
-        indexes = createIndexes();
-        indexService = new IndexService(indexes, proposer, reads, settings.count("max-indexes"));
-        HistoryReader history = stores.keys().history();
-        browsing =
-                new BrowseService(
-                        reader, history, new Restorer(kv), indexes, environment.nanoTime());
-        times = new TimeService(reader, node.stores.level(), environment.wallMillis());
-        space = new SpaceService(stores.keys(), node.guard, environment);
-        leases = createLeases();
-        leasePages = new LeasePages(reader, stores.engine(), log.leaseClock());
-        var queues = new LockEnvironment(kv, leases, watches, lockWaiters, environment.timer());
+    Tenant(TenantWiring create) {
+        stores = create.stores;
+        profile = create.profile;
+        share = create.share;
+        changedIndex = stores.engine().appliedIndex();
+        watches = create.watches();
+        applier = create.applier(watches);
+        authentication = create.authentication();
+        callers = create.callers(authentication);
+        kv = create.kv();
+        repeatableWrites = create.repeatableWrites(kv);
+        indexes = create.indexes();
+        indexService = create.indexService(indexes);
+        browsing = create.browsing(kv, indexes);
+        times = create.times();
+        space = create.space();
+        leases = create.leases();
+        leasePages = create.leasePages();
+        expirer = create.expirer();
+        lockWaiters = new Waiters(share::lockWaitersMax);
+        LockEnvironment queues = create.lockQueues(kv, leases, watches, lockWaiters);
         locks = new LockService(queues);
         elections = new ElectionService(queues);
-        lockPages = new LockPages(reader, stores.engine());
-        compactions = maintenance.compaction().service(guards.admission(), proposer);
-        standby = createStandby();
-        member = MemberServices.of(node, this, environment);
+        lockPages = create.lockPages();
+        maintenance = create.maintenance();
+        compactions = maintenance.compaction().service(share.admission(), share.proposer());
+        comparedData = create.comparedData(maintenance.hashes());
+        standby = create.standby();
+        histories = create.histories();
+        member = create.member();
     }
 
-    /** In a standby, the primary decides when leases end and what is compacted. */
-    private boolean isLedFromHere() {
-        return node.leadership().isSelf()
-                && stores.standby().committed().getMode() == Mode.PRIMARY
-                && phase() != TenantPhase.LEAVING;
+    /** Shows what a committed entry has done to its requests and watchers. Apply thread. */
+    void committed(long index, EntryResult.Part result, TenantTimes spent) {
+        EntryApplier.publish(stores, watches, result);
+        changedIndex = index;
+        spent.charge(number(), share::chargeApplied);
+        if (result.compacted()) {
+            maintenance.compaction().wake();
+        }
     }
 
-    /** Below level 8, some members would not count it, and their terms would seem old. */
-    private long generation() {
-        return node.stores.level().isAtLeast(Level.LEDGER) ? record().getGeneration() : 0;
+    /** A snapshot has replaced its rows. Apply thread. */
+    void stateReplaced() {
+        stores.state().reload();
+        changedIndex = stores.engine().appliedIndex();
+        watches.reset(revision());
+        maintenance.compaction().wake();
     }
 
-    public TenantPhase phase() {
-        return PlaceRules.phase(record(), stores.standby().committed());
+    /** Takes the reloaded settings of the member, and the retention in its record. */
+    void configure(NodeSettings settings) {
+        watches.setLimits(settings.watches());
+        maintenance.compaction().setAutomatic(profile.retention(settings));
+        authentication.setWaitingPasswordsMax(settings.auth().waitingPasswordsMax());
     }
 
-    /** Until a move ends, its copy must be told from the source, which has the same cluster ID. */
-    private long siteId() {
-        TenantPlace place = record().getPlace();
-        return place == TenantPlace.COPYING || place == TenantPlace.ARRIVING
-                ? settings.identity().clusterId() ^ number()
-                : clusterId();
-    }
-
-    private WatchHub createWatchHub() {
-        var random = new SplittableRandom(environment.randomLongs().getAsLong());
-        var replays = new WatchPages(messages(), environment.executors().replays());
-        var memory = node.watchMemory.part(scope.shares, () -> Long.MAX_VALUE);
-        var history =
-                stores.history(
-                        node.guard, environment.executors().readAhead(), environment.timer());
-        var quota =
-                new WatchQuota(
-                        node.watchers.part(
-                                scope.shares, () -> scope.limit(TenantLimits::getWatchers)),
-                        node.watchedKeys.part(scope.shares, () -> Long.MAX_VALUE));
-        var watching =
-                new WatchEnvironment(
-                        history, headers, replays, random, memory, scope.watchTime, quota);
-        return new WatchHub(watching, settings.watches(), stores.keys().revision());
-    }
-
-    private Maintenance createMaintenance() {
-        var compaction =
-                new Compaction(
-                        scope.compaction,
-                        stores.keys(),
-                        this::isLedFromHere,
-                        proposer,
-                        environment);
-        LongConsumer durations =
-                environment
-                        .meters()
-                        .durations(
-                                "etcd_disk_backend_defrag_duration_seconds",
-                                "Duration of defragmentations.",
-                                Buckets.TENTHS_OF_SECONDS);
-        // A client that has its response may rely on the space that there is now.
-        LongConsumer ended = durations.andThen(nanos -> guards.refreshStateSize());
-        // The log belongs to all tenants.
-        Supplier<CompletionStage<Void>> recoverSpace =
-                isDefault()
-                        ? node.spaceRecovery::recoverNow
-                        : () -> CompletableFuture.completedStage(null);
-        // The old snapshot may hold the room that the engine needs to rewrite its files.
-        Supplier<CompletionStage<Void>> prepared =
-                isDefault()
-                        ? () ->
-                                compaction
-                                        .finished()
-                                        .thenCompose(done -> node.spaceRecovery.recoverIfShort())
-                        : compaction::finished;
-        var thread = environment.executors().defragmentation();
-        var clock = environment.nanoTime();
-        return new Maintenance(
-                compaction,
-                new Defragmentation(stores.keys(), prepared, recoverSpace, thread, clock, ended),
-                new HashService(stores.keys().hasher(), headers, node.guard, environment),
-                scope.backups,
-                new RevisionTimes(stores.keys()::revision, clock),
-                new QuotaWarning(
-                        stores.engine(),
-                        guards::quotaBytes,
-                        compaction::removedVersions,
-                        environment));
-    }
-
-    private Callers createCallers() {
-        var rules =
-                new Caller.Rules(
-                        gate,
-                        stores.auth()::state,
-                        LeaseLookup.of(stores.engine(), environment.executors().workers()),
-                        reads::linearizable,
-                        scope.traffic,
-                        scope.pacing);
-        return new Callers(rules, authentication.signIn(), scope.trail);
-    }
-
-    private KvService createKv() {
-        var responses = new ResponseBuilder(messages(), environment.executors().workers());
-        var reader =
-                new KvReader(
-                        stores.keys(),
-                        responses,
-                        node.guard,
-                        headers,
-                        node.stats(),
-                        environment.timer());
-        int bytesMax = settings.proposals().requestBytesMax();
-        var writer = new KvWriter(stores.keys(), proposer, responses, bytesMax);
-        return new KvService(reader, writer, reads, guards.admission(), settings::kvLimits);
-    }
-
-    private Indexes createIndexes() {
-        Budget memory =
-                node.indexMemory.part(scope.shares, () -> scope.limit(TenantLimits::getQuotaBytes));
-        return new Indexes(
-                stores.keys(), stores.state().indexes(), memory, node.guard, environment);
-    }
-
-    private LeaseService createLeases() {
-        var workers = environment.executors().workers();
-        var clock = node.replication.leaseClock();
-        var reader = new LeaseReader(stores.engine(), stores.leases(), clock, headers, workers);
-        var grants = new LeaseGrants(settings.leaseTtlSecondsMin(), environment.randomLongs());
-        return new LeaseService(
-                reader, grants, proposer, reads, guards.admission(), scope.leasesMax);
-    }
-
-    /** No later entry of the log has changed a tenant besides "default". */
-    public long changedIndex() {
-        return changedIndex;
-    }
-
-    private StandbyService createStandby() {
-        var status =
-                new StandbyStatus(
-                        stores,
-                        node.stores.standby(),
-                        this::siteId,
-                        this::importBytesMax,
-                        environment.wallMillis());
-        status.logTo(environment.events(), node::isRecovering);
-        return new StandbyService(
-                status, proposer, reads, guards.admission(), environment.randomLongs());
-    }
-
-    private int importBytesMax() {
-        long perSecond =
-                scope.limit(own -> TenantPacing.IMPORT_FACTOR * own.getWriteBytesPerSecond());
-        return (int)
-                Math.min(
-                        settings.proposals().requestBytesMax(),
-                        Math.max(IMPORT_BYTES_MIN, perSecond));
+    /** It has been removed. */
+    void close() {
+        maintenance
+                .compaction()
+                .setAutomatic(new AutoCompactionSettings(AutoCompactionSettings.Mode.PERIODIC, 0));
+        watches.close();
+        indexes.close();
     }
 
     void measure(Meters meters) {
         stores.measure(meters);
-        if (isDefault()) {
-            gate.measure(meters);
-            guards.measure(meters);
-            standby.status().measure(meters);
-            histories().measure(meters);
-        }
         watches.stats().measure(meters);
         lockWaiters.measure(meters);
         authentication.measure(meters);
@@ -371,14 +160,13 @@ public final class Tenant {
         leases.measure(meters);
     }
 
-    /** Begins the periodic work of "default". {@link Tenants} does that of the others. */
-    void start() {
-        TaskScheduler timer = environment.timer();
-        timer.every(LEASE_TICK_MILLIS, expirer::tick);
-        timer.every(LEASE_TICK_MILLIS, () -> watches.tick(timer.nanoTime()));
-        timer.every(LEASE_TICK_MILLIS, indexes::tick);
-        guards.start(environment.background());
-        maintenance.start(environment.background());
+    public TenantPhase phase() {
+        return profile.phase();
+    }
+
+    /** No later entry of the log has changed it. */
+    public long changedIndex() {
+        return changedIndex;
     }
 
     LeaseExpirer expirer() {
@@ -386,16 +174,16 @@ public final class Tenant {
     }
 
     public boolean isDefault() {
-        return scope.isDefault();
+        return profile.isDefault();
     }
 
     /** The record in the register; an empty one for "default". */
     public TenantRecord record() {
-        return scope.record();
+        return profile.record();
     }
 
     public String name() {
-        return scope.name();
+        return profile.name();
     }
 
     /** 0 for "default". */
@@ -410,7 +198,7 @@ public final class Tenant {
 
     /** Not for "default". */
     public TenantCounts counts() {
-        return scope.counts;
+        return share.counts();
     }
 
     /**
@@ -431,7 +219,7 @@ public final class Tenant {
 
     /** The ID in the headers of its responses. */
     public long clusterId() {
-        return settings.identity().clusterId() ^ record().getIdSeed();
+        return profile.clusterId();
     }
 
     /** Whether its clients must sign in. */
@@ -441,7 +229,7 @@ public final class Tenant {
 
     /** The memory for its requests and responses. */
     public MessageMemory messages() {
-        return scope.messages;
+        return share.messages();
     }
 
     /** What it sees of the members. */
@@ -467,9 +255,25 @@ public final class Tenant {
         return stores.leases().count();
     }
 
-    /** The quota, the alarms, and what rejects writes that do not fit. */
-    public SpaceGuards guards() {
-        return guards;
+    /** What counts for its quota. For "default", the size of the whole engine. */
+    public long sizeBytes() {
+        return stores.engine().sizeBytes();
+    }
+
+    /** Negative if there is none. That of "default" is the cluster's. */
+    public long quotaBytes() {
+        return share.quota().limitBytes();
+    }
+
+    /** Those of "default" are the cluster's, and hold for all tenants. */
+    public Alarms alarms() {
+        return share.alarms();
+    }
+
+    /** It has another record in the register. Apply thread. */
+    void change(TenantRecord record) {
+        profile.change(record);
+        share.limitsChanged();
     }
 
     public Authentication authentication() {
@@ -565,6 +369,6 @@ public final class Tenant {
 
     /** Which history its data belongs to. */
     public HistoryService histories() {
-        return new HistoryService(node.consensus, reads, stores, () -> record().getIdSeed());
+        return histories;
     }
 }

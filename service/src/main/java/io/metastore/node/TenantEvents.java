@@ -36,8 +36,14 @@ final class TenantEvents {
         return lines;
     }
 
-    /** Tells once that a tenant is full, however many members raise its alarm. */
+    /**
+     * Tells once that a tenant is full, however many members raise its alarm. The alarms of
+     * "default" are events of the cluster already.
+     */
     static void onAlarm(Tenant tenant, Consumer<LogLine> listener) {
+        if (tenant.isDefault()) {
+            return;
+        }
         var full = new AtomicBoolean(TenantState.FULL.isOf(tenant));
         Runnable look =
                 () -> {

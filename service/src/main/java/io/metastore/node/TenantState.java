@@ -21,9 +21,9 @@ public enum TenantState {
     AWAITING_DATA;
 
     public boolean isOf(Tenant tenant) {
-        Mode mode = tenant.gate.standby().getMode();
+        Mode mode = tenant.stores.standby().committed().getMode();
         return isSettled(tenant.record())
-                && !Obstacles.hasEnded(tenant.gate.standby())
+                && !Obstacles.hasEnded(tenant.stores.standby().committed())
                 && switch (this) {
                     case FULL -> tenant.stores.alarms().isRaised(AlarmType.NOSPACE);
                     case STANDBY -> mode == Mode.STANDBY;

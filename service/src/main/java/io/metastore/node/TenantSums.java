@@ -23,6 +23,7 @@ final class TenantSums {
 
     private record Figure(DoubleSupplier value, boolean onlyGrows) {}
 
+    private final Meters member;
     private final Map<Tenant, Map<String, Figure>> figures = new ConcurrentHashMap<>();
 
     /** What removed tenants have counted. */
@@ -44,9 +45,8 @@ final class TenantSums {
         }
     }
 
-    /** The meters for "default". */
-    Meters including(Meters member) {
-        return new Changed(member, (name, own) -> () -> own.value().getAsDouble() + sum(name));
+    TenantSums(Meters member) {
+        this.member = member;
     }
 
     private synchronized double sum(String name) {
@@ -59,6 +59,12 @@ final class TenantSums {
     }
 
     void add(Tenant tenant) {
+        if (tenant.isDefault()) {
+            tenant.measure(
+                    new Changed(
+                            member, (name, own) -> () -> own.value().getAsDouble() + sum(name)));
+            return;
+        }
         Map<String, Figure> own = new HashMap<>();
         BiFunction<String, Figure, DoubleSupplier> keep =
                 (name, figure) -> {

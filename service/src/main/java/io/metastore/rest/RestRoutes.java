@@ -48,7 +48,7 @@ import io.metastore.rest.routing.RouteTable;
 import io.metastore.rest.session.SessionResource;
 import io.metastore.rest.store.StoreEndpoints;
 import io.metastore.rest.txn.TxnEndpoints;
-import io.metastore.turns.Budget;
+import io.metastore.sharing.Budget;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
 import java.util.List;

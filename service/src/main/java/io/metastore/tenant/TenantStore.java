@@ -9,6 +9,7 @@ import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
 import io.metastore.engine.EngineException;
 import io.metastore.engine.Keyspace;
+import io.metastore.engine.TenantRows;
 import io.metastore.engine.TenantUsage;
 import io.metastore.engine.View;
 import io.metastore.engine.WriteBatch;
@@ -71,6 +72,11 @@ public final class TenantStore {
     /** The register for the next command. Its entry may not have been committed yet. */
     public Register register() {
         return register;
+    }
+
+    /** Whether a tenant exists for the next command. "default" always does, and has no record. */
+    public boolean exists(int number) {
+        return number == TenantRows.DEFAULT || register.numbered(number) != null;
     }
 
     /** Adds or changes a record. */

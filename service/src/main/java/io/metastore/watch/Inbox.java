@@ -1,7 +1,7 @@
 package io.metastore.watch;
 
 import io.metastore.api.mvccpb.Event;
-import io.metastore.turns.Budget;
+import io.metastore.sharing.Budget;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

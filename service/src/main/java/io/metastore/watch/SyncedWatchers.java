@@ -2,7 +2,7 @@ package io.metastore.watch;
 
 import io.metastore.mvcc.Change;
 import io.metastore.mvcc.HistorySpans;
-import io.metastore.turns.Budget;
+import io.metastore.sharing.Budget;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;

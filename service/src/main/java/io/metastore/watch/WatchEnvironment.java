@@ -1,7 +1,7 @@
 package io.metastore.watch;
 
 import io.metastore.api.etcdserverpb.ResponseHeader;
-import io.metastore.turns.Budget;
+import io.metastore.sharing.Budget;
 import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
 

@@ -2,7 +2,7 @@ package io.metastore.watch;
 
 import io.metastore.log.LimitWarning;
 import io.metastore.mvcc.row.KeyRange;
-import io.metastore.turns.Budget;
+import io.metastore.sharing.Budget;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 

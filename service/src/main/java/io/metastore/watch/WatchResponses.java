@@ -9,9 +9,17 @@ import java.util.List;
 import java.util.function.LongFunction;
 
 /** Creates the responses of a watch stream. */
-record WatchResponses(LongFunction<ResponseHeader> headers, int fragmentBytesMax) {
+final class WatchResponses {
     /** The watch id in rejections and in answers to progress requests. */
     static final long NO_WATCHER = -1;
+
+    private final LongFunction<ResponseHeader> headers;
+    private final int fragmentBytesMax;
+
+    WatchResponses(LongFunction<ResponseHeader> headers, int fragmentBytesMax) {
+        this.headers = headers;
+        this.fragmentBytesMax = fragmentBytesMax;
+    }
 
     WatchResponse created(long watchId, long revision) {
         return response(watchId, revision).setCreated(true).build();

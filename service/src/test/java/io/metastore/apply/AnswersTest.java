@@ -88,8 +88,8 @@ final class AnswersTest {
 
         EntryResult result = fixture.apply(Answers.NONE, deletionOfAll());
 
-        assertThat(result.changes()).isEmpty();
-        assertThat(result.changesLeftOut()).isEqualTo(KEYS + 5);
+        assertThat(result.parts().get(0).changes()).isEmpty();
+        assertThat(result.parts().get(0).changesLeftOut()).isEqualTo(KEYS + 5);
         assertThat(fixture.get("large0")).isNull();
     }
 }

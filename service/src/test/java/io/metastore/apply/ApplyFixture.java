@@ -50,7 +50,7 @@ final class ApplyFixture {
         this.leases = stores.leases();
         this.alarms = stores.alarms();
         this.auth = stores.auth();
-        this.applier = new Applier(stores, ApplyFixture::header, () -> prevKvWatched);
+        this.applier = Appliers.ofOneTenant(stores, ApplyFixture::header, () -> prevKvWatched);
     }
 
     private static ResponseHeader header(long revision) {

@@ -30,10 +30,15 @@ final class KvApplierTest {
     void what_a_put_replaces_is_read_when_the_request_or_a_watcher_wants_it() {
         fixture.apply(command(put("k", "1")));
 
-        Change unwatched = fixture.apply(command(put("k", "2"))).changes().get(0);
-        Change asked = fixture.apply(command(put("k", "3").setPrevKv(true))).changes().get(0);
+        Change unwatched = fixture.apply(command(put("k", "2"))).parts().get(0).changes().get(0);
+        Change asked =
+                fixture.apply(command(put("k", "3").setPrevKv(true)))
+                        .parts()
+                        .get(0)
+                        .changes()
+                        .get(0);
         fixture.prevKvWatched = true;
-        Change watched = fixture.apply(command(put("k", "4"))).changes().get(0);
+        Change watched = fixture.apply(command(put("k", "4"))).parts().get(0).changes().get(0);
 
         assertThat(unwatched.prevKv()).isNull();
         assertThat(unwatched.prevKvUnread()).isTrue();
@@ -149,7 +154,7 @@ final class KvApplierTest {
         fixture.apply(command(put("k", "1")));
         EntryResult result = fixture.apply(command(delete("x", "z")), command(delete("b", "a")));
 
-        assertThat(result.changes()).isEmpty();
+        assertThat(result.parts().get(0).changes()).isEmpty();
         assertThat(fixture.store.revision()).isEqualTo(2);
     }
 
@@ -163,7 +168,7 @@ final class KvApplierTest {
 
         assertThat(result.outcomes().get(1))
                 .isEqualTo(new Outcome.Refused(EtcdError.LEASE_NOT_FOUND));
-        assertThat(result.changes())
+        assertThat(result.parts().get(0).changes())
                 .extracting(io.metastore.mvcc.Change::revision)
                 .containsExactly(2L, 3L);
         assertThat(fixture.get("b")).isNull();
@@ -177,10 +182,10 @@ final class KvApplierTest {
 
         EntryResult result = fixture.apply(compact(2));
 
-        assertThat(result.compacted()).isTrue();
+        assertThat(result.parts().get(0).compacted()).isTrue();
         assertThat(fixture.store.compactRevision()).isEqualTo(2);
         assertThat(fixture.refusal(compact(2))).isEqualTo(EtcdError.COMPACTED);
         assertThat(fixture.refusal(compact(4))).isEqualTo(EtcdError.FUTURE_REVISION);
-        assertThat(fixture.apply(compact(1)).compacted()).isFalse();
+        assertThat(fixture.apply(compact(1)).parts().get(0).compacted()).isFalse();
     }
 }

@@ -33,15 +33,17 @@ final class LeaseApplierTest {
 
         EntryResult result = fixture.apply(revoke(7));
 
-        assertThat(result.changes()).extracting(Change::revision).containsExactly(5L, 5L);
-        assertThat(result.changes())
+        assertThat(result.parts().get(0).changes())
+                .extracting(Change::revision)
+                .containsExactly(5L, 5L);
+        assertThat(result.parts().get(0).changes())
                 .extracting(change -> change.kv().getKey().toStringUtf8())
                 .containsExactly("a", "b");
         assertThat(fixture.get("a")).isNull();
         assertThat(fixture.get("other")).isNotNull();
         assertThat(fixture.attached(7)).isEmpty();
         assertThat(fixture.refusal(revoke(7))).isEqualTo(EtcdError.LEASE_NOT_FOUND);
-        assertThat(result.expiredLeases()).isZero();
+        assertThat(result.parts().get(0).expiredLeases()).isZero();
     }
 
     @Test
@@ -75,10 +77,10 @@ final class LeaseApplierTest {
                 command(put("a", "1").setLease(1)),
                 command(put("b", "1").setLease(2)));
 
-        assertThat(fixture.applyAt(9_999, expire(1L, 2L)).expiredLeases()).isZero();
+        assertThat(fixture.applyAt(9_999, expire(1L, 2L)).parts().get(0).expiredLeases()).isZero();
         EntryResult result = fixture.applyAt(10_000, expire(1L, 2L, 3L, 1L));
 
-        assertThat(result.expiredLeases()).isEqualTo(1);
+        assertThat(result.parts().get(0).expiredLeases()).isEqualTo(1);
         assertThat(fixture.get("a")).isNull();
         assertThat(fixture.get("b")).isNotNull();
     }
@@ -88,11 +90,12 @@ final class LeaseApplierTest {
         fixture.applyAt(0, grant(1, 10), command(put("a", "1").setLease(1)));
         fixture.applyAt(9_000, keepAlive(1));
 
-        assertThat(fixture.applyAt(12_000, expire(1L)).expiredLeases()).isZero();
-        assertThat(fixture.applyAt(19_000, keepAlive(1), expire(1L)).expiredLeases())
+        assertThat(fixture.applyAt(12_000, expire(1L)).parts().get(0).expiredLeases()).isZero();
+        assertThat(fixture.applyAt(19_000, keepAlive(1), expire(1L)).parts().get(0).expiredLeases())
                 .as("a keepalive in the same entry")
                 .isZero();
-        assertThat(fixture.applyAt(29_000, expire(1L), keepAlive(1)).expiredLeases()).isEqualTo(1);
+        assertThat(fixture.applyAt(29_000, expire(1L), keepAlive(1)).parts().get(0).expiredLeases())
+                .isEqualTo(1);
         assertThat(fixture.get("a")).isNull();
     }
 
@@ -126,8 +129,10 @@ final class LeaseApplierTest {
 
         EntryResult result = fixture.applyAt(10_000, expire(1L, 2L));
 
-        assertThat(result.changes()).extracting(Change::revision).containsExactly(4L, 5L);
-        assertThat(result.expiredLeases()).isEqualTo(2);
+        assertThat(result.parts().get(0).changes())
+                .extracting(Change::revision)
+                .containsExactly(4L, 5L);
+        assertThat(result.parts().get(0).expiredLeases()).isEqualTo(2);
     }
 
     @Test
@@ -142,7 +147,7 @@ final class LeaseApplierTest {
         EntryResult laterStamp = fixture.apply(new Entry(42, 1, 9_000, entry.commands(), 0));
 
         assertThat(again.outcomes()).isEmpty();
-        assertThat(again.changes()).isEmpty();
+        assertThat(again.parts()).isEmpty();
         assertThat(laterStamp.outcomes()).isEmpty();
         assertThat(fixture.rows()).isEqualTo(before);
         assertThat(fixture.leases.clockMillis()).isEqualTo(3_000);

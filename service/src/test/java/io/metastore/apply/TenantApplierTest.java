@@ -130,13 +130,15 @@ final class TenantApplierTest {
     void one_entry_has_a_result_for_each_of_its_tenants() {
         EntryResult result = member.apply(put(2, "b1"), put(0, "d"), put(1, "a"), put(2, "b2"));
 
-        assertThat(changes(result)).containsExactly("d@2");
-        assertThat(result.tenants().parts())
-                .extracting(EntryResult.Part::tenant, part -> changes(part.result()))
-                .containsExactly(tuple(2, List.of("b1@2", "b2@3")), tuple(1, List.of("a@2")));
+        assertThat(result.parts())
+                .extracting(EntryResult.Part::tenant, TenantApplierTest::changes)
+                .containsExactly(
+                        tuple(0, List.of("d@2")),
+                        tuple(2, List.of("b1@2", "b2@3")),
+                        tuple(1, List.of("a@2")));
     }
 
-    private static List<String> changes(EntryResult result) {
+    private static List<String> changes(EntryResult.Part result) {
         return result.changes().stream()
                 .map(change -> change.kv().getKey().toStringUtf8() + "@" + change.revision())
                 .toList();

@@ -8,6 +8,7 @@ import io.metastore.command.TenantOutcome;
 import io.metastore.command.TenantRecord;
 import io.metastore.engine.Engine;
 import io.metastore.engine.TenantEngine;
+import io.metastore.engine.TenantRows;
 import io.metastore.engine.WriteBatch;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.tenant.Register;
@@ -22,19 +23,19 @@ final class TenantFixture {
     final StateStores cluster;
 
     private final Applier applier;
-    private final Map<Integer, Applier> tenants = new HashMap<>();
+    private final Map<Integer, CommandApplier> tenants = new HashMap<>();
     long clockMillis;
 
     TenantFixture(Engine engine) {
         this.engine = engine;
         cluster = StateStores.of(engine);
-        applier = applier(cluster);
-        applier.includeTenants(tenants::get);
+        tenants.put(TenantRows.DEFAULT, applier(cluster));
+        applier = new Applier(cluster, tenants::get);
         follow();
     }
 
-    private static Applier applier(StateStores stores) {
-        return new Applier(
+    private static CommandApplier applier(StateStores stores) {
+        return new CommandApplier(
                 stores,
                 revision -> ResponseHeader.newBuilder().setRevision(revision).build(),
                 () -> false);

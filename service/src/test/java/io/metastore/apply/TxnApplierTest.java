@@ -129,8 +129,10 @@ final class TxnApplierTest {
                                         op(delete("a", "")),
                                         op(success(op(put("b", "1")))))));
 
-        assertThat(result.changes()).extracting(Change::revision).containsExactly(3L, 3L, 3L);
-        assertThat(result.changes())
+        assertThat(result.parts().get(0).changes())
+                .extracting(Change::revision)
+                .containsExactly(3L, 3L, 3L);
+        assertThat(result.parts().get(0).changes())
                 .extracting(change -> change.kv().getKey().toStringUtf8())
                 .containsExactly("c", "a", "b");
         assertThat(fixture.store.revision()).isEqualTo(3);

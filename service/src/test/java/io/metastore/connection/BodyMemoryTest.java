@@ -13,7 +13,7 @@ import io.metastore.http.gateway.GatewayLimits;
 import io.metastore.http.gateway.GatewayMethods;
 import io.metastore.message.MessageWork;
 import io.metastore.node.kv.AmpleMemory;
-import io.metastore.node.kv.MessageMemory;
+import io.metastore.node.limits.MessageMemory;
 import io.vertx.ext.web.Router;
 import java.io.IOException;
 import java.net.InetAddress;

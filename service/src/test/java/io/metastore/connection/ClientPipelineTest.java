@@ -8,7 +8,7 @@ import io.metastore.Eventually;
 import io.metastore.grpc.GrpcFixture;
 import io.metastore.http.HttpFixture;
 import io.metastore.message.VertxInternals;
-import io.metastore.node.kv.MessageMemory;
+import io.metastore.node.limits.MessageMemory;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;

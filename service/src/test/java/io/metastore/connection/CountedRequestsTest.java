@@ -3,7 +3,7 @@ package io.metastore.connection;
 import static io.metastore.metrics.Scrape.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.metastore.node.kv.MessageMemory;
+import io.metastore.node.limits.MessageMemory;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http2.Http2FrameCodec;
 import io.netty.handler.codec.http2.Http2FrameCodecBuilder;

@@ -1,6 +1,6 @@
 package io.metastore.connection;
 
-import io.metastore.node.kv.MessageMemory;
+import io.metastore.node.limits.MessageMemory;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.embedded.EmbeddedChannel;

@@ -2,7 +2,7 @@ package io.metastore.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.metastore.node.kv.MessageMemory;
+import io.metastore.node.limits.MessageMemory;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;

@@ -69,7 +69,7 @@ public abstract class EngineContract {
         byte[] key = bytes("a");
         byte[] value = bytes("v".repeat(5_000));
         try (WriteBatch batch = engine.begin()) {
-            batch.putShared(key, bytes("at"), value);
+            batch.putShared(Keyspace.LATEST, key, bytes("at"), value);
             batch.put(Keyspace.HISTORY, bytes("at"), value);
             assertThat(batch.get(LATEST, key)).isEqualTo(value);
             batch.commit();

@@ -100,7 +100,7 @@ final class EngineModel {
 
     private static void assertSameMetadata(View view, Rows rows, byte[] key) {
         byte[] row = rows.get(Keyspace.LATEST, key);
-        byte[] found = view.getMetadata(key);
+        byte[] found = view.getMetadata(Keyspace.LATEST, key);
         if (row == null) {
             assertThat(found).isNull();
         } else {

@@ -7,6 +7,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -162,6 +163,31 @@ final class TenantAsEngine {
         @Override
         public byte[] value() {
             return rows.value();
+        }
+
+        @Override
+        public boolean skipTo(byte[] key) {
+            return rows.skipTo(key) && (!TenantUsage.isRow(rows.key()) || rows.next());
+        }
+
+        @Override
+        public ByteBuffer borrowValue() {
+            return rows.borrowValue();
+        }
+
+        @Override
+        public ByteBuffer peekValue() {
+            return rows.peekValue();
+        }
+
+        @Override
+        public int valueBytes() {
+            return rows.valueBytes();
+        }
+
+        @Override
+        public boolean isWorthSharing() {
+            return rows.isWorthSharing();
         }
 
         @Override

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.metastore.Eventually;
 import io.metastore.api.EtcdError;
-import io.metastore.api.etcdserverpb.AuthRoleAddRequest;
+import io.metastore.api.etcdserverpb.CompactionRequest;
 import io.metastore.api.etcdserverpb.Compare;
 import io.metastore.api.etcdserverpb.DeleteRangeRequest;
 import io.metastore.api.etcdserverpb.LeaseKeepAliveRequest;
@@ -18,6 +18,7 @@ import io.metastore.api.etcdserverpb.LeaseRevokeRequest;
 import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.api.etcdserverpb.RequestOp;
 import io.metastore.api.etcdserverpb.TxnRequest;
+import io.metastore.api.tenant.BeginTenantRestoreRequest;
 import io.metastore.apply.retries.RetryTable;
 import io.metastore.command.Command;
 import io.metastore.command.RequestIdentity;
@@ -30,15 +31,13 @@ import io.metastore.engine.memory.MemoryEngine;
 import io.metastore.engine.rocksdb.RocksDbEngine;
 import io.metastore.mvcc.row.KeyMetadata;
 import io.metastore.node.access.Caller;
-import io.metastore.node.admission.Allowances;
+import io.metastore.node.upgrade.LedgerObstacles;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.CompletionStage;
-import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -71,7 +70,7 @@ class LedgerTest {
                         ? RocksDbEngine.open(directory, 64 << 20, KeyMetadata::ofRow)
                         : new MemoryEngine();
         member = new VirtualMember(engine);
-        member.node.tenant().guards().setQuotaBytes(quotaBytes);
+        member.node.limits().setQuotaBytes(quotaBytes);
     }
 
     @AfterEach
@@ -85,12 +84,12 @@ class LedgerTest {
 
     /** Many writes are under way at once. */
     private void fill(Tenant tenant, String keyPart, int valueBytes) {
-        for (int round = 0; tenant.guards().alarms().raised().isEmpty(); round++) {
+        for (int round = 0; tenant.alarms().raised().isEmpty(); round++) {
             for (int key = 0; key < 100; key++) {
                 put(tenant, round + "/" + key + keyPart, valueBytes, UNLIMITED);
             }
             member.passMillis(1);
-            assertThat(member.node.tenant().guards().alarms().raised()).isEmpty();
+            assertThat(member.node.tenant().alarms().raised()).isEmpty();
         }
     }
 
@@ -111,16 +110,16 @@ class LedgerTest {
 
         fill(full, (letter.equals("zero") ? "\0" : letter).repeat(keyBytes), valueBytes);
 
-        long size = full.guards().stateBytes();
+        long size = full.sizeBytes();
         assertThat(size).isBetween(3L * MEBIBYTE - 200_000, 3L * MEBIBYTE + 1000);
         member.await(full.kv().deleteRange(ALL, UNLIMITED));
-        assertThat(full.guards().stateBytes()).isLessThan(size + 1000);
+        assertThat(full.sizeBytes()).isLessThan(size + 1000);
         if (!onDisk) {
             assertThat(engine.sizeBytes() - engine.defaultBytes()).isLessThan(size + 2000);
         }
         member.passMillis(200);
         member.await(put(other, "k", MEBIBYTE - 10_000));
-        assertThat(member.node.tenant().guards().alarms().raised()).isEmpty();
+        assertThat(member.node.tenant().alarms().raised()).isEmpty();
     }
 
     @Test
@@ -175,14 +174,14 @@ class LedgerTest {
                                                 .toCompletableFuture())
                         .limit(16)
                         .toList();
-        member.passMillis(1);
+        member.passMillis(100);
 
         assertThat(sent)
                 .filteredOn(txn -> !txn.isCompletedExceptionally())
                 .hasSize(inDefault ? 7 : 5);
         assertThatThrownBy(() -> member.await(sent.get(15)))
                 .hasMessage(EtcdError.NO_SPACE.message());
-        assertThat(tenant.guards().alarms().raised()).hasSize(inDefault ? 0 : 1);
+        assertThat(tenant.alarms().raised()).hasSize(1);
     }
 
     @Test
@@ -339,7 +338,7 @@ class LedgerTest {
         }
         member.passMillis(1);
 
-        assertThat(tenant.guards().stateBytes()).isBetween(MEBIBYTE / 64L, MEBIBYTE / 16L);
+        assertThat(tenant.sizeBytes()).isBetween(MEBIBYTE / 64L, MEBIBYTE / 16L);
         assertThat(RetryTable.shortenedSeconds(tenant.stores.engine(), tenant.stores.clockMillis()))
                 .isPositive();
     }
@@ -370,7 +369,7 @@ class LedgerTest {
             batch.commit();
         }
         member.set(tenant, limits -> limits.setQuotaBytes(MEBIBYTE));
-        assertThat(member.node.tenants().obstaclesOfLedger())
+        assertThat(LedgerObstacles.of(engine, member.node.tenants().present().register()))
                 .singleElement()
                 .asString()
                 .contains("still being counted");
@@ -381,7 +380,7 @@ class LedgerTest {
                 .isEqualTo(TenantSizes.recount(engine, 1))
                 .extracting(TenantUsage::bytes)
                 .isEqualTo(counted.bytes());
-        assertThat(member.node.tenants().obstaclesOfLedger())
+        assertThat(LedgerObstacles.of(engine, member.node.tenants().present().register()))
                 .singleElement()
                 .asString()
                 .contains(
@@ -390,28 +389,79 @@ class LedgerTest {
                         "metastore tenant set a --quota");
     }
 
-    @Test
-    void users_and_roles_have_a_share_of_the_heap() {
-        start(false, -1);
-        Tenant tenant = add("a", 1L << 40);
-        var limited =
-                new Allowances(
-                        member.node.proposals(),
-                        tenant.stores,
-                        new Allowances.Member(1, 1, 64 * MEBIBYTE, tenant::guards, () -> 0));
-        IntFunction<CompletionStage<?>> add =
-                role ->
-                        limited.submit(
-                                Command.newBuilder()
-                                        .setTenant(1)
-                                        .setAuthRoleAdd(
-                                                AuthRoleAddRequest.newBuilder()
-                                                        .setName(role + "r".repeat(100_000)))
+    @ParameterizedTest
+    @CsvSource({"false,false", "false,true", "true,false", "true,true"})
+    void a_write_waits_for_the_room_that_a_compaction_is_about_to_free(
+            boolean onDisk, boolean inDefault) {
+        start(onDisk, 8 * MEBIBYTE);
+        Tenant tenant = inDefault ? member.node.tenant() : add("a", 8 * MEBIBYTE);
+        while (tenant.sizeBytes() < 7.5 * MEBIBYTE) {
+            member.await(put(tenant, "k", 10_000, UNLIMITED));
+        }
+        member.await(
+                tenant.compactions()
+                        .compact(
+                                CompactionRequest.newBuilder()
+                                        .setRevision(tenant.revision())
                                         .build(),
-                                Runnable::run);
-        IntStream.range(0, 3).forEach(role -> member.await(add.apply(role)));
+                                UNLIMITED));
 
-        assertThatThrownBy(() -> member.await(add.apply(3)))
-                .hasMessage(EtcdError.USERS_TOO_LARGE.message());
+        member.await(put(tenant, "k", MEBIBYTE + 400_000, UNLIMITED));
+
+        assertThat(tenant.alarms().raised()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void the_copy_of_a_killed_restore_gives_way_to_a_tenant_within_its_quota(boolean keepsValue) {
+        start(false, 6 * MEBIBYTE);
+        add("acme", 3 * MEBIBYTE);
+        Tenant neighbour = add("neighbour", 3 * MEBIBYTE);
+        member.await(
+                member.tenants.beginRestore(
+                        BeginTenantRestoreRequest.newBuilder().setName("acme").build(), UNLIMITED));
+        for (String name : List.of("acme", "acme+restore")) {
+            Tenant tenant = member.node.tenants().present().named(name);
+            IntStream.range(0, 20)
+                    .forEach(key -> member.await(put(tenant, "k" + key, 100_000, UNLIMITED)));
+        }
+
+        var keeping =
+                PutRequest.newBuilder().setKey(copyFromUtf8("k")).setIgnoreValue(true).build();
+        for (int version = 0; version < 30; version++) {
+            member.await(
+                    keepsValue && version > 0
+                            ? neighbour.kv().put(keeping, UNLIMITED)
+                            : put(neighbour, "k", 100_000, UNLIMITED));
+            member.passMillis(100);
+        }
+
+        assertThat(member.node.tenants().all())
+                .map(Tenant::name)
+                .containsExactly("default", "acme", "neighbour");
+        assertThat(member.node.tenant().alarms().raised()).isEmpty();
+    }
+
+    @Test
+    void a_tenant_that_was_promoted_above_its_quota_does_not_stop_its_neighbour() {
+        start(false, 4 * MEBIBYTE);
+        Tenant promoted = add("promoted", 2 * MEBIBYTE);
+        Tenant neighbour = add("neighbour", 2 * MEBIBYTE);
+        // Like an import, this has no allowance.
+        var large =
+                PutRequest.newBuilder()
+                        .setKey(copyFromUtf8("k"))
+                        .setValue(ByteString.copyFrom(new byte[900_000]));
+        Command command = Command.newBuilder().setTenant(promoted.number()).setPut(large).build();
+        IntStream.range(0, 4)
+                .forEach(
+                        version ->
+                                member.await(
+                                        member.node.proposals().submit(command, Runnable::run)));
+
+        member.await(put(neighbour, "k", MEBIBYTE));
+        member.passMillis(500);
+
+        assertThat(member.node.tenant().alarms().raised()).isEmpty();
     }
 }

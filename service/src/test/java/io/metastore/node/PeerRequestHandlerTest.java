@@ -40,6 +40,7 @@ final class PeerRequestHandlerTest {
                             member.environment.environment()),
                     null,
                     null,
+                    null,
                     null);
 
     @Test

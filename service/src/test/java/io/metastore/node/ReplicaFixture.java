@@ -7,7 +7,9 @@ import io.metastore.alarm.AlarmStore;
 import io.metastore.api.etcdserverpb.LeaseGrantRequest;
 import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.apply.Applier;
+import io.metastore.apply.Appliers;
 import io.metastore.apply.Entry;
+import io.metastore.apply.EntryResult;
 import io.metastore.command.Command;
 import io.metastore.engine.Engine;
 import io.metastore.engine.SnapshotFileFormat;
@@ -33,9 +35,10 @@ import io.metastore.node.state.ApplyMeter;
 import io.metastore.node.state.EntryApplier;
 import io.metastore.node.state.Replica;
 import io.metastore.node.state.RoleTracker;
+import io.metastore.node.state.SnapshotSaver;
 import io.metastore.node.state.StateSnapshots;
 import io.metastore.node.state.Stores;
-import io.metastore.turns.Budget;
+import io.metastore.sharing.Budget;
 import io.metastore.watch.WatchEnvironment;
 import io.metastore.watch.WatchHub;
 import io.metastore.watch.WatchLimits;
@@ -108,19 +111,20 @@ public final class ReplicaFixture {
                                 AmpleMemory.watchers()),
                         WatchLimits.defaults(),
                         store.revision());
-        Applier applier = new Applier(stores.state(), headers, watches::isPrevKvWanted);
+        Applier applier = Appliers.ofOneTenant(stores.state(), headers, watches::isPrevKvWanted);
         replica =
                 new Replica(
                         stores,
                         new EntryApplier(
-                                stores,
+                                engine,
                                 applier,
                                 proposals,
-                                watches,
+                                (index, result, times) -> result.parts().forEach(this::committed),
                                 new ApplyMeter(
                                         stats, environment.environment(), () -> Long.MAX_VALUE)),
                         new StateSnapshots(
                                 stores,
+                                new SnapshotSaver(storage.writer(), environment.environment()),
                                 SNAPSHOT_ENTRIES,
                                 () -> true,
                                 consensus,
@@ -130,6 +134,13 @@ public final class ReplicaFixture {
                         new Told(),
                         Runnable::run,
                         0);
+    }
+
+    private void committed(EntryResult.Part part) {
+        EntryApplier.publish(stores, watches, part);
+        if (part.compacted()) {
+            told.add("compacted");
+        }
     }
 
     /** Makes this member the leader of a term, the way the library tells it. */
@@ -196,12 +207,9 @@ public final class ReplicaFixture {
 
         @Override
         public void stateReplaced() {
+            stores.state().reload();
+            watches.reset(store.revision());
             told.add("state replaced");
-        }
-
-        @Override
-        public void compacted() {
-            told.add("compacted");
         }
 
         @Override

@@ -10,9 +10,9 @@ import io.metastore.log.AuditLog;
 import io.metastore.log.LogLine;
 import io.metastore.member.Identity;
 import io.metastore.metrics.Meters;
-import io.metastore.node.admission.SpaceLimits;
 import io.metastore.node.auth.AuthSettings;
 import io.metastore.node.health.Surroundings;
+import io.metastore.node.limits.SpaceLimits;
 import io.metastore.node.maintenance.AutoCompactionSettings;
 import io.metastore.node.maintenance.CompactionSettings;
 import io.metastore.node.maintenance.VerificationSettings;
@@ -121,7 +121,8 @@ public final class SoloMember implements AutoCloseable {
         var hanging = new Activity(true, 0, 7, 0);
         var around = new Surroundings(false, 0, true, false, "", 0);
         // On the watchdog thread, so that no real tick comes between.
-        node.environment
+        node.parts()
+                .environment()
                 .executors()
                 .watchdog()
                 .submit(

@@ -54,7 +54,7 @@ class TenantEventsTest {
 
         assertThatThrownBy(() -> member.await(put(tenant, "k", 20_000)))
                 .hasMessage(EtcdError.NO_SPACE.message());
-        member.await(tenant.guards().alarms().raise(77, AlarmType.NOSPACE));
+        member.await(tenant.alarms().raise(77, AlarmType.NOSPACE));
         member.set(tenant, limits -> limits.setQuotaBytes(50_000));
 
         assertThat(told)

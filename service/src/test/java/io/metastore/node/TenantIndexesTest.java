@@ -35,7 +35,7 @@ final class TenantIndexesTest {
         first.await(acme.indexService().add(index.build(), VirtualMember.client(acme)));
         first.await(VirtualMember.put(acme, "own", 1));
         first.await(VirtualMember.put(other, "foreign", 1));
-        first.passMillis(Tenant.LEASE_TICK_MILLIS);
+        first.passMillis(TenantTicks.TICK_MILLIS);
 
         List<IndexStatus> before = list(first, acme);
         assertThat(before)
@@ -46,7 +46,7 @@ final class TenantIndexesTest {
 
         var second = new VirtualMember(engine);
         Tenant again = Objects.requireNonNull(second.node.tenants().present().named("acme"));
-        second.passMillis(Tenant.LEASE_TICK_MILLIS);
+        second.passMillis(TenantTicks.TICK_MILLIS);
         assertThat(list(second, again)).isEqualTo(before);
         assertThat(again.indexes().memoryBytes()).isPositive();
 

@@ -131,11 +131,11 @@ class TenantPlacesTest {
         take(step(TenantPlace.GONE));
 
         member.skippedMillis = TimeUnit.HOURS.toMillis(23);
-        member.passMillis(Tenants.SAMPLE_MILLIS);
-        assertThat(member.node.tenants().all()).containsExactly(acme);
+        member.passMillis(TenantTicks.SAMPLE_MILLIS);
+        assertThat(member.node.tenants().added()).containsExactly(acme);
         member.skippedMillis = TimeUnit.HOURS.toMillis(24);
-        member.passMillis(Tenants.SAMPLE_MILLIS);
-        assertThat(member.node.tenants().all()).isEmpty();
+        member.passMillis(TenantTicks.SAMPLE_MILLIS);
+        assertThat(member.node.tenants().added()).isEmpty();
     }
 
     @Test
@@ -156,24 +156,24 @@ class TenantPlacesTest {
             member.await(member.node.proposals().submitOwn(command, Runnable::run));
         }
         member.skippedMillis = TimeUnit.HOURS.toMillis(24);
-        member.passMillis(Tenants.SAMPLE_MILLIS);
+        member.passMillis(TenantTicks.SAMPLE_MILLIS);
 
-        assertThat(member.node.tenants().all()).isEmpty();
+        assertThat(member.node.tenants().added()).isEmpty();
     }
 
     @Test
     void what_is_gone_is_removed_when_its_room_is_promised_to_another() {
-        member.node.tenant().guards().setQuotaBytes(300 << 20);
+        member.node.limits().setQuotaBytes(300 << 20);
         leave();
         take(step(TenantPlace.GONE));
         member.add("small", limits -> limits.setQuotaBytes(40 << 20));
-        assertThat(member.node.tenants().all()).contains(acme);
+        assertThat(member.node.tenants().added()).contains(acme);
 
         var large = AddTenantRequest.newBuilder().setName("large").build();
 
         assertThat(member.await(member.tenants.add(large, ROOT)).getWarningsList())
                 .anyMatch(warning -> warning.contains("what the tenant acme had left here"));
-        assertThat(member.node.tenants().all())
+        assertThat(member.node.tenants().added())
                 .extracting(Tenant::name)
                 .containsExactly("small", "large");
     }

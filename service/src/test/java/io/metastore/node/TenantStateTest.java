@@ -98,12 +98,12 @@ class TenantStateTest {
                         .setAction(action)
                         .setPrimary("other:1")
                         .setPrimaryClusterId(8)
-                        .setExpectedEpoch(tenant.gate.standby().getEpoch());
+                        .setExpectedEpoch(tenant.callers().gate().standby().getEpoch());
         member.await(tenant.standby().changeMode(request.build(), MEMBER));
     }
 
     private String series() {
-        return TenantMetrics.text(member.node.tenants().all());
+        return TenantMetrics.text(member.node.tenants().added());
     }
 
     private Map<String, Double> figures() {

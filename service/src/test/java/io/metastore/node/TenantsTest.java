@@ -50,7 +50,7 @@ class TenantsTest {
         assertThatThrownBy(() -> member.await(put(full, "k", 1)))
                 .hasMessage(EtcdError.NO_SPACE.message());
         for (Tenant tenant : List.of(other, member.node.tenant())) {
-            assertThat(tenant.guards().alarms().raised()).isEmpty();
+            assertThat(tenant.alarms().raised()).isEmpty();
             member.await(put(tenant, "k", 20_000));
         }
         assertThatThrownBy(() -> member.set(full, limits -> limits.setQuotaBytes(1_000)))
@@ -70,7 +70,7 @@ class TenantsTest {
 
         member.passMillis(10_000);
 
-        assertThat(lasting.guards().stateBytes() - brief.guards().stateBytes())
+        assertThat(lasting.sizeBytes() - brief.sizeBytes())
                 .as("four versions")
                 .isBetween(4 * 1000L, 4 * 1200L);
         assertThat(lasting.compactRevision()).isEqualTo(-1);

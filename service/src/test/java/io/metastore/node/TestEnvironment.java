@@ -67,6 +67,11 @@ public final class TestEnvironment implements NodeExecutors, NodeEvents {
     }
 
     @Override
+    public Executor readAhead() {
+        return task -> {};
+    }
+
+    @Override
     public Executor hashes() {
         return Runnable::run;
     }

@@ -295,7 +295,7 @@ final class MemberGateTest {
     }
 
     private void raiseCorrupt(long memberId) throws Exception {
-        await(node.tenant().guards().alarms().raise(memberId, AlarmType.CORRUPT));
+        await(node.tenant().alarms().raise(memberId, AlarmType.CORRUPT));
     }
 
     private RaftKvService raftKv() {

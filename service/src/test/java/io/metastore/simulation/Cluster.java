@@ -1,5 +1,7 @@
 package io.metastore.simulation;
 
+import io.metastore.api.etcdserverpb.AlarmType;
+import io.metastore.node.Tenant;
 import io.metastore.simulation.process.Network;
 import io.metastore.simulation.process.Process;
 import io.metastore.simulation.process.Scheduler;
@@ -30,6 +32,7 @@ final class Cluster {
     private final long id;
     private long wallJumpMillis;
     private boolean autoRepair;
+    private long quotaBytes = -1;
     private @Nullable List<Inconsistency> findings;
 
     /**
@@ -116,6 +119,15 @@ final class Cluster {
                 bugs);
     }
 
+    long quotaBytes() {
+        return quotaBytes;
+    }
+
+    /** Takes effect at the next start of each member. */
+    void setQuotaBytes(long bytes) {
+        quotaBytes = bytes;
+    }
+
     boolean hasAutoRepair() {
         return autoRepair;
     }
@@ -177,7 +189,20 @@ final class Cluster {
     /** Compares what each member has applied with what it has to be. */
     void checkStates() {
         for (SimulatedMember member : running()) {
+            checkNotFull(member);
             order.check(member.name(), member.engine());
+        }
+    }
+
+    /** No client of a simulation keeps more than its quota holds, however near it comes. */
+    private static void checkNotFull(SimulatedMember member) {
+        for (Tenant tenant : member.node().tenants().all()) {
+            Acknowledged.require(
+                    tenant.alarms().raised().stream()
+                            .noneMatch(alarm -> alarm.getAlarm() == AlarmType.NOSPACE),
+                    "%s has NOSPACE in %s, which is not full",
+                    member.name(),
+                    tenant.name());
         }
     }
 }

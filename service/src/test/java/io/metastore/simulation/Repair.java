@@ -110,7 +110,6 @@ final class Repair implements Script {
                             () ->
                                     leader.node()
                                             .tenant()
-                                            .guards()
                                             .alarms()
                                             .raise(old.id(), AlarmType.CORRUPT));
         }
@@ -138,7 +137,7 @@ final class Repair implements Script {
 
     private boolean isReached(Node node, SimulatedMember leader) {
         return switch (scene.step()) {
-            case DAMAGED -> old.isRetired() || !node.tenant().guards().alarms().raised().isEmpty();
+            case DAMAGED -> old.isRetired() || !node.tenant().alarms().raised().isEmpty();
             case REPLACED -> node.repair().lastSeconds() != 0;
             case OLD_VOTE_GONE -> voters(leader).filter(ids -> !ids.contains(old.id())).isPresent();
             case SUCCESSOR_STARTED -> successor != null;
@@ -238,10 +237,7 @@ final class Repair implements Script {
                 "%s: voters are %s",
                 scene,
                 voters(leader));
-        require(
-                leader.node().tenant().guards().alarms().raised().isEmpty(),
-                "%s: the alarm stays",
-                scene);
+        require(leader.node().tenant().alarms().raised().isEmpty(), "%s: the alarm stays", scene);
 
         List<Verdict> verdicts = new ArrayList<>();
         ask(leader, response -> verdicts.add(response.getVerdict()));

@@ -12,6 +12,7 @@ import io.metastore.engine.SnapshotSource;
 import io.metastore.engine.SnapshotWriter;
 import io.metastore.engine.StateStorage;
 import io.metastore.engine.WriteBatch;
+import io.metastore.engine.WriteStalls;
 import io.metastore.engine.memory.MemoryEngine;
 import io.metastore.simulation.process.Hazards;
 import io.metastore.simulation.process.Hazards.Kind;
@@ -163,6 +164,67 @@ final class SimulatedEngine implements Engine {
     @Override
     public long nativeMemoryBytes() {
         return engine.nativeMemoryBytes();
+    }
+
+    @Override
+    public Snapshot slowSnapshot(Runnable end) {
+        return snapshot();
+    }
+
+    @Override
+    public byte @Nullable [] getMetadata(Keyspace latest, byte[] key) {
+        return engine.getMetadata(latest, key);
+    }
+
+    @Override
+    public Cursor scanMetadata(
+            Keyspace latest, byte[] from, byte @Nullable [] to, Direction direction) {
+        return engine.scanMetadata(latest, from, to, direction);
+    }
+
+    @Override
+    public boolean waitsForDisk() {
+        return engine.waitsForDisk();
+    }
+
+    @Override
+    public long oldStatesBytes() {
+        return engine.oldStatesBytes();
+    }
+
+    @Override
+    public long defaultBytes() {
+        return engine.defaultBytes();
+    }
+
+    @Override
+    public void release(int tenant) {
+        engine.release(tenant);
+    }
+
+    @Override
+    public long snapshotBytes() {
+        return engine.snapshotBytes();
+    }
+
+    @Override
+    public boolean isMerging() {
+        return engine.isMerging();
+    }
+
+    @Override
+    public void fitMergesToDisk() {
+        engine.fitMergesToDisk();
+    }
+
+    @Override
+    public WriteStalls writeStalls() {
+        return engine.writeStalls();
+    }
+
+    @Override
+    public Snapshot briefSnapshot() {
+        return engine.briefSnapshot();
     }
 
     @Override

@@ -9,8 +9,8 @@ import io.metastore.node.Node;
 import io.metastore.node.NodeSettings;
 import io.metastore.node.Tenant;
 import io.metastore.node.access.Caller;
-import io.metastore.node.admission.SpaceLimits;
 import io.metastore.node.auth.AuthSettings;
+import io.metastore.node.limits.SpaceLimits;
 import io.metastore.node.maintenance.AutoCompactionSettings;
 import io.metastore.node.maintenance.CompactionSettings;
 import io.metastore.node.maintenance.VerificationSettings;
@@ -272,7 +272,7 @@ final class SimulatedMember {
                 new CompactionSettings(
                         7, 10, new AutoCompactionSettings(AutoCompactionSettings.Mode.REVISION, 0)),
                 new VerificationSettings(false, true, 4_000, 3_000),
-                new SpaceLimits(-1, OptionalLong.of(0), 64 << 20),
+                new SpaceLimits(cluster.quotaBytes(), OptionalLong.of(0), 64 << 20),
                 CHEAP_PASSWORDS,
                 () -> values);
     }

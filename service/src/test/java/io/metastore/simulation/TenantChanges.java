@@ -98,7 +98,7 @@ final class TenantChanges implements Script {
     public void check() {
         List<Integer> left = List.of(1, 3, 4);
         for (SimulatedMember member : cluster.members()) {
-            assertThat(member.node().tenants().all()).map(Tenant::number).isEqualTo(left);
+            assertThat(member.node().tenants().added()).map(Tenant::number).isEqualTo(left);
             assertThat(TenantSizes.rows(member.engine(), REMOVED))
                     .as("rows of the removed tenant at %s", member.name())
                     .isZero();

@@ -61,7 +61,7 @@ class TenantDifferenceTest {
                             assertThat(found.what()).endsWith(" in tenant b");
                             assertThat(found.guilty()).containsExactly(damaged.id());
                         });
-        assertThat(leader.node().tenant().guards().alarms().raised())
+        assertThat(leader.node().tenant().alarms().raised())
                 .containsExactly(
                         AlarmMember.newBuilder()
                                 .setMemberID(damaged.id())

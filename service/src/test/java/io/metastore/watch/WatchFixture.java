@@ -5,7 +5,7 @@ import io.metastore.api.etcdserverpb.ResponseHeader;
 import io.metastore.api.etcdserverpb.WatchCancelRequest;
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.node.kv.AmpleMemory;
-import io.metastore.turns.Budget;
+import io.metastore.sharing.Budget;
 import java.util.Random;
 
 /** A hub over a fake history with one stream, everything run by hand on one thread. */

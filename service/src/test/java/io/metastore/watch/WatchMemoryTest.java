@@ -10,7 +10,7 @@ import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.log.LimitWarning;
 import io.metastore.node.kv.AmpleMemory;
-import io.metastore.turns.Budget;
+import io.metastore.sharing.Budget;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;

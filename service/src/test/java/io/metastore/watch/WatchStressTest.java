@@ -8,7 +8,7 @@ import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.api.mvccpb.Event;
 import io.metastore.mvcc.Change;
 import io.metastore.node.kv.AmpleMemory;
-import io.metastore.turns.Budget;
+import io.metastore.sharing.Budget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -45,10 +45,10 @@ public final class FigureSampler implements Supplier<Sample> {
                         (reads - lastReads) / seconds,
                         responses.next(histograms.requests()),
                         syncs.next(List.of(histograms.walFsync())),
-                        node.tenants().sumWithDefault(one -> one.watches().stats().watchers()),
-                        node.tenants().sumWithDefault(Tenant::leaseCount),
+                        node.tenants().sum(one -> one.watches().stats().watchers()),
+                        node.tenants().sum(Tenant::leaseCount),
                         connections.getAsLong(),
-                        node.tenant().guards().stateBytes());
+                        node.tenant().sizeBytes());
         lastNanos = nanos;
         lastWrites = writes;
         lastReads = reads;

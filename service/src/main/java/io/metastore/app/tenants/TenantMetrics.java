@@ -25,9 +25,9 @@ public final class TenantMetrics {
     }
 
     private String all() {
-        add("size_bytes", "What counts for its quota.", one -> one.guards().stateBytes());
-        add("quota_bytes", "Its quota.", one -> one.guards().quotaBytes());
-        add("alarms", "Its raised alarms.", one -> one.guards().alarms().raised().size());
+        add("size_bytes", "What counts for its quota.", one -> one.sizeBytes());
+        add("quota_bytes", "Its quota.", one -> one.quotaBytes());
+        add("alarms", "Its raised alarms.", one -> one.alarms().raised().size());
         add("revision", "Its current revision.", Tenant::revision);
         add("keys", "Its keys.", Tenant::keyCount);
         add("leases", "Its leases.", Tenant::leaseCount);

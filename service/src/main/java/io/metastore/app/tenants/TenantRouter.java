@@ -199,8 +199,7 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
             throw (number == TenantChoice.NONE ? EtcdError.TENANT_UNREACHED : EtcdError.TENANT_GONE)
                     .exception();
         }
-        Tenant tenant =
-                number == 0 ? node.tenant() : Objects.requireNonNull(present.numbered(number));
+        Tenant tenant = Objects.requireNonNull(present.numbered(number));
         binding.bind(tenant, register, host);
         return tenant;
     }

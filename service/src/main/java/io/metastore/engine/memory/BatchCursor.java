@@ -1,6 +1,7 @@
 package io.metastore.engine.memory;
 
 import io.metastore.engine.Cursor;
+import java.nio.ByteBuffer;
 
 /** A cursor over the tree of an open batch. The next write of the batch invalidates it. */
 final class BatchCursor implements Cursor {
@@ -16,10 +17,20 @@ final class BatchCursor implements Cursor {
 
     @Override
     public boolean next() {
+        requireUnchanged();
+        return cursor.next();
+    }
+
+    @Override
+    public boolean skipTo(byte[] key) {
+        requireUnchanged();
+        return cursor.skipTo(key);
+    }
+
+    private void requireUnchanged() {
         if (batch.writes() != writes) {
             throw new IllegalStateException("the batch has written since the cursor was opened");
         }
-        return cursor.next();
     }
 
     @Override
@@ -30,6 +41,26 @@ final class BatchCursor implements Cursor {
     @Override
     public byte[] value() {
         return cursor.value();
+    }
+
+    @Override
+    public ByteBuffer borrowValue() {
+        return cursor.borrowValue();
+    }
+
+    @Override
+    public ByteBuffer peekValue() {
+        return cursor.peekValue();
+    }
+
+    @Override
+    public int valueBytes() {
+        return cursor.valueBytes();
+    }
+
+    @Override
+    public boolean isWorthSharing() {
+        return cursor.isWorthSharing();
     }
 
     @Override

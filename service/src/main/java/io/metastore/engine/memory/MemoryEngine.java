@@ -7,6 +7,7 @@ import io.metastore.engine.Keyspace;
 import io.metastore.engine.Snapshot;
 import io.metastore.engine.SnapshotSource;
 import io.metastore.engine.WriteBatch;
+import io.metastore.engine.WriteStalls;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -77,6 +78,17 @@ public final class MemoryEngine implements Engine {
     }
 
     @Override
+    public byte @Nullable [] getMetadata(Keyspace latest, byte[] key) {
+        return get(latest, key);
+    }
+
+    @Override
+    public Cursor scanMetadata(
+            Keyspace latest, byte[] from, byte @Nullable [] to, Direction direction) {
+        return scan(latest, from, to, direction);
+    }
+
+    @Override
     public long countUpTo(Keyspace keyspace, byte[] from, byte @Nullable [] to, long max) {
         return Math.min(max, state().root(keyspace).count(from, to));
     }
@@ -95,6 +107,16 @@ public final class MemoryEngine implements Engine {
     @Override
     public Snapshot snapshot() {
         return new MemorySnapshot(state(), () -> {});
+    }
+
+    @Override
+    public Snapshot briefSnapshot() {
+        return snapshot();
+    }
+
+    @Override
+    public boolean waitsForDisk() {
+        return false;
     }
 
     @Override
@@ -164,6 +186,28 @@ public final class MemoryEngine implements Engine {
     @Override
     public void defragment() {
         state();
+    }
+
+    @Override
+    public void release(int tenant) {
+        // Deleted rows leave no unused space.
+
+    }
+
+    @Override
+    public boolean isMerging() {
+        return false;
+    }
+
+    @Override
+    public void fitMergesToDisk() {
+        // There are no files.
+
+    }
+
+    @Override
+    public WriteStalls writeStalls() {
+        return WriteStalls.NONE;
     }
 
     @Override

@@ -31,6 +31,17 @@ final class MemorySnapshot implements Snapshot {
     }
 
     @Override
+    public byte @Nullable [] getMetadata(Keyspace latest, byte[] key) {
+        return get(latest, key);
+    }
+
+    @Override
+    public Cursor scanMetadata(
+            Keyspace latest, byte[] from, byte @Nullable [] to, Direction direction) {
+        return scan(latest, from, to, direction);
+    }
+
+    @Override
     public long countUpTo(Keyspace keyspace, byte[] from, byte @Nullable [] to, long max) {
         return Math.min(max, state().root(keyspace).count(from, to));
     }

@@ -34,6 +34,17 @@ final class MemoryWriteBatch implements WriteBatch {
     }
 
     @Override
+    public byte @Nullable [] getMetadata(Keyspace latest, byte[] key) {
+        return get(latest, key);
+    }
+
+    @Override
+    public Cursor scanMetadata(
+            Keyspace latest, byte[] from, byte @Nullable [] to, Direction direction) {
+        return scan(latest, from, to, direction);
+    }
+
+    @Override
     public long countUpTo(Keyspace keyspace, byte[] from, byte @Nullable [] to, long max) {
         requireOpen();
         return Math.min(max, editor.root(keyspace).count(from, to));
@@ -46,6 +57,12 @@ final class MemoryWriteBatch implements WriteBatch {
         Objects.requireNonNull(value);
         writes++;
         editor.put(keyspace, key, value);
+    }
+
+    @Override
+    public void putShared(Keyspace latest, byte[] key, byte[] historyKey, byte[] value) {
+        // The editor recognizes the array of the row of HISTORY.
+        put(latest, key, value);
     }
 
     @Override

@@ -109,6 +109,11 @@ final class TreeCursor implements Cursor {
     }
 
     @Override
+    public boolean isWorthSharing() {
+        return false;
+    }
+
+    @Override
     public void close() {
         lastLeaf = true;
         position = stop;

@@ -1,6 +1,7 @@
 package io.metastore.engine.rocksdb;
 
 import io.metastore.engine.Cursor;
+import java.nio.ByteBuffer;
 
 /** A cursor of a batch. The next write of the batch invalidates it. */
 final class BatchCursor implements Cursor {
@@ -16,10 +17,20 @@ final class BatchCursor implements Cursor {
 
     @Override
     public boolean next() {
+        requireUnchanged();
+        return rows.next();
+    }
+
+    @Override
+    public boolean skipTo(byte[] key) {
+        requireUnchanged();
+        return rows.skipTo(key);
+    }
+
+    private void requireUnchanged() {
         if (batch.changes() != changes) {
             throw new IllegalStateException("the batch was written to since the scan began");
         }
-        return rows.next();
     }
 
     @Override
@@ -30,6 +41,26 @@ final class BatchCursor implements Cursor {
     @Override
     public byte[] value() {
         return rows.value();
+    }
+
+    @Override
+    public ByteBuffer borrowValue() {
+        return rows.borrowValue();
+    }
+
+    @Override
+    public ByteBuffer peekValue() {
+        return rows.peekValue();
+    }
+
+    @Override
+    public int valueBytes() {
+        return rows.valueBytes();
+    }
+
+    @Override
+    public boolean isWorthSharing() {
+        return rows.isWorthSharing();
     }
 
     @Override

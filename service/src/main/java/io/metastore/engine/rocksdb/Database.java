@@ -172,7 +172,7 @@ final class Database {
         }
         families.add(
                 new ColumnFamilyDescriptor(
-                        RocksDB.DEFAULT_COLUMN_FAMILY, options.families().own()));
+                        RocksDB.DEFAULT_COLUMN_FAMILY, options.families().metadata()));
         families.add(new ColumnFamilyDescriptor(METADATA_NAME, options.families().metadata()));
         return families;
     }
@@ -325,6 +325,18 @@ final class Database {
     /** For {@link io.metastore.engine.RowMetadata} of each row in LATEST, by the same key. */
     ColumnFamilyHandle metadataFamily() {
         return handles.get(METADATA_FAMILY);
+    }
+
+    /**
+     * The family with the metadata of a keyspace; null if it has none.
+     *
+     * @param key that of a row, or the upper bound of a scan
+     */
+    @Nullable ColumnFamilyHandle metadataFamily(Keyspace keyspace, byte @Nullable [] key) {
+        if (keyspace == Keyspace.LATEST) {
+            return metadataFamily();
+        }
+        return TwinMetadata.covers(keyspace, key) ? ownFamily() : null;
     }
 
     List<ColumnFamilyHandle> families() {

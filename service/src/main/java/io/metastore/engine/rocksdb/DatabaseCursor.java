@@ -172,6 +172,16 @@ final class DatabaseCursor implements Cursor {
     }
 
     @Override
+    public ByteBuffer peekValue() {
+        return ByteBuffer.wrap(value());
+    }
+
+    @Override
+    public boolean isWorthSharing() {
+        return false;
+    }
+
+    @Override
     public int valueBytes() {
         checkOnRow();
         // Copies as much of the value as there is room for, and returns the size of all of it.

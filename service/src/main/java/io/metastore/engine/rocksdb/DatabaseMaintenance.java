@@ -140,11 +140,13 @@ final class DatabaseMaintenance {
     }
 
     /**
-     * Memory for the indexes and filters of the metadata family, which may be outside of the cache.
+     * Memory for the indexes and filters of the metadata families, which may be outside of the
+     * cache.
      */
     static long metadataReaderBytes(Database database) {
         try {
-            return database.rocks().getLongProperty(database.metadataFamily(), READER_BYTES);
+            return database.rocks().getLongProperty(database.metadataFamily(), READER_BYTES)
+                    + database.rocks().getLongProperty(database.ownFamily(), READER_BYTES);
         } catch (RocksDBException e) {
             throw database.failed("read", e);
         }

@@ -1,6 +1,7 @@
 package io.metastore.engine.rocksdb;
 
 import io.metastore.engine.Cursor;
+import java.nio.ByteBuffer;
 
 /** No rows. */
 final class EmptyCursor implements Cursor {
@@ -21,6 +22,31 @@ final class EmptyCursor implements Cursor {
     @Override
     public byte[] value() {
         throw new IllegalStateException("the cursor is not on a row");
+    }
+
+    @Override
+    public boolean skipTo(byte[] key) {
+        return false;
+    }
+
+    @Override
+    public ByteBuffer borrowValue() {
+        return ByteBuffer.wrap(value());
+    }
+
+    @Override
+    public ByteBuffer peekValue() {
+        return ByteBuffer.wrap(value());
+    }
+
+    @Override
+    public int valueBytes() {
+        return value().length;
+    }
+
+    @Override
+    public boolean isWorthSharing() {
+        return false;
     }
 
     @Override

@@ -119,14 +119,9 @@ final class FamilyOptions implements AutoCloseable {
         };
     }
 
-    /** Options for the family with the metadata of the rows in LATEST. */
+    /** Options for the families with the metadata of the rows in LATEST and in its twin. */
     ColumnFamilyOptions metadata() {
         return metadata;
-    }
-
-    /** Options for the family with the {@link CommitMetadata} and the {@link TwinMetadata}. */
-    ColumnFamilyOptions own() {
-        return others;
     }
 
     /**

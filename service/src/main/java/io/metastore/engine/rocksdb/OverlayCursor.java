@@ -1,6 +1,7 @@
 package io.metastore.engine.rocksdb;
 
 import io.metastore.engine.Cursor;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.Map;
@@ -76,6 +77,16 @@ final class OverlayCursor implements Cursor {
     }
 
     @Override
+    public boolean skipTo(byte[] key) {
+        while (next()) {
+            if (Arrays.compareUnsigned(key(), key) >= 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
     public byte[] key() {
         checkOnRow();
         return current == null ? committed.key() : current.getKey();
@@ -85,6 +96,29 @@ final class OverlayCursor implements Cursor {
     public byte[] value() {
         checkOnRow();
         return current == null ? committed.value() : current.getValue();
+    }
+
+    @Override
+    public ByteBuffer borrowValue() {
+        checkOnRow();
+        return current == null ? committed.borrowValue() : ByteBuffer.wrap(current.getValue());
+    }
+
+    @Override
+    public ByteBuffer peekValue() {
+        return ByteBuffer.wrap(value());
+    }
+
+    @Override
+    public int valueBytes() {
+        checkOnRow();
+        return current == null ? committed.valueBytes() : current.getValue().length;
+    }
+
+    @Override
+    public boolean isWorthSharing() {
+        checkOnRow();
+        return current == null && committed.isWorthSharing();
     }
 
     private void checkOnRow() {

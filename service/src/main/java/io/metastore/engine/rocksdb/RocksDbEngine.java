@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.WriteOptions;
 
 /**
@@ -100,10 +101,11 @@ public final class RocksDbEngine implements Engine {
     }
 
     @Override
-    public byte @Nullable [] getMetadata(byte[] key) {
+    public byte @Nullable [] getMetadata(Keyspace latest, byte[] key) {
         Database database = enter();
         try {
-            return database.get(database.metadataFamily(), key);
+            ColumnFamilyHandle family = database.metadataFamily(latest, key);
+            return family == null ? get(latest, key) : database.get(family, key);
         } finally {
             database.leave();
         }
@@ -128,6 +130,14 @@ public final class RocksDbEngine implements Engine {
         Bounds bounds = new Bounds(from, to, direction);
         return DatabaseCursor.open(
                 database, database.family(keyspace), null, bounds, database::leave);
+    }
+
+    @Override
+    public Cursor scanMetadata(
+            Keyspace latest, byte[] from, byte @Nullable [] to, Direction direction) {
+        try (Snapshot snapshot = snapshot()) {
+            return snapshot.scanMetadata(latest, from, to, direction);
+        }
     }
 
     @Override
@@ -182,6 +192,17 @@ public final class RocksDbEngine implements Engine {
     @Override
     public Snapshot briefSnapshot() {
         return snapshot(BRIEF_SKIPS_MAX);
+    }
+
+    /** It is never asked to end, because old rows stay on disk and take no memory. */
+    @Override
+    public Snapshot slowSnapshot(Runnable end) {
+        return snapshot();
+    }
+
+    @Override
+    public long oldStatesBytes() {
+        return 0;
     }
 
     @Override

@@ -130,6 +130,23 @@ public final class RocksDbInspection implements View, AutoCloseable {
         return database.scan(keyspace, from, to, direction);
     }
 
+    /** Reads the whole value, because the stored metadata may be missing or wrong. */
+    @Override
+    public byte @Nullable [] getMetadata(Keyspace latest, byte[] key) {
+        return get(latest, key);
+    }
+
+    @Override
+    public Cursor scanMetadata(
+            Keyspace latest, byte[] from, byte @Nullable [] to, Direction direction) {
+        return scan(latest, from, to, direction);
+    }
+
+    @Override
+    public long countUpTo(Keyspace keyspace, byte[] from, byte @Nullable [] to, long max) {
+        return Cursor.countUpTo(scan(keyspace, from, to, Direction.FORWARD), max);
+    }
+
     @Override
     public void close() {
         database.close();

@@ -51,16 +51,6 @@ final class RocksDbSnapshot implements Snapshot {
     }
 
     @Override
-    public byte @Nullable [] getMetadata(byte[] key) {
-        enter();
-        try {
-            return database.get(database.metadataFamily(), options, key);
-        } finally {
-            uses.leave();
-        }
-    }
-
-    @Override
     public Cursor scan(Keyspace keyspace, byte[] from, byte @Nullable [] to, Direction direction) {
         enter();
         if (keyspace.role() == Keyspace.META && published != null) {
@@ -76,39 +66,33 @@ final class RocksDbSnapshot implements Snapshot {
     }
 
     @Override
-    public Cursor scanMetadata(byte[] from, byte @Nullable [] to, Direction direction) {
-        enter();
-        return open(database.metadataFamily(), new Bounds(from, to, direction, skipsMax));
-    }
-
-    @Override
-    public byte @Nullable [] getTwinMetadata(byte[] key) {
-        if (!TwinMetadata.covers(Keyspace.TENANT_LATEST, key)) {
-            return Snapshot.super.getTwinMetadata(key);
+    public byte @Nullable [] getMetadata(Keyspace latest, byte[] key) {
+        ColumnFamilyHandle family = database.metadataFamily(latest, key);
+        if (family == null) {
+            return get(latest, key);
         }
         enter();
         try {
-            return database.get(database.ownFamily(), options, key);
+            return database.get(family, options, key);
         } finally {
             uses.leave();
         }
     }
 
     @Override
-    public Cursor scanTwinMetadata(byte[] from, byte[] to, Direction direction) {
-        if (!TwinMetadata.covers(Keyspace.TENANT_LATEST, to)) {
-            return Snapshot.super.scanTwinMetadata(from, to, direction);
+    public Cursor scanMetadata(
+            Keyspace latest, byte[] from, byte @Nullable [] to, Direction direction) {
+        ColumnFamilyHandle family = database.metadataFamily(latest, to);
+        if (family == null) {
+            return scan(latest, from, to, direction);
         }
         enter();
-        return open(database.ownFamily(), new Bounds(from, to, direction, skipsMax));
+        return open(family, new Bounds(from, to, direction, skipsMax));
     }
 
-    /** The metadata have the same keys as their rows, and are read faster. */
-    private ColumnFamilyHandle familyOfKeys(Keyspace keyspace, byte @Nullable [] to) {
-        if (keyspace == Keyspace.LATEST) {
-            return database.metadataFamily();
-        }
-        return TwinMetadata.covers(keyspace, to) ? database.ownFamily() : database.family(keyspace);
+    @Override
+    public boolean countsWithoutScan() {
+        return false;
     }
 
     private Cursor open(ColumnFamilyHandle family, Bounds bounds) {
@@ -130,14 +114,10 @@ final class RocksDbSnapshot implements Snapshot {
                 uses.leave();
             }
         }
-        ColumnFamilyHandle family = familyOfKeys(keyspace, to);
-        long rows = 0;
-        try (Cursor cursor = open(family, bounds)) {
-            while (rows < max && cursor.next()) {
-                rows++;
-            }
-        }
-        return rows;
+        // The metadata have the same keys as their rows, and are read faster.
+        ColumnFamilyHandle metadata = database.metadataFamily(keyspace, to);
+        return Cursor.countUpTo(
+                open(metadata == null ? database.family(keyspace) : metadata, bounds), max);
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteOptions;
 
@@ -57,13 +58,8 @@ final class RocksDbWriteBatch implements WriteBatch {
     }
 
     @Override
-    public void putShared(byte[] key, byte[] historyKey, byte[] value) {
-        put(Keyspace.LATEST, key, value, SharedValue.row(historyKey, value));
-    }
-
-    @Override
-    public void putSharedTwin(byte[] key, byte[] historyKey, byte[] value) {
-        put(Keyspace.TENANT_LATEST, key, value, SharedValue.row(historyKey, value));
+    public void putShared(Keyspace latest, byte[] key, byte[] historyKey, byte[] value) {
+        put(latest, key, value, SharedValue.row(historyKey, value));
     }
 
     private void put(Keyspace keyspace, byte[] key, byte[] value, byte[] stored) {
@@ -72,9 +68,10 @@ final class RocksDbWriteBatch implements WriteBatch {
             writes.put(database.familyForWrites(keyspace), key, stored);
             if (keyspace == Keyspace.LATEST) {
                 countLatest(exists(key) ? 0 : 1);
-                writes.put(database.metadataFamily(), key, engine.metadata().of(value));
-            } else if (TwinMetadata.covers(keyspace, key)) {
-                writes.put(database.ownFamily(), key, engine.metadata().of(value));
+            }
+            ColumnFamilyHandle metadata = database.metadataFamily(keyspace, key);
+            if (metadata != null) {
+                writes.put(metadata, key, engine.metadata().of(value));
             }
         } catch (RocksDBException e) {
             throw database.failed("write", e);
@@ -95,9 +92,10 @@ final class RocksDbWriteBatch implements WriteBatch {
             writes.delete(database.familyForWrites(keyspace), key);
             if (keyspace == Keyspace.LATEST) {
                 countLatest(exists(key) ? -1 : 0);
-                writes.delete(database.metadataFamily(), key);
-            } else if (TwinMetadata.covers(keyspace, key)) {
-                writes.delete(database.ownFamily(), key);
+            }
+            ColumnFamilyHandle metadata = database.metadataFamily(keyspace, key);
+            if (metadata != null) {
+                writes.delete(metadata, key);
             }
         } catch (RocksDBException e) {
             throw database.failed("write", e);
@@ -136,36 +134,36 @@ final class RocksDbWriteBatch implements WriteBatch {
         if (written != null) {
             return written == UncommittedRows.REMOVED ? null : written;
         }
-        if (keyspace == Keyspace.LEASE) {
-            return database.leases().get(database, key);
+        if (keyspace.role() == Keyspace.LEASE) {
+            return database.leases().get(database, keyspace, key);
         }
         byte[] committed = database.get(keyspace, key);
-        if (keyspace == Keyspace.LATEST) {
-            remember(key, committed);
-        }
+        remember(keyspace, key, committed);
         return committed;
     }
 
     @Override
-    public byte @Nullable [] getMetadata(byte[] key) {
+    public byte @Nullable [] getMetadata(Keyspace latest, byte[] key) {
         checkOpen();
-        byte[] written = written(Keyspace.LATEST, key);
-        if (written != null) {
-            return written == UncommittedRows.REMOVED ? null : written;
+        ColumnFamilyHandle family = database.metadataFamily(latest, key);
+        if (family == null || written(latest, key) != null) {
+            return find(latest, key);
         }
-        byte[] committed = database.get(database.metadataFamily(), key);
-        remember(key, committed);
+        byte[] committed = database.get(family, key);
+        remember(latest, key, committed);
         return committed;
     }
 
     private boolean exists(byte[] key) {
         boolean lookedUp = lastKey != null && Arrays.equals(lastKey, key);
-        return lookedUp ? lastExists : getMetadata(key) != null;
+        return lookedUp ? lastExists : getMetadata(Keyspace.LATEST, key) != null;
     }
 
-    private void remember(byte[] key, byte @Nullable [] committed) {
-        lastKey = key;
-        lastExists = committed != null;
+    private void remember(Keyspace keyspace, byte[] key, byte @Nullable [] committed) {
+        if (keyspace == Keyspace.LATEST) {
+            lastKey = key;
+            lastExists = committed != null;
+        }
     }
 
     private byte @Nullable [] written(Keyspace keyspace, byte[] key) {
@@ -183,7 +181,29 @@ final class RocksDbWriteBatch implements WriteBatch {
         if (bounds.isEmpty()) {
             return EmptyCursor.INSTANCE;
         }
-        Cursor committed = database.scan(keyspace, from, to, direction);
+        return withOwnWrites(keyspace, database.scan(keyspace, from, to, direction), bounds);
+    }
+
+    @Override
+    public Cursor scanMetadata(
+            Keyspace latest, byte[] from, byte @Nullable [] to, Direction direction) {
+        checkOpen();
+        ColumnFamilyHandle family = database.metadataFamily(latest, to);
+        Bounds bounds = new Bounds(from, to, direction);
+        if (family == null || bounds.isEmpty()) {
+            return scan(latest, from, to, direction);
+        }
+        return withOwnWrites(
+                latest, DatabaseCursor.open(database, family, null, bounds, () -> {}), bounds);
+    }
+
+    @Override
+    public long countUpTo(Keyspace keyspace, byte[] from, byte @Nullable [] to, long max) {
+        // The metadata have the same keys as their rows, and are read faster.
+        return Cursor.countUpTo(scanMetadata(keyspace, from, to, Direction.FORWARD), max);
+    }
+
+    private Cursor withOwnWrites(Keyspace keyspace, Cursor committed, Bounds bounds) {
         UncommittedRows written = own.get(keyspace);
         Cursor rows = written == null ? committed : written.over(committed, bounds);
         BatchCursor cursor = new BatchCursor(this, rows);
@@ -213,10 +233,7 @@ final class RocksDbWriteBatch implements WriteBatch {
         } catch (RocksDBException e) {
             throw database.failed("write", e);
         }
-        UncommittedRows leases = own.get(Keyspace.LEASE);
-        if (leases != null) {
-            leases.forEach(database.leases()::committed);
-        }
+        own.forEach(database.leases()::committed);
         meta.commit();
         engine.committed(database, commitMetadata, writes.getDataSize());
     }

@@ -103,6 +103,16 @@ final class SharedValue {
         }
 
         @Override
+        public ByteBuffer borrowValue() {
+            return ByteBuffer.wrap(value());
+        }
+
+        @Override
+        public ByteBuffer peekValue() {
+            return ByteBuffer.wrap(value());
+        }
+
+        @Override
         public int valueBytes() {
             int stored = rows.valueBytes();
             return stored >= BYTES_MIN ? stored : SharedValue.valueBytes(rows.value());

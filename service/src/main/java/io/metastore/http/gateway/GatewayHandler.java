@@ -8,7 +8,7 @@ import io.metastore.message.Drain;
 import io.metastore.message.MessageWork;
 import io.metastore.message.RequestedAddress;
 import io.metastore.message.VertxInternals;
-import io.metastore.node.kv.MessageMemory.Reservation;
+import io.metastore.node.limits.MessageMemory.Reservation;
 import io.vertx.core.Context;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpMethod;

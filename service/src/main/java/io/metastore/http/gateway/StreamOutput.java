@@ -5,7 +5,7 @@ import io.grpc.Status;
 import io.metastore.message.MessageWork;
 import io.metastore.message.ResponsePart;
 import io.metastore.message.VertxInternals;
-import io.metastore.node.kv.MessageMemory.Reservation;
+import io.metastore.node.limits.MessageMemory.Reservation;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;

@@ -52,13 +52,8 @@ public final class RunningHash implements WriteBatch {
     }
 
     @Override
-    public void putShared(byte[] key, byte[] historyKey, byte[] value) {
-        batch.putShared(key, historyKey, value);
-    }
-
-    @Override
-    public void putSharedTwin(byte[] key, byte[] historyKey, byte[] value) {
-        batch.putSharedTwin(key, historyKey, value);
+    public void putShared(Keyspace latest, byte[] key, byte[] historyKey, byte[] value) {
+        batch.putShared(latest, key, historyKey, value);
     }
 
     @Override
@@ -96,13 +91,19 @@ public final class RunningHash implements WriteBatch {
     }
 
     @Override
-    public byte @Nullable [] getMetadata(byte[] key) {
-        return batch.getMetadata(key);
+    public byte @Nullable [] getMetadata(Keyspace latest, byte[] key) {
+        return batch.getMetadata(latest, key);
     }
 
     @Override
     public Cursor scan(Keyspace keyspace, byte[] from, byte @Nullable [] to, Direction direction) {
         return batch.scan(keyspace, from, to, direction);
+    }
+
+    @Override
+    public Cursor scanMetadata(
+            Keyspace latest, byte[] from, byte @Nullable [] to, Direction direction) {
+        return batch.scanMetadata(latest, from, to, direction);
     }
 
     @Override

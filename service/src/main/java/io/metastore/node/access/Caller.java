@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>{@link MemberGate} says whether this member serves such a request now.
  *   <li>{@link PermissionCheck} says whether the user may do it, unless authentication is off.
- *   <li>{@link Pacing} delays or refuses what exceeds the limits of the tenant.
+ *   <li>{@link RateLimiter} delays or refuses what exceeds the limits of the tenant.
  *   <li>{@link AuditTrail} records changes and refusals.
  *   <li>{@link Traffic} counts requests and responses while somebody measures them.
  * </ol>
@@ -56,7 +56,7 @@ public final class Caller implements Executor {
             LeaseLookup leases,
             Function<Executor, CompletionStage<Void>> upToDate,
             Traffic traffic,
-            Pacing pacing) {
+            RateLimiter rateLimiter) {
 
         /** Permits everything. */
         static final Rules NONE =
@@ -76,7 +76,7 @@ public final class Caller implements Executor {
                     new LeaseLookup(leaseKeys, leaseKeys, Runnable::run),
                     upToDate,
                     new Traffic(),
-                    Pacing.NONE);
+                    RateLimiter.NONE);
         }
     }
 
@@ -328,16 +328,16 @@ public final class Caller implements Executor {
      * @param read tells the size of its result
      */
     public <T> CompletionStage<T> pacedRead(Function<LongConsumer, CompletionStage<T>> read) {
-        Pacing pacing = rules.pacing();
+        RateLimiter rateLimiter = rules.rateLimiter();
         Supplier<CompletionStage<T>> charged =
-                () -> read.apply(bytes -> pacing.chargeRead(this, bytes));
+                () -> read.apply(bytes -> rateLimiter.chargeRead(this, bytes));
         return Failures.inStage(
-                () -> pacing.run(Empty.getDefaultInstance(), RequestKind.READ, this, charged));
+                () -> rateLimiter.run(Empty.getDefaultInstance(), RequestKind.READ, this, charged));
     }
 
     /** Counts a piece of a response, for the traffic of this client and the rate of its tenant. */
     public void received(Message request, Message piece) {
-        rules.pacing().chargeRead(this, piece.getSerializedSize());
+        rules.rateLimiter().chargeRead(this, piece.getSerializedSize());
         if (isMeasured()) {
             count(Activity.ofResponse(request, piece));
         }
@@ -345,7 +345,7 @@ public final class Caller implements Executor {
 
     /** Reads the next piece of a response as soon as the tenant's rate allows it. */
     public <T> CompletionStage<T> continueReading(Supplier<CompletionStage<T>> read) {
-        return Failures.inStage(() -> rules.pacing().continueRead(this, read));
+        return Failures.inStage(() -> rules.rateLimiter().continueRead(this, read));
     }
 
     private <T> CompletionStage<T> run(
@@ -355,13 +355,13 @@ public final class Caller implements Executor {
             Supplier<CompletionStage<T>> operation) {
         admit(kind, request);
         if (isPermittedAtOnce(permission)) {
-            return rules.pacing().run(request, kind, this, operation);
+            return rules.rateLimiter().run(request, kind, this, operation);
         }
         // Another member may already have granted the permission.
         return rules.upToDate()
                 .apply(executor)
                 .thenCompose(point -> checked(permission))
-                .thenCompose(permitted -> rules.pacing().run(request, kind, this, operation));
+                .thenCompose(permitted -> rules.rateLimiter().run(request, kind, this, operation));
     }
 
     private boolean isPermittedAtOnce(Consumer<PermissionCheck> permission) {
@@ -400,8 +400,8 @@ public final class Caller implements Executor {
         admit(kind, request);
         AuthState before = rules.users().get();
         check(before, permission);
-        CompletionStage<T> result = rules.pacing().run(request, kind, this, read);
-        if (!before.isEnabled() && rules.pacing().equals(Pacing.NONE)) {
+        CompletionStage<T> result = rules.rateLimiter().run(request, kind, this, read);
+        if (!before.isEnabled() && rules.rateLimiter().equals(RateLimiter.NONE)) {
             return result;
         }
         return result.thenApply(

@@ -34,7 +34,7 @@ public final class MemberGate {
     private final Supplier<StandbyState> standby;
 
     /** The same for all tenants. */
-    private AtomicReference<@Nullable UnavailableException> stuck = new AtomicReference<>();
+    private final AtomicReference<@Nullable UnavailableException> stuck;
 
     /** Stays empty in other tenants, whose clients cannot change the members. */
     private volatile String recoveryObstacle = "";
@@ -44,6 +44,16 @@ public final class MemberGate {
             BooleanSupplier learner,
             BooleanSupplier corrupt,
             Supplier<StandbyState> standby) {
+        this(recovering, learner, corrupt, standby, new AtomicReference<>());
+    }
+
+    private MemberGate(
+            BooleanSupplier recovering,
+            BooleanSupplier learner,
+            BooleanSupplier corrupt,
+            Supplier<StandbyState> standby,
+            AtomicReference<@Nullable UnavailableException> stuck) {
+        this.stuck = stuck;
         this.standby = standby;
         this.recovering = recovering;
         this.learner = learner;
@@ -52,9 +62,7 @@ public final class MemberGate {
 
     /** The gate of another tenant, which has a mode of its own. */
     public MemberGate ofTenant(Supplier<StandbyState> itsMode) {
-        var gate = new MemberGate(recovering, learner, corrupt, itsMode);
-        gate.stuck = stuck;
-        return gate;
+        return new MemberGate(recovering, learner, corrupt, itsMode, stuck);
     }
 
     public void measure(Meters meters) {

@@ -3,7 +3,7 @@ package io.metastore.node.auth;
 import io.metastore.api.EtcdError;
 import io.metastore.jdk.Background;
 import io.metastore.log.LimitWarning;
-import io.metastore.turns.Turns;
+import io.metastore.sharing.FairQueue;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Future;
@@ -38,7 +38,7 @@ final class PasswordTurns {
     private final LongSupplier nanoTime;
 
     /** It guards the fields that change. */
-    private final Turns<BooleanSupplier> waiting = new Turns<>();
+    private final FairQueue<BooleanSupplier> waiting = new FairQueue<>();
 
     private final Map<String, Pause> pauses = new HashMap<>();
     private boolean running;

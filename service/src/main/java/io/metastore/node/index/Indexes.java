@@ -16,7 +16,7 @@ import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.query.IndexedField;
 import io.metastore.query.Query;
 import io.metastore.query.QueryException;
-import io.metastore.turns.Budget;
+import io.metastore.sharing.Budget;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

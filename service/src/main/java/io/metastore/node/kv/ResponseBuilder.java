@@ -4,6 +4,7 @@ import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdException;
 import io.metastore.log.LimitWarning;
 import io.metastore.mvcc.AnswerRoom;
+import io.metastore.node.limits.MessageMemory;
 import io.metastore.node.runtime.Failures;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

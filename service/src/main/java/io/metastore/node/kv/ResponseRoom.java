@@ -2,6 +2,7 @@ package io.metastore.node.kv;
 
 import io.metastore.api.EtcdError;
 import io.metastore.mvcc.AnswerRoom;
+import io.metastore.node.limits.MessageMemory;
 import java.util.function.LongUnaryOperator;
 
 /**

@@ -1,6 +1,7 @@
 package io.metastore.node.kv;
 
 import io.metastore.mvcc.AnswerRoom;
+import io.metastore.node.limits.MessageMemory;
 import io.metastore.watch.PageReads;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;

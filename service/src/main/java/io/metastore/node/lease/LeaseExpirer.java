@@ -1,7 +1,6 @@
 package io.metastore.node.lease;
 
 import io.metastore.command.Command;
-import io.metastore.command.LeaseClockTick;
 import io.metastore.command.LeaseExpiry;
 import io.metastore.jdk.Background;
 import io.metastore.lease.LeaseStore;
@@ -13,9 +12,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
 /**
- * Expires leases while this member leads: it proposes the expiry of those whose time is up. It also
- * moves the replicated lease clock when there are no other entries, so that a new leader continues
- * at most a tick behind. Runs on the timer.
+ * Expires leases while this member leads: it proposes the expiry of those whose time is up. Runs on
+ * the timer.
  */
 public final class LeaseExpirer {
     /** Leases that one command may expire. */
@@ -23,9 +21,6 @@ public final class LeaseExpirer {
 
     /** Expiry commands that may be in progress. */
     static final int COMMANDS_IN_FLIGHT_MAX = 1;
-
-    /** How far the replicated clock may fall behind the leader's while there are leases. */
-    static final long CLOCK_LAG_MILLIS_MAX = 1000;
 
     private final LeaseStore leases;
     private final LeaseClock clock;
@@ -50,29 +45,9 @@ public final class LeaseExpirer {
         this.timer = timer;
     }
 
-    public void tick() {
-        if (isDue()
-                && !expire()
-                && clock.nowMillis() - leases.clockMillis() >= CLOCK_LAG_MILLIS_MAX) {
-            moveClock();
-        }
-    }
-
-    /** For a tenant besides "default". One tick of the clock serves them all. */
-    public void expireIfDue() {
-        if (isDue()) {
-            var unused = expire();
-        }
-    }
-
-    /**
-     * Moves the clock for the leases of such tenants, if it has fallen behind. Only on the leader.
-     */
-    public void tickForTenants(long appliedClockMillis) {
-        if (inFlight.get() < COMMANDS_IN_FLIGHT_MAX
-                && clock.nowMillis() - appliedClockMillis >= CLOCK_LAG_MILLIS_MAX) {
-            moveClock();
-        }
+    /** Returns whether there are leases that wait for their time, and no expiry is under way. */
+    public boolean tick() {
+        return isDue() && !expire();
     }
 
     private boolean isDue() {
@@ -91,10 +66,6 @@ public final class LeaseExpirer {
                             .setLeaseExpiry(LeaseExpiry.newBuilder().addAllIds(expired)));
         }
         return !expired.isEmpty();
-    }
-
-    private void moveClock() {
-        submit(Command.newBuilder().setLeaseClockTick(LeaseClockTick.getDefaultInstance()));
     }
 
     private void submit(Command.Builder command) {

@@ -21,7 +21,7 @@ import io.metastore.log.LimitWarning;
 import io.metastore.metrics.Meters;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.node.access.Caller;
-import io.metastore.node.admission.Admission;
+import io.metastore.node.limits.Admission;
 import io.metastore.node.replication.LinearizableReads;
 import io.metastore.node.replication.Proposer;
 import io.metastore.node.runtime.Failures;

@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
  * The threads of the node as one tenant has them. Its large reads take at most one thread of each
  * pool, and together at most its {@code scan-percent} of the time of one.
  */
-public final class TenantThreads implements NodeExecutors {
+final class TenantThreads implements NodeExecutors {
     /** Large reads of one tenant that may wait for each pool. */
     static final int WAITING_MAX = 256;
 
@@ -38,13 +38,13 @@ public final class TenantThreads implements NodeExecutors {
     private final Executor indexing;
     private final Executor defragmentation;
 
-    public TenantThreads(NodeEnvironment environment, LongSupplier percent, TenantCounts counts) {
+    TenantThreads(NodeEnvironment environment, LongSupplier percent, TenantCounts counts) {
         this.percent = percent;
         node = environment.executors();
         timer = environment.timer();
         time = new TokenBucket(BURST_SECONDS, environment.nanoTime());
-        readBytes = new TokenBucket(TenantPacing.LARGE_BURST_SECONDS, environment.nanoTime());
-        // Lists that were admitted together would else fill an event loop with their responses.
+        readBytes = new TokenBucket(TenantRateLimiter.LARGE_BURST_SECONDS, environment.nanoTime());
+
         Runnable refuseWork =
                 () -> {
                     counts.refused();
@@ -55,6 +55,9 @@ public final class TenantThreads implements NodeExecutors {
                     counts.refused();
                     throw new RejectedExecutionException("too many reads of the tenant wait");
                 };
+        // These two also wait until earlier responses are paid for. Lists that were admitted
+        // together
+        // would otherwise fill an event loop with theirs.
         workers = new Lane(node.workers(), this::briefDebtNanos, refuseWork);
         browsing = new Lane(node.browsing(), this::briefDebtNanos, refuseRead);
         // A watch stream and the indexes have one read at a time, and defragmentations share their
@@ -67,7 +70,7 @@ public final class TenantThreads implements NodeExecutors {
     /** A longer debt has new reads refused. It must not hold up those of the administrator. */
     private long briefDebtNanos() {
         long nanos = readBytes.waitNanos();
-        return TimeUnit.NANOSECONDS.toMillis(nanos) > TenantPacing.WAIT_MILLIS_MAX ? 0 : nanos;
+        return TimeUnit.NANOSECONDS.toMillis(nanos) > TenantRateLimiter.WAIT_MILLIS_MAX ? 0 : nanos;
     }
 
     /** Charges a large read, or the work that it causes on another thread. */
@@ -203,6 +206,12 @@ public final class TenantThreads implements NodeExecutors {
     @Override
     public Executor indexing() {
         return indexing;
+    }
+
+    /** Only a read that has its turn in {@link #replays} uses them. */
+    @Override
+    public Executor readAhead() {
+        return node.readAhead();
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.metastore.jdk.Background;
 import io.metastore.node.replication.Proposer;
 import io.metastore.node.runtime.Failures;
 import io.metastore.node.runtime.TaskScheduler;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -23,6 +24,7 @@ final class AutoCompaction {
     private final TaskScheduler timer;
     private final Supplier<String> tenant;
 
+    private final AtomicBoolean started = new AtomicBoolean();
     private AutoCompactionSettings settings;
     private CompactionSchedule schedule;
 
@@ -48,7 +50,14 @@ final class AutoCompaction {
         this.schedule = CompactionSchedule.of(settings, nowMillis(), revision.getAsLong());
     }
 
+    /** Does nothing if a change of the settings has started it already. Any thread. */
     void start() {
+        if (!started.getAndSet(true)) {
+            scheduleTick();
+        }
+    }
+
+    private void scheduleTick() {
         if (settings.isOn()) {
             CompactionSchedule ticking = schedule;
             timer.after(ticking.tickMillis(), () -> tick(ticking));
@@ -62,7 +71,8 @@ final class AutoCompaction {
                     if (!wanted.equals(settings)) {
                         settings = wanted;
                         schedule = CompactionSchedule.of(wanted, nowMillis(), revision.getAsLong());
-                        start();
+                        started.set(true);
+                        scheduleTick();
                     }
                 });
     }
@@ -73,7 +83,7 @@ final class AutoCompaction {
         }
         boolean leads = inCharge.getAsBoolean() && !underWay;
         schedule.tick(nowMillis(), revision.getAsLong(), leads).ifPresent(this::compact);
-        start();
+        scheduleTick();
     }
 
     private void compact(long target) {

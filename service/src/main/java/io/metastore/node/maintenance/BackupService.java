@@ -48,10 +48,8 @@ public final class BackupService {
     private final TaskScheduler timer;
     private final Permits own;
 
-    /**
-     * Of all tenants besides "default" together; null there. A slow client gives its permit back.
-     */
-    private @Nullable Permits shared;
+    /** Those of all tenants with which it takes turns. A slow client gives its permit back. */
+    private final Permits shared;
 
     private final AtomicLong sent = new AtomicLong();
 
@@ -63,20 +61,16 @@ public final class BackupService {
     public BackupService(
             Engine engine,
             int backupsMax,
+            Permits shared,
             Executor threads,
             LongConsumer sentNanos,
             TaskScheduler timer) {
         this.engine = engine;
         this.own = new Permits(backupsMax);
+        this.shared = shared;
         this.threads = threads;
         this.sentNanos = sentNanos;
         this.timer = timer;
-    }
-
-    /** Lets this tenant take turns with others. */
-    public BackupService within(Permits ofAllTenants) {
-        shared = ofAllTenants;
-        return this;
     }
 
     /** Begins a backup that has all tenants, if this is "default". */
@@ -125,7 +119,7 @@ public final class BackupService {
     /** Returns null if too many are being sent. */
     private @Nullable BackupStream tryOpen(boolean alone, Caller caller, Runnable available) {
         Semaphore free = own.of(caller);
-        Semaphore turns = shared == null ? new Semaphore(1) : shared.of(caller);
+        Semaphore turns = shared.of(caller);
         if (!free.tryAcquire()) {
             return null;
         }

@@ -1,7 +1,7 @@
 package io.metastore.node.maintenance;
 
 import io.metastore.mvcc.MvccStore;
-import io.metastore.node.admission.Admission;
+import io.metastore.node.limits.Admission;
 import io.metastore.node.replication.Proposer;
 import io.metastore.node.runtime.NodeEnvironment;
 import java.util.concurrent.CompletionStage;
@@ -59,6 +59,11 @@ public final class Compaction {
     /** Hurries the removal of old versions, and completes at its end. */
     public CompletionStage<Void> finished() {
         return runner.finished();
+    }
+
+    /** Hurries the removal of old versions. Returns false if there are none. */
+    public boolean hurry() {
+        return runner.hurry();
     }
 
     /** Whether old versions are being removed. */

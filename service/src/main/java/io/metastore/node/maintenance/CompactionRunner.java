@@ -89,6 +89,15 @@ final class CompactionRunner {
         }
     }
 
+    /** Shortens the pauses. Returns false if all space has been released already. Any thread. */
+    boolean hurry() {
+        if (compactor.hasWork()) {
+            wake();
+            return true;
+        }
+        return isRunning();
+    }
+
     /** Versions removed since the process started. Any thread. */
     long removedVersions() {
         return compactor.removedVersions();

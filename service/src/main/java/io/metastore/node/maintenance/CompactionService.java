@@ -4,7 +4,7 @@ import io.metastore.api.etcdserverpb.CompactionRequest;
 import io.metastore.api.etcdserverpb.CompactionResponse;
 import io.metastore.command.Command;
 import io.metastore.node.access.Caller;
-import io.metastore.node.admission.Admission;
+import io.metastore.node.limits.Admission;
 import io.metastore.node.replication.Proposer;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;

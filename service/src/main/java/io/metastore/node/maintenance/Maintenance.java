@@ -1,7 +1,6 @@
 package io.metastore.node.maintenance;
 
 import io.metastore.metrics.Meters;
-import io.metastore.node.runtime.TaskScheduler;
 
 /** The work on the state besides reads and writes. Any thread. */
 public record Maintenance(
@@ -9,14 +8,7 @@ public record Maintenance(
         Defragmentation defragmentation,
         HashService hashes,
         BackupService backups,
-        RevisionTimes revisionTimes,
         QuotaWarning quotaWarning) {
-    public void start(TaskScheduler background) {
-
-        background.every(RevisionTimes.TICK_MILLIS, revisionTimes::sample);
-        background.every(QuotaWarning.TICK_MILLIS, quotaWarning::tick);
-        compaction.start();
-    }
 
     public void measure(Meters meters) {
         meters.gauge(

@@ -14,54 +14,39 @@ import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.auth.PermissionCheck;
 import io.metastore.node.access.Caller;
-import io.metastore.node.admission.Alarms;
-import io.metastore.node.admission.SpaceGuards;
+import io.metastore.node.alarms.Alarms;
 import io.metastore.node.health.MemberHealth;
+import io.metastore.node.limits.Quota;
 import io.metastore.node.membership.ClusterView;
 import io.metastore.node.replication.Headers;
 import io.metastore.node.replication.Leadership;
+import io.metastore.node.state.Stores;
 import io.metastore.raft.Consensus;
 import io.metastore.raft.ConsensusStatus;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Reports the status of this member, and raises and clears alarms. Any thread. */
 public final class MaintenanceService {
-    private final SpaceGuards space;
-    private final Consensus consensus;
-    private final Leadership leadership;
-    private final ClusterView cluster;
-    private final MemberHealth health;
+    /** The parts of the member that its status describes. */
+    public record Parts(
+            Consensus consensus, Leadership leadership, ClusterView cluster, MemberHealth health) {}
+
+    private final Parts member;
+    private final Stores stores;
+    private final Quota quota;
+    private final Alarms alarms;
     private final Headers headers;
 
-    /** Null in the tenant "default". */
-    private @Nullable Alarms clusterAlarms;
-
     public MaintenanceService(
-            SpaceGuards space,
-            Consensus consensus,
-            Leadership leadership,
-            ClusterView cluster,
-            MemberHealth health,
-            Headers headers) {
-        this.health = health;
-        this.space = space;
-        this.consensus = consensus;
-        this.leadership = leadership;
-        this.cluster = cluster;
+            Parts member, Stores stores, Quota quota, Alarms alarms, Headers headers) {
+        this.member = member;
+        this.stores = stores;
+        this.quota = quota;
+        this.alarms = alarms;
         this.headers = headers;
-    }
-
-    /** The same for another tenant, which has its own size, quota and alarms. */
-    public MaintenanceService ofTenant(SpaceGuards itsSpace, Headers itsHeaders) {
-        var service =
-                new MaintenanceService(
-                        itsSpace, consensus, leadership, cluster, health, itsHeaders);
-        service.clusterAlarms = space.alarms();
-        return service;
     }
 
     /** The status for a client; any user may ask for it. */
@@ -70,32 +55,35 @@ public final class MaintenanceService {
     }
 
     public StatusResponse status() {
-        ConsensusStatus raft = consensus.status();
+        ConsensusStatus raft = member.consensus().status();
         StatusResponse.Builder response =
                 StatusResponse.newBuilder()
                         .setHeader(headers.current())
                         .setVersion(EtcdVersion.RELEASE)
                         .setStorageVersion(EtcdVersion.CLUSTER)
-                        .setDbSize(space.stateBytes())
-                        .setDbSizeInUse(space.stateBytesInUse())
-                        .setDbSizeQuota(space.quotaBytes())
-                        .setLeader(leadership.leader().memberId())
+                        .setDbSize(stores.engine().sizeBytes())
+                        .setDbSizeInUse(stores.engine().sizeInUseBytes())
+                        .setDbSizeQuota(quota.limitBytes())
+                        .setLeader(member.leadership().leader().memberId())
                         .setRaftIndex(headers.index(raft.committedIndex()))
                         .setRaftAppliedIndex(headers.index(raft.appliedIndex()))
                         .setRaftTerm(headers.term(raft.term()))
-                        .setIsLearner(cluster.isLearner())
+                        .setIsLearner(member.cluster().isLearner())
                         .setDowngradeInfo(DowngradeInfo.getDefaultInstance());
-        if (!leadership.isKnown()) {
+        if (!member.leadership().isKnown()) {
             response.addErrors(EtcdError.NO_LEADER.message());
         }
         alarms().forEach(alarm -> response.addErrors(text(alarm)));
-        if (clusterAlarms == null) {
-            health.troubles().forEach(trouble -> response.addErrors(OwnErrors.NOT_READY + trouble));
+        if (stores.state().isDefault()) {
+            member.health()
+                    .troubles()
+                    .forEach(trouble -> response.addErrors(OwnErrors.NOT_READY + trouble));
         } else {
-            clusterAlarms
+            stores.state()
+                    .clusterAlarms()
                     .raised()
                     .forEach(alarm -> response.addErrors(text(alarm) + " (of the whole cluster)"));
-            if (!health.troubles().isEmpty()) {
+            if (!member.health().troubles().isEmpty()) {
                 response.addErrors(OwnErrors.NOT_READY + "use another member");
             }
         }
@@ -115,7 +103,7 @@ public final class MaintenanceService {
      */
     public CompletionStage<AlarmResponse> alarm(AlarmRequest request, Caller caller) {
         Supplier<CompletionStage<AlarmResponse>> submission =
-                () -> space.alarms().submit(request, caller.executor());
+                () -> alarms.submit(request, caller.executor());
         return request.getAction() == AlarmAction.GET
                 ? caller.permitted(request, PermissionCheck::signedIn, submission)
                 : caller.asRoot(request, submission);
@@ -132,6 +120,6 @@ public final class MaintenanceService {
 
     /** The raised alarms, as this member has applied them. */
     public List<AlarmMember> alarms() {
-        return space.alarms().raised();
+        return alarms.raised();
     }
 }

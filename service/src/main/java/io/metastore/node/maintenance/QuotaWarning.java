@@ -1,12 +1,10 @@
 package io.metastore.node.maintenance;
 
 import io.metastore.api.EtcdException;
-import io.metastore.engine.Cursor;
-import io.metastore.engine.Direction;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.Snapshot;
-import io.metastore.engine.TenantEngine;
+import io.metastore.engine.TenantRows;
 import io.metastore.log.LogLine;
 import io.metastore.node.runtime.NodeEnvironment;
 import java.util.OptionalInt;
@@ -21,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * background thread ticks, the thread for hashes measures, and any thread reads.
  */
 public final class QuotaWarning {
-    static final long TICK_MILLIS = 1000;
+    public static final long TICK_MILLIS = 1000;
 
     /** The part of the quota from which on the member warns. */
     static final int WARNING_PERCENT = 80;
@@ -99,12 +97,8 @@ public final class QuotaWarning {
     private void measure(long quotaBytes) {
         try (Snapshot state = engine.snapshot()) {
             long removed = removedVersions.getAsLong();
-            long all = valueBytes(state, Keyspace.HISTORY);
-            long live = valueBytes(state, Keyspace.LATEST);
-            if (!(engine instanceof TenantEngine)) {
-                all += valueBytes(state, Keyspace.TENANT_HISTORY);
-                live += valueBytes(state, Keyspace.TENANT_LATEST);
-            }
+            long all = TenantRows.valueBytes(state, Keyspace.HISTORY);
+            long live = TenantRows.valueBytes(state, Keyspace.LATEST);
             long old = Math.max(0, all - live);
             int percent = all == 0 ? 0 : (int) (100 * old / all);
             long now = environment.nanoTime().getAsLong();
@@ -120,16 +114,6 @@ public final class QuotaWarning {
         }
     }
 
-    private static long valueBytes(Snapshot state, Keyspace keyspace) {
-        long bytes = 0;
-        try (Cursor rows = state.scan(keyspace, new byte[0], null, Direction.FORWARD)) {
-            while (rows.next()) {
-                bytes += rows.valueBytes();
-            }
-        }
-        return bytes;
-    }
-
     private LogLine warning(int historyPercent, long quotaBytes) {
         long bytes = engine.sizeInUseBytes();
         String advice =
@@ -137,7 +121,7 @@ public final class QuotaWarning {
                         ? "defragment, delete keys or raise quota-backend-bytes"
                         : "compact and defragment, and limit the history with"
                                 + " auto-compaction-retention";
-        if (engine instanceof TenantEngine) {
+        if (!environment.events().tenant().get().isEmpty()) {
             advice = "delete keys, or run metastore tenant set with --quota or --retention";
         }
         return LogLine.warn(

@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
  */
 public final class RevisionTimes {
     /** How often the revision is read. */
-    static final long TICK_MILLIS = 10_000;
+    public static final long TICK_MILLIS = 10_000;
 
     /** A day with writes between all ticks. Older samples are forgotten. */
     static final int SAMPLES_MAX = 8_640;

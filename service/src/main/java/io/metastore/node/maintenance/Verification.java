@@ -3,7 +3,7 @@ package io.metastore.node.maintenance;
 import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.jdk.Background;
 import io.metastore.log.LogLine;
-import io.metastore.node.admission.Alarms;
+import io.metastore.node.alarms.Alarms;
 import io.metastore.node.replication.Leadership;
 import io.metastore.node.runtime.Failures;
 import io.metastore.node.runtime.NodeEnvironment;
@@ -15,7 +15,10 @@ import io.metastore.verification.Inconsistency;
 import io.metastore.verification.InconsistentDataException;
 import io.metastore.verification.InitialCheck;
 import io.metastore.verification.PeriodicCheck;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -29,18 +32,28 @@ import org.jspecify.annotations.Nullable;
  * comparison runs at a time; one that cannot be finished is left to the next period.
  */
 public final class Verification {
+    /**
+     * What is compared of one tenant.
+     *
+     * @param tenant tells its name; empty for "default"
+     */
+    public record Data(ClusterHashes hashes, Supplier<String> tenant) {}
+
     private final VerificationSettings settings;
     private final Leadership leadership;
     private final Alarms alarms;
     private final NodeEvents events;
     private final TaskScheduler timer;
-    private final Checks own;
-    private Supplier<List<Checks>> tenants = List::of;
+    private final Supplier<List<Data>> tenants;
+
+    /** Guarded by this object. */
+    private final Map<Data, Checks> checks = new HashMap<>();
+
     private final AtomicBoolean running = new AtomicBoolean();
 
     public Verification(
             VerificationSettings settings,
-            ClusterHashes hashes,
+            Supplier<List<Data>> tenants,
             Leadership leadership,
             Alarms alarms,
             NodeEnvironment environment) {
@@ -49,30 +62,22 @@ public final class Verification {
         this.alarms = alarms;
         this.events = environment.events();
         this.timer = environment.timer();
-        this.own = new Checks(hashes, () -> "");
+        this.tenants = tenants;
     }
 
     /** The comparisons of one tenant, which remember where the members last agreed. */
-    public final class Checks {
-        private final ClusterHashes hashes;
+    private final class Checks {
         private final Supplier<String> tenant;
         private final InitialCheck initial;
         private final PeriodicCheck periodic;
         private final CompactionCheck ofCompactions;
 
-        /**
-         * @param tenant tells the name; empty for "default"
-         */
-        public Checks(ClusterHashes hashes, Supplier<String> tenant) {
-            this.hashes = hashes;
-            this.tenant = tenant;
+        Checks(Data data) {
+            ClusterHashes hashes = data.hashes();
+            tenant = data.tenant();
             initial = new InitialCheck(hashes, found -> events.inconsistent(named(found)));
             periodic = new PeriodicCheck(hashes, this::found);
             ofCompactions = new CompactionCheck(hashes, this::found);
-        }
-
-        public ClusterHashes hashes() {
-            return hashes;
         }
 
         private String where() {
@@ -106,15 +111,17 @@ public final class Verification {
         }
     }
 
-    /** Compares the other tenants too, one after the other. To be called before the start. */
-    public void includeTenants(Supplier<List<Checks>> present) {
-        tenants = present;
+    private synchronized List<Checks> ofPresentTenants() {
+        List<Data> present = tenants.get();
+        checks.keySet().retainAll(Set.copyOf(present));
+        return present.stream().map(data -> checks.computeIfAbsent(data, Checks::new)).toList();
     }
 
     /** A tenant that cannot be compared, perhaps because it is gone, does not stop the others. */
     private CompletionStage<Void> ofAll(Function<Checks, CompletionStage<Void>> check) {
-        CompletionStage<Void> all = check.apply(own);
-        for (Checks tenant : tenants.get()) {
+        List<Checks> present = ofPresentTenants();
+        CompletionStage<Void> all = check.apply(present.get(0));
+        for (Checks tenant : present.subList(1, present.size())) {
             Function<Object, CompletionStage<Void>> next =
                     before -> check.apply(tenant).exceptionally(Verification::unlessWrong);
             all = all.exceptionally(Verification::unlessWrong).thenComposeAsync(next, timer);
@@ -136,12 +143,12 @@ public final class Verification {
      */
     public void start() {
         if (settings.periodMillis() > 0) {
-            every(settings.periodMillis(), () -> ofAll(checks -> checks.periodic.run()));
+            every(settings.periodMillis(), () -> ofAll(tenant -> tenant.periodic.run()));
         }
         if (settings.ofCompactions()) {
             every(
                     settings.ofCompactionsPeriodMillis(),
-                    () -> ofAll(checks -> checks.ofCompactions.run()));
+                    () -> ofAll(tenant -> tenant.ofCompactions.run()));
         }
     }
 
@@ -153,7 +160,7 @@ public final class Verification {
     public void checkInitially() {
         if (settings.initially()) {
             try {
-                ofAll(checks -> checks.initial.run()).toCompletableFuture().join();
+                ofAll(tenant -> tenant.initial.run()).toCompletableFuture().join();
             } catch (CompletionException e) {
                 throw e.getCause() instanceof InconsistentDataException wrong ? wrong : e;
             }

@@ -34,27 +34,22 @@ public final class ClusterService {
     private final MemberListChanges changes;
     private final LearnerPromotion promotion;
 
-    /** Null in the tenant "default". */
-    private @Nullable Supplier<List<String>> hosts;
+    /** The host names of its tenant, for {@link TenantUrls}; null in "default". */
+    private final @Nullable Supplier<List<String>> hosts;
 
     ClusterService(
             ClusterView cluster,
             LinearizableReads reads,
             Headers headers,
             MemberListChanges changes,
-            LearnerPromotion promotion) {
+            LearnerPromotion promotion,
+            @Nullable Supplier<List<String>> hosts) {
+        this.hosts = hosts;
         this.cluster = cluster;
         this.reads = reads;
         this.headers = headers;
         this.changes = changes;
         this.promotion = promotion;
-    }
-
-    /** The member list for the clients of another tenant. See {@link TenantUrls}. */
-    public ClusterService ofTenant(Headers itsHeaders, Supplier<List<String>> itsHosts) {
-        var service = new ClusterService(cluster, reads, itsHeaders, changes, promotion);
-        service.hosts = itsHosts;
-        return service;
     }
 
     /** The administrator stays a client of the members' own names. */

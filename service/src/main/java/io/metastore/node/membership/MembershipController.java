@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates and runs the components that keep the member list and the Raft configuration in step, and
@@ -161,7 +162,11 @@ public final class MembershipController {
         }
     }
 
-    public ClusterService service(Proposals proposals, LinearizableReads reads, Headers headers) {
+    public ClusterService service(
+            Proposals proposals,
+            LinearizableReads reads,
+            Headers headers,
+            @Nullable Supplier<List<String>> tenantHosts) {
         ConfigurationWaiter configuration =
                 new ConfigurationWaiter(membership, leadership, timer, rules.timeoutMillis());
         PromotionInquiry inquiry =
@@ -176,7 +181,8 @@ public final class MembershipController {
                         proposals,
                         configuration,
                         this::unixSeconds),
-                new LearnerPromotion(inquiry, proposals, configuration));
+                new LearnerPromotion(inquiry, proposals, configuration),
+                tenantHosts);
     }
 
     public PeerHealth peerHealth() {

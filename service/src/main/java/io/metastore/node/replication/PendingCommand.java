@@ -2,6 +2,7 @@ package io.metastore.node.replication;
 
 import com.google.protobuf.Message;
 import io.metastore.api.EtcdError;
+import io.metastore.apply.AllowanceCheck;
 import io.metastore.apply.EntryEncoder;
 import io.metastore.apply.Outcome;
 import io.metastore.log.LimitWarning;
@@ -124,6 +125,8 @@ final class PendingCommand {
                 LimitWarning.WRITE_SIZE.reached();
             }
             answer.completeExceptionally(refused.error().exception());
+        } else if (outcome instanceof Outcome.OverAllowance over) {
+            answer.completeExceptionally(new AllowanceCheck.Exceeded(over.costBytes()));
         } else if (outcome instanceof Outcome.NotPrimary standby) {
             answer.completeExceptionally(new StandbyException(standby.primary()));
         }

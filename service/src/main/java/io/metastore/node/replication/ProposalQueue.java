@@ -1,6 +1,6 @@
 package io.metastore.node.replication;
 
-import io.metastore.turns.Turns;
+import io.metastore.sharing.FairQueue;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +15,7 @@ final class ProposalQueue {
 
     private final ProposalLimits limits;
 
-    private final Turns<PendingCommand> waiting = new Turns<>();
+    private final FairQueue<PendingCommand> waiting = new FairQueue<>();
     private final LargeWrites largeWrites;
     private volatile int commandsMax;
     private long bytes;

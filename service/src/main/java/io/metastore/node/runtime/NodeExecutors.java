@@ -47,10 +47,8 @@ public interface NodeExecutors extends AutoCloseable {
      */
     Executor browsing();
 
-    /** Many threads that wait for the disk. Drops tasks when too many wait; a tenant has none. */
-    default Executor readAhead() {
-        return task -> {};
-    }
+    /** Many threads that wait for the disk. Drops tasks when too many wait. */
+    Executor readAhead();
 
     /** Stops all threads. Drops tasks that have not begun and waits a while for the others. */
     @Override

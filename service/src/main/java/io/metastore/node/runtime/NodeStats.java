@@ -3,7 +3,6 @@ package io.metastore.node.runtime;
 import io.metastore.api.mvccpb.Event.EventType;
 import io.metastore.apply.Entry;
 import io.metastore.apply.EntryResult;
-import io.metastore.apply.Outcome;
 import io.metastore.command.Command;
 import io.metastore.metrics.Meters;
 import io.metastore.mvcc.Change;
@@ -65,16 +64,15 @@ public final class NodeStats {
     }
 
     public void applied(Entry entry, EntryResult result) {
-        changed(result);
-        result.tenants().parts().forEach(part -> changed(part.result()));
+        result.parts().forEach(this::changed);
         for (int i = 0; i < result.outcomes().size(); i++) {
-            if (!(result.outcomes().get(i) instanceof Outcome.Refused)) {
+            if (!result.outcomes().get(i).isRefusal()) {
                 count(entry.commands().get(i));
             }
         }
     }
 
-    private void changed(EntryResult result) {
+    private void changed(EntryResult.Part result) {
         for (Change change : result.changes()) {
             if (change.type() == EventType.PUT) {
                 puts.increment();

@@ -2,6 +2,7 @@ package io.metastore.node.runtime;
 
 import io.metastore.api.EtcdError;
 import io.metastore.jdk.Threads;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -11,22 +12,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /** The threads of a node in production. */
-record NodeThreads(
-        ScheduledExecutorService timer,
-        ScheduledExecutorService watchdog,
-        ScheduledExecutorService background,
-        ScheduledExecutorService compaction,
-        ExecutorService snapshots,
-        ExecutorService replays,
-        ExecutorService defragmentation,
-        ExecutorService indexing,
-        ExecutorService hashes,
-        ScheduledExecutorService passwords,
-        ExecutorService backups,
-        ExecutorService browsing,
-        ExecutorService readAhead,
-        ExecutorService workers)
-        implements NodeExecutors {
+final class NodeThreads implements NodeExecutors {
     /** Large reads that may wait for a worker. Further ones fail with TOO_MANY_REQUESTS. */
     static final int WAITING_READS_MAX = 16_384;
 
@@ -36,38 +22,113 @@ record NodeThreads(
 
     private static final long STOP_SECONDS_MAX = 10;
 
+    private final ScheduledExecutorService timer = scheduled("metastore-timer");
+    private final ScheduledExecutorService watchdog = scheduled("metastore-watchdog");
+    private final ScheduledExecutorService background = scheduled("metastore-background");
+    private final ScheduledExecutorService compaction = scheduled("metastore-compaction");
+    private final ExecutorService snapshots = single("metastore-snapshot");
+    private final ExecutorService replays = single("metastore-replay");
+    private final ExecutorService defragmentation = single("metastore-defragment");
+    private final ExecutorService indexing = single("metastore-index");
+    private final ExecutorService hashes = single("metastore-hash");
+    private final ScheduledExecutorService passwords = scheduled("metastore-password");
+    private final ExecutorService backups =
+            Executors.newCachedThreadPool(Threads.numbered("metastore-backup"));
+    private final ExecutorService readAhead =
+            pool(
+                    READ_AHEAD_THREADS,
+                    READS_AHEAD_MAX,
+                    "metastore-read-ahead",
+                    new ThreadPoolExecutor.DiscardPolicy());
+    private final ExecutorService browsing;
+    private final ExecutorService workers;
+
     /**
      * @param waitingSearchesMax tasks that may wait for a thread for browsing; further ones are
      *     rejected
      */
     NodeThreads(int workerThreads, int waitingSearchesMax) {
-        this(
-                scheduled("metastore-timer"),
-                scheduled("metastore-watchdog"),
-                scheduled("metastore-background"),
-                scheduled("metastore-compaction"),
-                single("metastore-snapshot"),
-                single("metastore-replay"),
-                single("metastore-defragment"),
-                single("metastore-index"),
-                single("metastore-hash"),
-                scheduled("metastore-password"),
-                Executors.newCachedThreadPool(Threads.numbered("metastore-backup")),
+        browsing =
                 pool(
                         BROWSING_THREADS,
                         waitingSearchesMax,
                         "metastore-browse",
-                        new ThreadPoolExecutor.AbortPolicy()),
-                pool(
-                        READ_AHEAD_THREADS,
-                        READS_AHEAD_MAX,
-                        "metastore-read-ahead",
-                        new ThreadPoolExecutor.DiscardPolicy()),
-                pool(workerThreads, WAITING_READS_MAX, "metastore-worker", NodeThreads::refuse));
+                        new ThreadPoolExecutor.AbortPolicy());
+        workers = pool(workerThreads, WAITING_READS_MAX, "metastore-worker", NodeThreads::refuse);
     }
 
     private static void refuse(Runnable read, ThreadPoolExecutor pool) {
         throw EtcdError.TOO_MANY_REQUESTS.exception();
+    }
+
+    @Override
+    public ScheduledExecutorService timer() {
+        return timer;
+    }
+
+    @Override
+    public ScheduledExecutorService watchdog() {
+        return watchdog;
+    }
+
+    @Override
+    public ScheduledExecutorService background() {
+        return background;
+    }
+
+    @Override
+    public ScheduledExecutorService compaction() {
+        return compaction;
+    }
+
+    @Override
+    public ScheduledExecutorService passwords() {
+        return passwords;
+    }
+
+    @Override
+    public Executor snapshots() {
+        return snapshots;
+    }
+
+    @Override
+    public Executor replays() {
+        return replays;
+    }
+
+    @Override
+    public Executor defragmentation() {
+        return defragmentation;
+    }
+
+    @Override
+    public Executor indexing() {
+        return indexing;
+    }
+
+    @Override
+    public Executor hashes() {
+        return hashes;
+    }
+
+    @Override
+    public Executor backups() {
+        return backups;
+    }
+
+    @Override
+    public Executor browsing() {
+        return browsing;
+    }
+
+    @Override
+    public Executor readAhead() {
+        return readAhead;
+    }
+
+    @Override
+    public Executor workers() {
+        return workers;
     }
 
     @Override

@@ -47,8 +47,7 @@ public final class RequestTimes {
         public void accept(Command command, Outcome outcome) {
             long now = nanoTime.getAsLong();
             Outcomes times = commands.get(command.getRequestCase());
-            (outcome instanceof Outcome.Refused ? times.failed() : times.succeeded())
-                    .add(now - startNanos);
+            (outcome.isRefusal() ? times.failed() : times.succeeded()).add(now - startNanos);
             startNanos = now;
         }
     }

@@ -12,7 +12,7 @@ import io.metastore.command.Command;
 import io.metastore.command.ModeChange;
 import io.metastore.command.StandbyOutcome;
 import io.metastore.node.access.Caller;
-import io.metastore.node.admission.Admission;
+import io.metastore.node.limits.Admission;
 import io.metastore.node.replication.LinearizableReads;
 import io.metastore.node.replication.Proposer;
 import io.metastore.node.runtime.RejectedException;

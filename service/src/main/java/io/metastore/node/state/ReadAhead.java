@@ -6,7 +6,7 @@ import io.metastore.apply.Entry;
 import io.metastore.command.Command;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
-import io.metastore.engine.TenantView;
+import io.metastore.engine.TenantRows;
 import io.metastore.engine.View;
 import java.util.HashSet;
 import java.util.List;
@@ -19,8 +19,16 @@ import org.jboss.logging.Logger;
  * The apply thread would wait for the disk for one after the other. It changes no result. Any
  * thread.
  */
-record ReadAhead(Engine engine, Executor threads) {
+final class ReadAhead {
     private static final Logger LOG = Logger.getLogger(ReadAhead.class);
+
+    private final Engine engine;
+    private final Executor threads;
+
+    ReadAhead(Engine engine, Executor threads) {
+        this.engine = engine;
+        this.threads = threads;
+    }
 
     void appended(byte[] entry) {
         ifCold(() -> Entry.parse(entry).commands().forEach(this::read));
@@ -34,7 +42,7 @@ record ReadAhead(Engine engine, Executor threads) {
     }
 
     private void read(Command command) {
-        View rows = command.getTenant() == 0 ? engine : new TenantView(engine, command.getTenant());
+        View rows = TenantRows.view(engine, command.getTenant());
         Set<ByteString> keys =
                 new HashSet<>(
                         List.of(command.getPut().getKey(), command.getDeleteRange().getKey()));
@@ -48,9 +56,7 @@ record ReadAhead(Engine engine, Executor threads) {
         keys.remove(ByteString.EMPTY);
         for (ByteString key : keys) {
             later(() -> rows.get(Keyspace.LATEST, key.toByteArray()));
-            if (command.getTenant() == 0) {
-                later(() -> rows.getMetadata(key.toByteArray()));
-            }
+            later(() -> rows.getMetadata(Keyspace.LATEST, key.toByteArray()));
         }
     }
 

@@ -17,12 +17,10 @@ public final class Replica implements StateMachine {
     public interface Listener {
         void applied(int entryBytes);
 
-        void compacted();
-
         /** The member list may have changed. */
         void membersChanged();
 
-        /** A snapshot has replaced the whole state. */
+        /** A snapshot has replaced the whole state. Each tenant must reload its stores. */
         void stateReplaced();
 
         void leadershipStarted();
@@ -76,9 +74,7 @@ public final class Replica implements StateMachine {
         role.applied();
         snapshots.applied(entry.length);
         listener.applied(entry.length);
-        if (result.compacted()) {
-            listener.compacted();
-        }
+
         if (result.membersChanged()) {
             listener.membersChanged();
         }
@@ -140,9 +136,8 @@ public final class Replica implements StateMachine {
     @Override
     public void loadSnapshot(Path directory) {
         if (snapshots.load(directory)) {
-            role.applied();
-            entries.stateReplaced();
             listener.stateReplaced();
+            role.applied();
         }
     }
 

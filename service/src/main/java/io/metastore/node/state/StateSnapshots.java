@@ -2,17 +2,13 @@ package io.metastore.node.state;
 
 import io.metastore.engine.SnapshotSource;
 import io.metastore.log.LogLine;
-import io.metastore.metrics.Buckets;
-import io.metastore.metrics.Meters;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.node.runtime.NodeStats;
 import io.metastore.raft.Consensus;
 import io.metastore.raft.Role;
 import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongConsumer;
 
 /**
  * Requests snapshots of the state when {@link SnapshotPolicy} says so, writes them and loads them.
@@ -27,9 +23,8 @@ public final class StateSnapshots {
     private final Consensus consensus;
     private final NodeStats stats;
     private final NodeEnvironment environment;
-    private final LongConsumer durations;
+    private final SnapshotSaver saver;
     private final BooleanSupplier hasRoom;
-    private volatile boolean writing;
 
     /**
      * @param entriesMin log entries after which a snapshot is due
@@ -37,6 +32,7 @@ public final class StateSnapshots {
      */
     public StateSnapshots(
             Stores stores,
+            SnapshotSaver saver,
             long entriesMin,
             BooleanSupplier hasRoom,
             Consensus consensus,
@@ -48,15 +44,7 @@ public final class StateSnapshots {
         this.consensus = consensus;
         this.stats = stats;
         this.environment = environment;
-        durations = durations(environment.meters());
-    }
-
-    /** Backups count as snapshots, as in etcd. */
-    public static LongConsumer durations(Meters meters) {
-        return meters.durations(
-                "etcd_disk_backend_snapshot_duration_seconds",
-                "Duration of writing a snapshot.",
-                Buckets.SNAPSHOTS);
+        this.saver = saver;
     }
 
     void applied(int entryBytes) {
@@ -71,27 +59,8 @@ public final class StateSnapshots {
         }
     }
 
-    /** Captures the state now and completes when it has been written. */
     CompletionStage<Void> save(Path directory) {
-        Runnable writing = stores.storage().writer().begin(directory);
-        return CompletableFuture.runAsync(
-                () -> write(writing), environment.executors().snapshots());
-    }
-
-    /** Whether a snapshot is being written. Any thread. */
-    public boolean isWriting() {
-        return writing;
-    }
-
-    private void write(Runnable writer) {
-        long startNanos = environment.nanoTime().getAsLong();
-        writing = true;
-        try {
-            writer.run();
-        } finally {
-            writing = false;
-        }
-        durations.accept(environment.nanoTime().getAsLong() - startNanos);
+        return saver.save(directory);
     }
 
     /** The disk had no room for a snapshot. Any thread. */
@@ -131,7 +100,7 @@ public final class StateSnapshots {
         } finally {
             stats.loadingSnapshot(false);
         }
-        stores.state().reload();
+        stores.state().reloadShared();
         // While it opens its own state, the member has no role yet.
         if (consensus.status().role() != Role.STOPPED) {
             environment

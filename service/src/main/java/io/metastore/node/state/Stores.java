@@ -3,6 +3,7 @@ package io.metastore.node.state;
 import io.metastore.alarm.AlarmStore;
 import io.metastore.apply.StateStores;
 import io.metastore.auth.AuthStore;
+import io.metastore.command.TenantRecord;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.Snapshot;
@@ -34,8 +35,11 @@ public record Stores(StateStorage storage, Engine engine, StateStores state) {
         return new Stores(storage, storage.engine(), StateStores.of(storage.engine()));
     }
 
-    /** Opens the stores of another tenant. */
+    /** Opens the stores of a tenant. Those of the cluster are also those of "default". */
     public Stores ofTenant(int number, Runnable flush) {
+        if (number == state.tenant()) {
+            return this;
+        }
         var rows =
                 new TenantEngine(
                         storage.engine(), number, flush, () -> level().isAtLeast(Level.LEDGER));
@@ -49,6 +53,11 @@ public record Stores(StateStorage storage, Engine engine, StateStores state) {
     /** The lease clock of the last entry that has moved any. */
     public long clockMillis() {
         return Math.max(leases().clockMillis(), tenants().clockMillis());
+    }
+
+    /** Its record in the register; null for "default", and after its removal. */
+    public @Nullable TenantRecord record() {
+        return tenants().register().numbered(state.tenant());
     }
 
     public MvccStore keys() {

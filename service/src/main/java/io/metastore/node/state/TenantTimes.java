@@ -37,7 +37,7 @@ public final class TenantTimes {
     void applied(Command command) {
         long nanos = lap();
         commandsNanos += nanos;
-        if (command.getTenant() != 0 && !command.hasImportPart()) {
+        if (!command.hasImportPart()) {
             Spent its = spent.computeIfAbsent(command.getTenant(), first -> new Spent());
             its.nanos += nanos;
             its.commands++;
@@ -46,11 +46,6 @@ public final class TenantTimes {
 
     void committed() {
         commitNanos = lap();
-    }
-
-    /** The next time belongs to no tenant. */
-    void skip() {
-        var unused = lap();
     }
 
     /**

@@ -28,8 +28,7 @@ public final class TenantInfos {
     public static TenantInfo.Builder of(Tenant tenant, boolean brief) {
         TenantRecord record = tenant.record();
         StandbyState standby = tenant.callers().gate().standby();
-        var alarms =
-                tenant.guards().alarms().raised().stream().map(alarm -> alarm.getAlarm().name());
+        var alarms = tenant.alarms().raised().stream().map(alarm -> alarm.getAlarm().name());
         TenantInfo.Builder info =
                 TenantInfo.newBuilder()
                         .setName(record.getName())
@@ -37,7 +36,7 @@ public final class TenantInfos {
                         .setPlace(record.getPlace())
                         .setGeneration(record.getGeneration())
                         .setOtherCluster(record.getOtherCluster())
-                        .setSizeBytes(tenant.guards().stateBytes())
+                        .setSizeBytes(tenant.sizeBytes())
                         .setKeys(tenant.keyCount())
                         .setRevision(tenant.revision())
                         .setLeases(tenant.leaseCount())

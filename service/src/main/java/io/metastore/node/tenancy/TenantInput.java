@@ -29,11 +29,17 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Checks the settings that a request gives a tenant. Each rejection names the field. */
-record TenantInput(TenantTrust trust) {
+final class TenantInput {
     static final int HOSTS_MAX = 16;
     static final int AUTHORITIES_MAX = 8;
     private static final int CERTIFICATE_BYTES_MAX = 16 << 10;
     private static final int SHOWN_CHARS_MAX = 100;
+
+    private final TenantTrust trust;
+
+    TenantInput(TenantTrust trust) {
+        this.trust = trust;
+    }
 
     static Rejected invalid(String field, String problem) {
         return new Rejected(Rejection.INVALID, field + ": " + problem);

@@ -34,7 +34,7 @@ import io.metastore.node.Node;
 import io.metastore.node.Tenant;
 import io.metastore.node.Tenants;
 import io.metastore.node.access.Caller;
-import io.metastore.node.admission.SpaceGuards;
+import io.metastore.node.limits.MemberLimits;
 import io.metastore.node.runtime.TaskScheduler;
 import io.metastore.tenant.Register;
 import io.metastore.tenant.TenantRules;
@@ -128,7 +128,7 @@ public final class TenantService {
         Tenant tenant = node.tenants().present().named(request.getName());
         long quota = change.getValues().getLimits().getQuotaBytes();
         boolean lowers = tenant != null && quota > 0 && quota < tenant.limits().getQuotaBytes();
-        long size = tenant != null && lowers ? tenant.guards().stateBytes() : 0;
+        long size = tenant != null && lowers ? tenant.sizeBytes() : 0;
         // A lost digit must not stop its writes.
         if (lowers && quota <= size) {
             throw new Rejected(
@@ -235,8 +235,8 @@ public final class TenantService {
     }
 
     private long quotasBytesMax(boolean overcommit) {
-        SpaceGuards cluster = node.tenant().guards();
-        if (overcommit || cluster.quotaBytes() <= 0) {
+        MemberLimits cluster = node.limits();
+        if (overcommit || cluster.quota().limitBytes() <= 0) {
             return 0;
         }
         // From level 8 on, what has moved away is removed when its room is needed.
@@ -245,7 +245,7 @@ public final class TenantService {
                 node.isAtLeast(Level.LEDGER)
                         ? 0
                         : left.stream().mapToLong(TenantRules::quota).sum();
-        return Math.max(1, cluster.quotaBytes() - cluster.defaultBytes() - gone);
+        return Math.max(1, cluster.quota().limitBytes() - cluster.defaultBytes() - gone);
     }
 
     private CompletionStage<TenantResponse> propose(TenantChange.Builder change, Caller caller) {
@@ -425,7 +425,7 @@ public final class TenantService {
             ListTenantsRequest request, Caller caller) {
         // Before the tenants are read, so that its index is not newer than they are.
         ListTenantsResponse.Builder response = listing(request.getBrief());
-        List<Tenant> all = new ArrayList<>(node.tenants().all());
+        List<Tenant> all = new ArrayList<>(node.tenants().added());
         all.sort(Comparator.comparing(Tenant::name));
         if (!request.getBrief() && !all.isEmpty()) {
             return withLoads(all, caller);
@@ -435,12 +435,12 @@ public final class TenantService {
     }
 
     private ListTenantsResponse.Builder listing(boolean brief) {
-        SpaceGuards cluster = node.tenant().guards();
+        MemberLimits cluster = node.limits();
         TenantHistory history = node.tenants().present().register().history();
         return ListTenantsResponse.newBuilder()
                 .setChangedIndex(node.tenants().changedIndex())
                 .addAllFormerHosts(brief ? List.of() : history.getFormerHostsList())
-                .setQuotaBytes(Math.max(0, cluster.quotaBytes()))
+                .setQuotaBytes(Math.max(0, cluster.quota().limitBytes()))
                 .setDefaultBytes(cluster.defaultBytes());
     }
 

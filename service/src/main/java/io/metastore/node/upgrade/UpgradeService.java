@@ -46,21 +46,30 @@ public final class UpgradeService {
 
     private static final String REJECTED = "cannot finish the upgrade: ";
 
+    /**
+     * What other parts of the member know to be in the way.
+     *
+     * @param ofRepair why a damaged member cannot be replaced; empty if it can
+     * @param ofLedger why the data cannot go to level 8
+     */
+    public record Obstacles(Supplier<String> ofRepair, Supplier<List<String>> ofLedger) {}
+
     private final Identity identity;
     private final ClusterView cluster;
     private final LevelStore level;
     private final Consensus consensus;
     private final PeerRequestSender requests;
     private final Proposals proposals;
-    private Supplier<String> repairObstacle = () -> "";
-    private Supplier<List<String>> obstaclesOfLedger = List::of;
+    private final Obstacles obstacles;
 
     public UpgradeService(
             Identity identity,
             ClusterView cluster,
             LevelStore level,
             Consensus consensus,
-            Proposals proposals) {
+            Proposals proposals,
+            Obstacles obstacles) {
+        this.obstacles = obstacles;
         this.identity = identity;
         this.cluster = cluster;
         this.level = level;
@@ -101,20 +110,10 @@ public final class UpgradeService {
                 EtcdVersion.CLUSTER.substring(0, EtcdVersion.CLUSTER.lastIndexOf('.')));
     }
 
-    /** Called once, before the first request. */
-    public void tellRepairObstacle(Supplier<String> obstacle) {
-        repairObstacle = obstacle;
-    }
-
-    /** Called once, before the first request. */
-    public void tellObstaclesOfLedger(Supplier<List<String>> obstacles) {
-        obstaclesOfLedger = obstacles;
-    }
-
     /** What keeps the data from going from one level to another. */
     private List<String> obstaclesOfData(int from, int to) {
         return from < Level.LEDGER.number() && to >= Level.LEDGER.number()
-                ? obstaclesOfLedger.get()
+                ? obstacles.ofLedger().get()
                 : List.of();
     }
 
@@ -145,7 +144,7 @@ public final class UpgradeService {
                 version().toBuilder()
                         .setLeaderPriority(cluster.leaderPriority())
                         .setCanRepair(level.current() >= Level.REPAIR.number())
-                        .setRepairObstacle(repairObstacle.get());
+                        .setRepairObstacle(obstacles.ofRepair().get());
         for (SnapshotTransfer transfer : consensus.transfers()) {
             response.addSnapshotsBuilder()
                     .setMemberId(transfer.memberId())
@@ -205,10 +204,10 @@ public final class UpgradeService {
     }
 
     private CompletionStage<Void> raise(Survey all, int to, Executor executor) {
-        List<String> obstacles = new ArrayList<>(all.obstacles(to));
-        obstacles.addAll(obstaclesOfData(all.level(), to));
-        if (!obstacles.isEmpty()) {
-            throw new RejectedException(REJECTED + String.join("; ", obstacles));
+        List<String> reasons = new ArrayList<>(all.obstacles(to));
+        reasons.addAll(obstaclesOfData(all.level(), to));
+        if (!reasons.isEmpty()) {
+            throw new RejectedException(REJECTED + String.join("; ", reasons));
         }
         return proposals
                 .submit(Command.newBuilder().setLevelRaise(all.raise(to)).build(), executor)

@@ -114,7 +114,7 @@ public final class MaintenanceResource {
             throw Parameters.invalid("ago", "is not known in a tenant; use /api/v1/time");
         }
         long nanos = TimeUnit.SECONDS.toNanos(call.parameters().seconds("ago", 0));
-        var revision = node.tenant().maintenance().revisionTimes().ago(nanos);
+        var revision = node.services().revisionTimes().ago(nanos);
         if (revision.isEmpty()) {
             throw Parameters.invalid(
                     "ago",

@@ -183,8 +183,8 @@ public final class RecentResource {
         return new Figures(
                 Ids.text(node.cluster().self()),
                 RecentActivity.SAMPLE_MILLIS,
-                node.tenants().sumWithDefault(Tenant::keyCount),
-                node.tenant().guards().disk().freeBytes(),
+                node.tenants().sum(Tenant::keyCount),
+                node.disk().freeBytes(),
                 samples.stream().map(RecentResource::sample).toList());
     }
 

@@ -121,7 +121,8 @@ public final class StatusResource {
     }
 
     private Map<String, Long> tenantCounts() {
-        Map<String, Long> counts = new TreeMap<>(Map.of("all", (long) node.tenants().all().size()));
+        Map<String, Long> counts =
+                new TreeMap<>(Map.of("all", (long) node.tenants().added().size()));
         Stream.of(TenantState.values())
                 .forEach(one -> counts.put(one.label(), node.tenants().count(one)));
         return counts;

@@ -1,6 +1,6 @@
 package io.metastore.tls.member;
 
-import io.metastore.turns.Turns;
+import io.metastore.sharing.FairQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +11,7 @@ public final class ClientTurns {
     private final int perClientMax;
     private final long max;
 
-    private final Turns<Runnable> waiting = new Turns<>();
+    private final FairQueue<Runnable> waiting = new FairQueue<>();
 
     /**
      * All clients together may have ten times as much as one.

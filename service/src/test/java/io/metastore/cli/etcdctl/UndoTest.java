@@ -191,7 +191,7 @@ final class UndoTest {
     }
 
     private void quota(long bytes) {
-        member.node().tenant().guards().setQuotaBytes(bytes);
+        member.node().limits().setQuotaBytes(bytes);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.metastore.copy.simulation;
 
 import io.metastore.api.etcdserverpb.ResponseHeader;
 import io.metastore.apply.Applier;
+import io.metastore.apply.CommandApplier;
 import io.metastore.apply.Entry;
 import io.metastore.apply.EntryResult;
 import io.metastore.apply.Outcome;
@@ -12,6 +13,7 @@ import io.metastore.backup.RestoreOptions;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Snapshot;
 import io.metastore.engine.TenantEngine;
+import io.metastore.engine.TenantRows;
 import io.metastore.engine.WriteBatch;
 import io.metastore.engine.memory.MemoryEngine;
 import io.metastore.mvcc.AnswerRoom;
@@ -27,6 +29,7 @@ import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +47,7 @@ final class Store {
     /** It applies nothing, but still responds to what needs no leader. */
     boolean lags;
 
-    private final Applier applier;
+    private final CommandApplier applier;
 
     /**
      * @param snapshot null for an empty one
@@ -58,8 +61,7 @@ final class Store {
         }
         stores = StateStores.of(engine);
         applier = applier(stores);
-        applier.includeTenants(
-                number -> tenants.containsKey(number) ? tenants.get(number).applier : null);
+
         followRegister();
     }
 
@@ -70,8 +72,8 @@ final class Store {
         applier = applier(stores);
     }
 
-    private static Applier applier(StateStores stores) {
-        return new Applier(
+    private static CommandApplier applier(StateStores stores) {
+        return new CommandApplier(
                 stores,
                 revision -> ResponseHeader.newBuilder().setRevision(revision).build(),
                 () -> false);
@@ -101,24 +103,26 @@ final class Store {
             long index = engine.appliedIndex() + 1;
             batch.applied(index, 1);
             result =
-                    applier.apply(
-                            entry,
-                            index,
-                            batch,
-                            command -> AnswerRoom.UNBOUNDED,
-                            (one, outcome) -> {});
+                    new Applier(
+                                    stores,
+                                    number -> tenant(number).map(its -> its.applier).orElse(null))
+                            .apply(
+                                    entry,
+                                    index,
+                                    batch,
+                                    command -> AnswerRoom.UNBOUNDED,
+                                    (one, outcome) -> {});
             batch.commit();
         }
-        if (result.compacted()) {
-            compact();
-        }
         followRegister();
-        for (EntryResult.Part part : result.tenants().parts()) {
-            if (part.result().compacted() && tenants.containsKey(part.tenant())) {
-                tenants.get(part.tenant()).compact();
-            }
-        }
+        result.parts().stream()
+                .filter(EntryResult.Part::compacted)
+                .forEach(part -> tenant(part.tenant()).ifPresent(Store::compact));
         return result.outcomes().get(0);
+    }
+
+    private Optional<Store> tenant(int number) {
+        return Optional.ofNullable(number == TenantRows.DEFAULT ? this : tenants.get(number));
     }
 
     /** As a tenant begins that awaits its data. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.metastore.engine.SnapshotFormats;
 import io.metastore.engine.StateStorage;
+import io.metastore.engine.TenantUsage;
 import io.metastore.engine.WriteBatch;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.HistoryPage;
@@ -33,9 +34,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A watcher reads updates of pods whose versions are all on disk. */
+@ParameterizedClass
+@ValueSource(ints = {0, 1})
 final class ColdHistoryTest {
+    @Parameter int tenant;
+
     private static final int PODS = 60;
     private static final HistoryRequest UPDATES =
             new HistoryRequest(KeyRange.everything(), PODS + 2, 1000, true, 1000, 2 << 20);
@@ -47,12 +55,18 @@ final class ColdHistoryTest {
     void write_each_pod_twice(@TempDir Path directory) {
         engine = RocksDbEngine.open(directory, MemoryBudget.BYTES_MIN, KeyMetadata::ofRow);
         var formats = new SnapshotFormats(List.of());
-        stores = Stores.of(new StateStorage(engine, engine.snapshots(), false, formats));
+        try (WriteBatch batch = engine.begin()) {
+            TenantUsage.begin(batch, 1);
+            batch.commit();
+        }
+        stores =
+                Stores.of(new StateStorage(engine, engine.snapshots(), false, formats))
+                        .ofTenant(tenant, () -> {});
         var random = new Random(1);
         byte[] pod = new byte[16_500];
         for (int i = 0; i < 2 * PODS; i++) {
             random.nextBytes(pod);
-            try (WriteBatch batch = engine.begin()) {
+            try (WriteBatch batch = stores.engine().begin()) {
                 WriteTxn txn = stores.keys().write(batch);
                 txn.put(ByteString.copyFromUtf8("pod" + i % PODS), ByteString.copyFrom(pod), 0);
                 txn.end();

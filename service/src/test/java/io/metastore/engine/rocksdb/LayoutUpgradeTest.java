@@ -44,7 +44,8 @@ class LayoutUpgradeTest {
                 assertThat(engine.count(Keyspace.LATEST, key(0), key(100))).isEqualTo(100);
                 for (int i = 0; i < KEYS; i++) {
                     assertThat(engine.get(Keyspace.LATEST, key(i))).isEqualTo(value(i));
-                    assertThat(engine.getMetadata(key(i))).isEqualTo(Rows.metadata(value(i)));
+                    assertThat(engine.getMetadata(Keyspace.LATEST, key(i)))
+                            .isEqualTo(Rows.metadata(value(i)));
                 }
             }
         }
@@ -59,7 +60,8 @@ class LayoutUpgradeTest {
         addEmptySummaries();
 
         try (Engine engine = open()) {
-            assertThat(engine.getMetadata(key(7))).isEqualTo(Rows.metadata(value(7)));
+            assertThat(engine.getMetadata(Keyspace.LATEST, key(7)))
+                    .isEqualTo(Rows.metadata(value(7)));
             try (WriteBatch batch = engine.begin()) {
                 batch.put(Keyspace.LATEST, key(7), value(8));
                 batch.commit();
@@ -76,7 +78,7 @@ class LayoutUpgradeTest {
             inspection.verifyChecksums();
             inspection.verifyMetadata(Rows::metadata);
             assertThat(inspection.get(Keyspace.LATEST, key(3))).isEqualTo(value(3));
-            assertThat(inspection.getMetadata(key(3))).isEqualTo(value(3));
+            assertThat(inspection.getMetadata(Keyspace.LATEST, key(3))).isEqualTo(value(3));
         }
     }
 

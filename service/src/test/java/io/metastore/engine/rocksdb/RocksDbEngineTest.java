@@ -79,19 +79,19 @@ class RocksDbEngineTest extends EngineContract {
             put(engine, 1, "key", "first value");
             try (Snapshot snapshot = engine.snapshot();
                     WriteBatch batch = engine.begin()) {
-                assertThat(batch.getMetadata(key)).isEqualTo(bytes("fi"));
+                assertThat(batch.getMetadata(Keyspace.LATEST, key)).isEqualTo(bytes("fi"));
                 batch.put(Keyspace.LATEST, key, bytes("second value"));
                 batch.put(Keyspace.HISTORY, key, bytes("of another keyspace"));
                 batch.commit();
-                assertThat(engine.getMetadata(key)).isEqualTo(bytes("se"));
-                assertThat(snapshot.getMetadata(key)).isEqualTo(bytes("fi"));
+                assertThat(engine.getMetadata(Keyspace.LATEST, key)).isEqualTo(bytes("se"));
+                assertThat(snapshot.getMetadata(Keyspace.LATEST, key)).isEqualTo(bytes("fi"));
             }
             try (WriteBatch batch = engine.begin()) {
                 batch.delete(Keyspace.LATEST, key);
-                assertThat(batch.getMetadata(key)).isNull();
+                assertThat(batch.getMetadata(Keyspace.LATEST, key)).isNull();
                 batch.commit();
             }
-            assertThat(engine.getMetadata(key)).isNull();
+            assertThat(engine.getMetadata(Keyspace.LATEST, key)).isNull();
         }
     }
 

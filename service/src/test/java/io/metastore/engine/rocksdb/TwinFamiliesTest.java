@@ -111,7 +111,7 @@ class TwinFamiliesTest {
             }
             WriteBatch batch = tenant ? new TenantBatch(all, 1) : all;
             batch.put(Keyspace.HISTORY, KEY, VALUE);
-            batch.putShared(KEY, KEY, VALUE);
+            batch.putShared(Keyspace.LATEST, KEY, KEY, VALUE);
             batch.applied(1, 1);
             batch.commit();
         }

@@ -11,6 +11,7 @@ import io.metastore.engine.Rows;
 import io.metastore.engine.Snapshot;
 import io.metastore.engine.SnapshotFileFormat;
 import io.metastore.engine.TenantBatch;
+import io.metastore.engine.TenantRows;
 import io.metastore.engine.TenantSnapshot;
 import io.metastore.engine.TenantUsage;
 import io.metastore.engine.WriteBatch;
@@ -40,7 +41,7 @@ final class TwinMetadataTest {
                 for (String key : List.of("a", "b", "c")) {
                     byte[] value = bytes(key + number + "v".repeat(2_000));
                     batch.put(Keyspace.HISTORY, bytes(key), value);
-                    batch.putShared(bytes(key), bytes(key), value);
+                    batch.putShared(Keyspace.LATEST, bytes(key), bytes(key), value);
                 }
                 batch.delete(Keyspace.LATEST, bytes("c"));
                 batch.end();
@@ -60,6 +61,45 @@ final class TwinMetadataTest {
         }
 
         assertThat(listed()).containsExactly("a1", "b1");
+    }
+
+    @Test
+    void a_write_does_not_read_the_value_that_it_replaces() {
+        try (Engine engine = open();
+                WriteBatch batch = new TenantBatch(engine.begin(), 1)) {
+            batch.delete(Keyspace.HISTORY, bytes("a"));
+            batch.commit();
+        }
+
+        try (Engine engine = open();
+                WriteBatch batch = new TenantBatch(engine.begin(), 1)) {
+            assertThat(batch.getMetadata(Keyspace.LATEST, bytes("b"))).isEqualTo(bytes("b1"));
+            batch.put(Keyspace.LATEST, bytes("a"), bytes("a2"));
+            batch.commit();
+        }
+
+        assertThat(listed()).containsExactly("a2", "b1");
+    }
+
+    @Test
+    void the_lease_of_each_tenant_is_read_from_the_database_once() {
+        byte[] lease = new byte[Long.BYTES];
+        try (Engine engine = open()) {
+            for (int tenant = 0; tenant <= 2; tenant++) {
+                try (WriteBatch batch = TenantRows.batch(engine.begin(), tenant)) {
+                    batch.put(Keyspace.LEASE, lease, bytes("of " + tenant));
+                    batch.commit();
+                }
+            }
+
+            for (int tenant = 0; tenant <= 2; tenant++) {
+                try (WriteBatch batch = TenantRows.batch(engine.begin(), tenant)) {
+                    assertThat(batch.get(Keyspace.LEASE, lease))
+                            .isEqualTo(bytes("of " + tenant))
+                            .isSameAs(batch.get(Keyspace.LEASE, lease));
+                }
+            }
+        }
     }
 
     @Test
@@ -111,9 +151,11 @@ final class TwinMetadataTest {
         List<String> all = new ArrayList<>();
         try (Engine engine = open();
                 Snapshot tenant = new TenantSnapshot(engine.snapshot(), 1);
-                Cursor rows = tenant.scanMetadata(new byte[0], null, Direction.FORWARD)) {
+                Cursor rows =
+                        tenant.scanMetadata(
+                                Keyspace.LATEST, new byte[0], null, Direction.FORWARD)) {
             while (rows.next()) {
-                assertThat(tenant.getMetadata(rows.key())).isEqualTo(rows.value());
+                assertThat(tenant.getMetadata(Keyspace.LATEST, rows.key())).isEqualTo(rows.value());
                 all.add(new String(rows.value(), StandardCharsets.US_ASCII));
             }
             assertThat(tenant.count(Keyspace.LATEST, bytes("a"), null)).isEqualTo(all.size());

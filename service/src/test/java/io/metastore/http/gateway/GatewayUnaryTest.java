@@ -12,7 +12,7 @@ import io.grpc.ServerInterceptors;
 import io.metastore.http.HttpFixture;
 import io.metastore.message.MessageWork;
 import io.metastore.node.kv.AmpleMemory;
-import io.metastore.node.kv.MessageMemory;
+import io.metastore.node.limits.MessageMemory;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;

@@ -19,6 +19,8 @@ import io.metastore.mvcc.WriteTxn;
 import io.metastore.mvcc.row.ChangeKind;
 import io.metastore.mvcc.row.HistoryKey;
 import io.metastore.mvcc.row.Records;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Random;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +72,22 @@ final class CompactionHashTest {
         }
 
         @Override
+        public byte @Nullable [] getMetadata(Keyspace latest, byte[] key) {
+            return get(latest, key);
+        }
+
+        @Override
+        public Cursor scanMetadata(
+                Keyspace latest, byte[] from, byte @Nullable [] to, Direction direction) {
+            return scan(latest, from, to, direction);
+        }
+
+        @Override
+        public long countUpTo(Keyspace keyspace, byte[] from, byte @Nullable [] to, long max) {
+            return Cursor.countUpTo(scan(keyspace, from, to, Direction.FORWARD), max);
+        }
+
+        @Override
         public Cursor scan(
                 Keyspace keyspace, byte[] from, byte @Nullable [] to, Direction direction) {
             Cursor rows = fixture.engine.scan(keyspace, from, to, direction);
@@ -88,6 +106,36 @@ final class CompactionHashTest {
                 @Override
                 public byte[] value() {
                     return rows.value();
+                }
+
+                @Override
+                public boolean skipTo(byte[] key) {
+                    while (next()) {
+                        if (Arrays.compareUnsigned(key(), key) >= 0) {
+                            return true;
+                        }
+                    }
+                    return false;
+                }
+
+                @Override
+                public ByteBuffer borrowValue() {
+                    return ByteBuffer.wrap(value());
+                }
+
+                @Override
+                public ByteBuffer peekValue() {
+                    return ByteBuffer.wrap(value());
+                }
+
+                @Override
+                public int valueBytes() {
+                    return value().length;
+                }
+
+                @Override
+                public boolean isWorthSharing() {
+                    return false;
                 }
 
                 @Override

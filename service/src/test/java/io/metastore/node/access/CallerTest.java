@@ -134,7 +134,7 @@ class CallerTest {
                             lookup,
                             loop -> catchUp(),
                             new Traffic(),
-                            Pacing.NONE);
+                            RateLimiter.NONE);
             var caller =
                     new Caller(
                             alice.principal(),

@@ -19,7 +19,7 @@ import io.metastore.mvcc.HistorySpans;
 import io.metastore.mvcc.PreviousVersions;
 import io.metastore.node.ReplicaFixture;
 import io.metastore.node.kv.AmpleMemory;
-import io.metastore.turns.Budget;
+import io.metastore.sharing.Budget;
 import io.metastore.watch.History;
 import io.metastore.watch.WatchEnvironment;
 import io.metastore.watch.WatchHub;

@@ -18,9 +18,6 @@ import io.metastore.node.access.Callers;
 import io.metastore.node.access.Credentials;
 import io.metastore.node.access.Origin;
 import io.metastore.node.access.Principal;
-import io.metastore.node.admission.Alarms;
-import io.metastore.node.admission.SpaceGuards;
-import io.metastore.node.admission.SpaceLimits;
 import io.metastore.node.disk.DiskSpace;
 import io.metastore.node.disk.LeaderDiskStatus;
 import io.metastore.node.index.Indexes;
@@ -28,12 +25,13 @@ import io.metastore.node.kv.KvLimits;
 import io.metastore.node.kv.KvReader;
 import io.metastore.node.kv.KvService;
 import io.metastore.node.kv.KvWriter;
-import io.metastore.node.kv.MessageMemory;
 import io.metastore.node.kv.ResponseBuilder;
+import io.metastore.node.limits.FakeSpace;
+import io.metastore.node.limits.MessageMemory;
 import io.metastore.node.replication.Headers;
 import io.metastore.node.replication.LinearizableReads;
 import io.metastore.node.runtime.CorruptionGuard;
-import io.metastore.turns.Budget;
+import io.metastore.sharing.Budget;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -91,10 +89,8 @@ final class BrowseFixture {
                         () -> 0);
         var responses = new ResponseBuilder(memory, Runnable::run);
         var space =
-                new SpaceGuards(
-                        new SpaceLimits(-1, OptionalLong.empty(), 1 << 20),
-                        member.stores,
-                        new Alarms(member.alarms, member.proposals, Runnable::run, 1),
+                FakeSpace.admission(
+                        member,
                         new DiskSpace(() -> 1L << 40, 1L << 40, OptionalLong.of(1)),
                         new LeaderDiskStatus(member.timer::nanoTime));
         return new KvService(
@@ -107,7 +103,7 @@ final class BrowseFixture {
                         new TestEnvironment(member.timer).environment().timer()),
                 new KvWriter(member.store, member.proposals, responses, REQUEST_BYTES_MAX),
                 reads,
-                space.admission(),
+                space,
                 () -> limits);
     }
 

@@ -7,6 +7,7 @@ import io.metastore.engine.Keyspace;
 import io.metastore.engine.Snapshot;
 import io.metastore.engine.SnapshotSource;
 import io.metastore.engine.WriteBatch;
+import io.metastore.engine.WriteStalls;
 import org.jspecify.annotations.Nullable;
 
 /** An engine that counts the scans of its snapshots. */
@@ -66,6 +67,72 @@ final class CountedEngine implements Engine {
     }
 
     @Override
+    public Snapshot briefSnapshot() {
+        return snapshot();
+    }
+
+    @Override
+    public Snapshot slowSnapshot(Runnable end) {
+        return snapshot();
+    }
+
+    @Override
+    public byte @Nullable [] getMetadata(Keyspace latest, byte[] key) {
+        return engine.getMetadata(latest, key);
+    }
+
+    @Override
+    public Cursor scanMetadata(
+            Keyspace latest, byte[] from, byte @Nullable [] to, Direction direction) {
+        return engine.scanMetadata(latest, from, to, direction);
+    }
+
+    @Override
+    public boolean waitsForDisk() {
+        return engine.waitsForDisk();
+    }
+
+    @Override
+    public long oldStatesBytes() {
+        return engine.oldStatesBytes();
+    }
+
+    @Override
+    public long defaultBytes() {
+        return engine.defaultBytes();
+    }
+
+    @Override
+    public void release(int tenant) {
+        engine.release(tenant);
+    }
+
+    @Override
+    public long snapshotBytes() {
+        return engine.snapshotBytes();
+    }
+
+    @Override
+    public boolean isMerging() {
+        return engine.isMerging();
+    }
+
+    @Override
+    public void fitMergesToDisk() {
+        engine.fitMergesToDisk();
+    }
+
+    @Override
+    public WriteStalls writeStalls() {
+        return engine.writeStalls();
+    }
+
+    @Override
+    public long countUpTo(Keyspace keyspace, byte[] from, byte @Nullable [] to, long max) {
+        return engine.countUpTo(keyspace, from, to, max);
+    }
+
+    @Override
     public void defragment() {
         engine.defragment();
     }
@@ -95,6 +162,27 @@ final class CountedEngine implements Engine {
         @Override
         public long appliedIndex() {
             return snapshot.appliedIndex();
+        }
+
+        @Override
+        public byte @Nullable [] getMetadata(Keyspace latest, byte[] key) {
+            return get(latest, key);
+        }
+
+        @Override
+        public Cursor scanMetadata(
+                Keyspace latest, byte[] from, byte @Nullable [] to, Direction direction) {
+            return scan(latest, from, to, direction);
+        }
+
+        @Override
+        public long countUpTo(Keyspace keyspace, byte[] from, byte @Nullable [] to, long max) {
+            return Cursor.countUpTo(scan(keyspace, from, to, Direction.FORWARD), max);
+        }
+
+        @Override
+        public boolean countsWithoutScan() {
+            return false;
         }
 
         @Override

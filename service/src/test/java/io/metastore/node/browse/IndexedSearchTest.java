@@ -21,7 +21,7 @@ import io.metastore.node.runtime.CorruptionGuard;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.query.Omissions;
 import io.metastore.query.Query;
-import io.metastore.turns.Budget;
+import io.metastore.sharing.Budget;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

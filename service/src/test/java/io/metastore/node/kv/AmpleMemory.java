@@ -1,6 +1,7 @@
 package io.metastore.node.kv;
 
-import io.metastore.turns.Budget;
+import io.metastore.node.limits.MessageMemory;
+import io.metastore.sharing.Budget;
 import io.metastore.watch.WatchQuota;
 import java.util.concurrent.Executor;
 

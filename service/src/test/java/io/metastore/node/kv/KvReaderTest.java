@@ -23,6 +23,7 @@ import io.metastore.mvcc.row.KeyMetadata;
 import io.metastore.node.ReplicaFixture;
 import io.metastore.node.TestEnvironment;
 import io.metastore.node.access.Caller;
+import io.metastore.node.limits.MessageMemory;
 import io.metastore.node.runtime.CorruptionGuard;
 import java.nio.file.Path;
 import java.util.ArrayDeque;

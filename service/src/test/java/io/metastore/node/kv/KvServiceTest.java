@@ -11,11 +11,10 @@ import io.metastore.member.Identity;
 import io.metastore.node.ReplicaFixture;
 import io.metastore.node.TestEnvironment;
 import io.metastore.node.access.Caller;
-import io.metastore.node.admission.Alarms;
-import io.metastore.node.admission.SpaceGuards;
-import io.metastore.node.admission.SpaceLimits;
 import io.metastore.node.disk.DiskSpace;
 import io.metastore.node.disk.LeaderDiskStatus;
+import io.metastore.node.limits.FakeSpace;
+import io.metastore.node.limits.MessageMemory;
 import io.metastore.node.replication.Headers;
 import io.metastore.node.replication.LinearizableReads;
 import io.metastore.node.runtime.CorruptionGuard;
@@ -108,12 +107,10 @@ final class KvServiceTest {
                         () -> 0);
         var memory = new MessageMemory(1 << 20, 7_000, 3_000, member.timer::nanoTime);
         var responses = new ResponseBuilder(memory, Caller.ofMember(Runnable::run));
-        var alarms = new Alarms(member.alarms, member.proposals, Runnable::run, 1);
+
         var space =
-                new SpaceGuards(
-                        new SpaceLimits(-1, OptionalLong.empty(), 1 << 20),
-                        member.stores,
-                        alarms,
+                FakeSpace.admission(
+                        member,
                         new DiskSpace(() -> 0, 1 << 30, OptionalLong.empty()),
                         new LeaderDiskStatus(member.timer::nanoTime));
         return new KvService(
@@ -126,7 +123,7 @@ final class KvServiceTest {
                         new TestEnvironment(member.timer).environment().timer()),
                 new KvWriter(member.store, member.proposals, responses, 1 << 20),
                 reads(),
-                space.admission(),
+                space,
                 () -> new KvLimits(1 << 20, 128));
     }
 }

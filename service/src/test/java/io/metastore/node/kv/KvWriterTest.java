@@ -14,6 +14,7 @@ import io.metastore.command.Command;
 import io.metastore.log.LimitWarning;
 import io.metastore.node.ReplicaFixture;
 import io.metastore.node.access.Caller;
+import io.metastore.node.limits.MessageMemory;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -18,6 +18,7 @@ import io.metastore.mvcc.row.KeyMetadata;
 import io.metastore.node.Tenant;
 import io.metastore.node.VirtualMember;
 import io.metastore.node.access.Caller;
+import io.metastore.node.limits.MessageMemory;
 import io.metastore.node.runtime.HeldSnapshot;
 import java.nio.file.Path;
 import java.util.ArrayList;

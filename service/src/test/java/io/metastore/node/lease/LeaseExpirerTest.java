@@ -21,6 +21,16 @@ final class LeaseExpirerTest {
                     member.proposals,
                     Runnable::run);
 
+    private final LeaseClockTicker clock =
+            new LeaseClockTicker(
+                    member.clock, member.stores::clockMillis, member.proposals, Runnable::run);
+
+    private void tick() {
+        if (keeper.tick()) {
+            clock.tick();
+        }
+    }
+
     @BeforeEach
     void leads() {
         member.lead(1);
@@ -29,7 +39,7 @@ final class LeaseExpirerTest {
     @Test
     void without_leases_nothing_is_written() {
         member.timer.passMillis(60_000);
-        keeper.tick();
+        tick();
 
         assertThat(member.sent).isEmpty();
     }
@@ -37,17 +47,17 @@ final class LeaseExpirerTest {
     @Test
     void the_clock_moves_while_there_are_leases_and_nothing_else_is_written() {
         member.carryOut(ReplicaFixture.grant(7, 60));
-        member.timer.passMillis(LeaseExpirer.CLOCK_LAG_MILLIS_MAX - 1);
-        keeper.tick();
+        member.timer.passMillis(LeaseClockTicker.CLOCK_LAG_MILLIS_MAX - 1);
+        tick();
         assertThat(member.sent).hasSize(1);
 
         member.timer.passMillis(1);
-        keeper.tick();
+        tick();
 
         assertThat(last().hasLeaseClockTick()).isTrue();
         member.applySent();
-        assertThat(member.leases.clockMillis()).isEqualTo(LeaseExpirer.CLOCK_LAG_MILLIS_MAX);
-        keeper.tick();
+        assertThat(member.leases.clockMillis()).isEqualTo(LeaseClockTicker.CLOCK_LAG_MILLIS_MAX);
+        tick();
         assertThat(member.sent).hasSize(2);
     }
 
@@ -57,12 +67,12 @@ final class LeaseExpirerTest {
         member.carryOut(ReplicaFixture.put("k", 7));
         // It may have begun just before the clock's next millisecond.
         member.timer.passMillis(10_000);
-        keeper.tick();
+        tick();
         member.applySent();
         assertThat(member.isThere("k")).isTrue();
 
         member.timer.passMillis(1);
-        keeper.tick();
+        tick();
 
         assertThat(last().getLeaseExpiry().getIdsList()).containsExactly(7L);
         member.applySent();
@@ -78,15 +88,15 @@ final class LeaseExpirerTest {
             member.carryOut(ReplicaFixture.grant(id, 10));
         }
         member.timer.passMillis(10_001);
-        keeper.tick();
+        tick();
         int sent = member.sent.size();
-        keeper.tick();
+        tick();
         assertThat(member.sent).as("one is under way").hasSize(sent);
         assertThat(last().getLeaseExpiry().getIdsCount())
                 .isEqualTo(LeaseExpirer.EXPIRED_PER_COMMAND_MAX);
 
         member.applySent();
-        keeper.tick();
+        tick();
 
         assertThat(last().getLeaseExpiry())
                 .isEqualTo(
@@ -100,7 +110,7 @@ final class LeaseExpirerTest {
         member.carryOut(ReplicaFixture.grant(7, 10));
         member.replica.leadershipStopped();
         member.timer.passMillis(60_000);
-        keeper.tick();
+        tick();
 
         assertThat(member.sent).hasSize(1);
     }
@@ -109,12 +119,12 @@ final class LeaseExpirerTest {
     void a_command_that_fails_makes_room_for_the_next() {
         member.carryOut(ReplicaFixture.grant(7, 10));
         member.timer.passMillis(10_000);
-        keeper.tick();
+        tick();
         member.timer.passMillis(7_001);
         member.proposals.tick();
         int sent = member.sent.size();
 
-        keeper.tick();
+        tick();
 
         assertThat(member.sent).hasSize(sent + 1);
         assertThat(last().hasLeaseExpiry()).isTrue();

@@ -18,20 +18,19 @@ import io.metastore.node.access.Callers;
 import io.metastore.node.access.Credentials;
 import io.metastore.node.access.Origin;
 import io.metastore.node.access.Principal;
-import io.metastore.node.admission.Alarms;
-import io.metastore.node.admission.SpaceGuards;
-import io.metastore.node.admission.SpaceLimits;
 import io.metastore.node.disk.DiskSpace;
 import io.metastore.node.disk.LeaderDiskStatus;
 import io.metastore.node.kv.KvLimits;
 import io.metastore.node.kv.KvReader;
 import io.metastore.node.kv.KvService;
 import io.metastore.node.kv.KvWriter;
-import io.metastore.node.kv.MessageMemory;
 import io.metastore.node.kv.ResponseBuilder;
 import io.metastore.node.lease.LeaseGrants;
 import io.metastore.node.lease.LeaseReader;
 import io.metastore.node.lease.LeaseService;
+import io.metastore.node.limits.Admission;
+import io.metastore.node.limits.FakeSpace;
+import io.metastore.node.limits.MessageMemory;
 import io.metastore.node.runtime.CorruptionGuard;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -74,7 +73,7 @@ final class LockFixture {
                         new LeaseGrants(2, () -> 0x77),
                         member.proposals,
                         reads,
-                        space.admission(),
+                        space,
                         () -> 0);
         KvReader reader =
                 new KvReader(
@@ -89,7 +88,7 @@ final class LockFixture {
                         reader,
                         new KvWriter(member.store, member.proposals, responses, 1 << 20),
                         reads,
-                        space.admission(),
+                        space,
                         () -> new KvLimits(1 << 20, 128));
         var environment =
                 new LockEnvironment(kv, leases, member.watches, waiters, member.timer.scheduler());
@@ -97,13 +96,8 @@ final class LockFixture {
         elections = new ElectionService(environment);
     }
 
-    private SpaceGuards space() {
-        return new SpaceGuards(
-                new SpaceLimits(-1, OptionalLong.empty(), 1 << 20),
-                member.stores,
-                new Alarms(member.alarms, member.proposals, Runnable::run, 1),
-                disk,
-                new LeaderDiskStatus(member.timer::nanoTime));
+    private Admission space() {
+        return FakeSpace.admission(member, disk, new LeaderDiskStatus(member.timer::nanoTime));
     }
 
     /** A client that has signed in at the present auth revision. */

@@ -47,6 +47,7 @@ final class BackupServiceTest {
             new BackupService(
                     engine,
                     BACKUPS_MAX,
+                    new BackupService.Permits(BACKUPS_MAX),
                     threads,
                     nanos -> sent.incrementAndGet(),
                     new TestEnvironment(timer).environment().timer());

@@ -15,7 +15,7 @@ import io.metastore.member.Identity;
 import io.metastore.node.FakeConsensus;
 import io.metastore.node.ReplicaFixture;
 import io.metastore.node.TestEnvironment;
-import io.metastore.node.admission.Alarms;
+import io.metastore.node.alarms.Alarms;
 import io.metastore.node.membership.ClusterView;
 import io.metastore.node.membership.PeerRequestSender;
 import io.metastore.node.membership.Placement;
@@ -59,9 +59,14 @@ final class VerificationTest {
 
     private Verification verification(boolean initially, long periodMillis) {
         ClusterView cluster = new ClusterView(identity, member.members, Placement.DEFAULT);
+        var data =
+                new Verification.Data(
+                        new PeerHashes(
+                                cluster, hashes, consensus, new PeerRequestSender(consensus), 100),
+                        () -> "");
         return new Verification(
                 new VerificationSettings(initially, false, periodMillis, PERIOD_MILLIS),
-                new PeerHashes(cluster, hashes, consensus, new PeerRequestSender(consensus), 100),
+                () -> List.of(data),
                 member.leadership,
                 alarms,
                 environment.environment());

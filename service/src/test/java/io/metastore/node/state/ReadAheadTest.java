@@ -50,7 +50,9 @@ final class ReadAheadTest {
                         Command.newBuilder().setTxn(txn),
                         Command.newBuilder().setTenant(65).setPut(put("own"))));
 
-        assertThat(reads).containsExactly("get pod", "getMetadata pod", "get \0\0\0Aown");
+        assertThat(reads)
+                .containsExactly(
+                        "get pod", "getMetadata pod", "get \0\0\0Aown", "getMetadata \0\0\0Aown");
     }
 
     @Test

@@ -71,7 +71,8 @@ final class UpgradeServiceTest {
                 new ClusterView(identity, member.members, Placement.DEFAULT),
                 member.stores.level(),
                 member.consensus,
-                member.proposals);
+                member.proposals,
+                new UpgradeService.Obstacles(() -> "", List::of));
     }
 
     private FinishUpgradeResponse finish(UpgradeService service) {

@@ -50,7 +50,7 @@ final class Content {
                 .thenCompose(
                         done ->
                                 Stages.ofEach(
-                                        List.copyOf(node.tenants().all()),
+                                        List.copyOf(node.tenants().added()),
                                         tenant -> keys(tenant, caller, facts)))
                 .thenCompose(
                         done ->

@@ -158,7 +158,7 @@ final class Model {
             return Content.close(member);
         }
         String name = "n" + ++writes;
-        List<Tenant> tenants = new ArrayList<>(member.node().tenants().all());
+        List<Tenant> tenants = new ArrayList<>(member.node().tenants().added());
         if (tenants.size() < 2
                 && member.node().isAtLeast(Level.LEDGER)
                 && site.random().nextBoolean()) {

@@ -78,6 +78,11 @@ public final class SimulatedThreads implements NodeExecutors {
     }
 
     @Override
+    public Executor readAhead() {
+        return task -> {};
+    }
+
+    @Override
     public Executor hashes() {
         return hashes;
     }

@@ -51,6 +51,22 @@ public class MistakenBatch implements WriteBatch {
     }
 
     @Override
+    public byte @Nullable [] getMetadata(Keyspace latest, byte[] key) {
+        return batch.getMetadata(latest, key);
+    }
+
+    @Override
+    public Cursor scanMetadata(
+            Keyspace latest, byte[] from, byte @Nullable [] to, Direction direction) {
+        return batch.scanMetadata(latest, from, to, direction);
+    }
+
+    @Override
+    public void putShared(Keyspace latest, byte[] key, byte[] historyKey, byte[] value) {
+        batch.putShared(latest, key, historyKey, value);
+    }
+
+    @Override
     public void delete(Keyspace keyspace, byte[] key) {
         batch.delete(keyspace, key);
     }

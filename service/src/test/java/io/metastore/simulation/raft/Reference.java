@@ -2,6 +2,7 @@ package io.metastore.simulation.raft;
 
 import io.metastore.api.etcdserverpb.ResponseHeader;
 import io.metastore.apply.Applier;
+import io.metastore.apply.Appliers;
 import io.metastore.apply.Entry;
 import io.metastore.apply.EntryResult;
 import io.metastore.apply.StateStores;
@@ -31,7 +32,7 @@ public final class Reference {
     private final Scheduler scheduler;
     private final Bugs bugs;
     private final Applier applier =
-            new Applier(
+            Appliers.ofOneTenant(
                     stores,
                     revision -> ResponseHeader.newBuilder().setRevision(revision).build(),
                     () -> false);
@@ -83,7 +84,7 @@ public final class Reference {
         if (result.outcomes().isEmpty()) {
             scheduler.count("retries");
         }
-        result.changes().forEach(keys::add);
+        result.parts().forEach(part -> part.changes().forEach(keys::add));
         // Imported revisions have the times of their primary.
         if (StandbyStore.read(engine).getEpoch() == 0) {
             times.applied(entry, engine, scheduler);

@@ -93,7 +93,8 @@ final class NumberedBatches {
     }
 
     private static boolean hasMetadata(View view, Map.Entry<byte[], byte[]> row) {
-        return Arrays.equals(view.getMetadata(row.getKey()), Rows.metadata(row.getValue()));
+        return Arrays.equals(
+                view.getMetadata(Keyspace.LATEST, row.getKey()), Rows.metadata(row.getValue()));
     }
 
     /** The state after this batch, as a leader would send it. */

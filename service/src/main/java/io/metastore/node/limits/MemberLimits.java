@@ -1,0 +1,181 @@
+package io.metastore.node.limits;
+
+import io.metastore.metrics.Meters;
+import io.metastore.node.alarms.Alarms;
+import io.metastore.node.disk.DiskSpace;
+import io.metastore.node.disk.LeaderDiskStatus;
+import io.metastore.node.replication.LinearizableReads;
+import io.metastore.node.replication.ProposalLimits;
+import io.metastore.node.replication.Proposals;
+import io.metastore.node.runtime.NodeEnvironment;
+import io.metastore.node.runtime.TaskScheduler;
+import io.metastore.node.state.Stores;
+import io.metastore.settings.SettingValues;
+import io.metastore.sharing.Budget;
+import java.util.function.Supplier;
+
+/**
+ * What a member allows all tenants together: the quota of the cluster, and its memory. Any thread.
+ */
+public final class MemberLimits {
+    /** How often the size of the state is refreshed while little is applied. */
+    private static final long SIZE_TICK_MILLIS = 100;
+
+    /**
+     * The settings of the member that concern its limits.
+     *
+     * @param values those in effect, which a reload replaces
+     */
+    public record Settings(
+            long memberId,
+            SpaceLimits space,
+            ProposalLimits proposals,
+            long watchersMax,
+            int bcryptCost,
+            Supplier<SettingValues> values) {}
+
+    /** The ways into the log and out of it, and the disks that hold it. */
+    public record Log(
+            Proposals proposals,
+            LinearizableReads reads,
+            DiskSpace disk,
+            LeaderDiskStatus leaderDisk) {}
+
+    final Settings settings;
+    final Log log;
+    final TenantUse tenants;
+    final long heapBytes = Runtime.getRuntime().maxMemory();
+    final Budget indexMemory;
+    final Budget watchMemory = new Budget(() -> HeapShares.watchBytes(heapBytes));
+
+    /** The part of that memory that long keys take. Events that wait keep no watcher out. */
+    final Budget watchedKeys = new Budget(watchMemory::limitBytes);
+
+    /** Counts watchers, not bytes. */
+    final Budget watchers;
+
+    private final Stores stores;
+    private final Alarms alarms;
+    private final ClusterSpace space;
+    private final Quota quota;
+    private final MessageMemory messages;
+    private volatile long watchersMax;
+
+    public MemberLimits(
+            Settings settings,
+            Stores stores,
+            Log log,
+            TenantUse tenants,
+            NodeEnvironment environment) {
+        this.settings = settings;
+        this.stores = stores;
+        this.log = log;
+        this.tenants = tenants;
+        long timeoutMillis = settings.proposals().timeoutMillis();
+        alarms =
+                new Alarms(
+                        stores.alarms(), log.proposals(), environment.timer(), settings.memberId());
+        space =
+                new ClusterSpace(
+                        settings.space().quotaBytes(),
+                        stores,
+                        tenants,
+                        log.proposals(),
+                        environment.events());
+        quota = new Quota(space, stores, alarms, log.reads(), environment.timer(), timeoutMillis);
+        messages =
+                new MessageMemory(
+                        settings.space().messageBytes(),
+                        timeoutMillis,
+                        values().millis("connection-stall-timeout"),
+                        environment.nanoTime());
+        indexMemory =
+                new Budget(
+                        () ->
+                                HeapShares.indexBytes(
+                                        values().whole("index-memory-bytes"), heapBytes));
+        watchersMax = settings.watchersMax();
+        watchers = new Budget(() -> watchersMax);
+    }
+
+    SettingValues values() {
+        return settings.values().get();
+    }
+
+    /** Refreshes the size of the state periodically, so that no request has to wait for that. */
+    public void start(TaskScheduler background) {
+        background.every(SIZE_TICK_MILLIS, space::refresh);
+        if (stores.storage().writesWholeState()) {
+            // The state is in memory, which must not fill up, whichever member has admitted the
+            // writes.
+            background.every(SIZE_TICK_MILLIS, quota::enforce);
+        }
+    }
+
+    public void measure(Meters meters) {
+        meters.gauge(
+                "etcd_server_quota_backend_bytes",
+                "The quota of the store; negative for no limit.",
+                quota::limitBytes);
+        alarms.measure(meters);
+        messages.measure(meters);
+        meters.gauge(
+                "metastore_index_memory_bytes", "Memory of all indexes.", indexMemory::usedBytes);
+        meters.gauge(
+                "metastore_index_memory_limit_bytes",
+                "The limit of that memory.",
+                indexMemory::limitBytes);
+        meters.gauge(
+                "metastore_watch_memory_bytes",
+                "Memory for long keys of watchers, and for events that wait for clients who do not read.",
+                watchMemory::usedBytes);
+        meters.gauge(
+                "metastore_watch_memory_limit_bytes",
+                "The limit of that memory.",
+                watchMemory::limitBytes);
+    }
+
+    /** Counts an applied entry. Apply thread. */
+    public void applied(int entryBytes) {
+        space.applied(entryBytes);
+    }
+
+    /** Takes a reloaded setting; negative for no limit. */
+    public void setQuotaBytes(long bytes) {
+        space.setLimitBytes(bytes);
+    }
+
+    /** Takes a reloaded setting. */
+    public void setWatchersMax(long max) {
+        watchersMax = max;
+    }
+
+    /** Refreshes the size of the state after something has changed it. */
+    public void refreshSize() {
+        space.refresh();
+    }
+
+    /** What "default" takes of the quota of the cluster, which other tenants cannot be promised. */
+    public long defaultBytes() {
+        return space.defaultBytes();
+    }
+
+    /** What the values that one write keeps may take, and at least those that it compares. */
+    long writeBytesMax() {
+        return Math.max(
+                messages.bytesMax() / Budget.SHARES, 2L * settings.proposals().requestBytesMax());
+    }
+
+    public Quota quota() {
+        return quota;
+    }
+
+    /** The alarms of the cluster, which hold for all tenants. */
+    public Alarms alarms() {
+        return alarms;
+    }
+
+    public MessageMemory messages() {
+        return messages;
+    }
+}

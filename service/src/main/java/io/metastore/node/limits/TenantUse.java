@@ -1,0 +1,10 @@
+package io.metastore.node.limits;
+
+/** What the limits of a member must know about the tenants that it runs. Any thread. */
+public interface TenantUse {
+    /** Speeds up the compaction of a tenant. Returns false if it has nothing left to remove. */
+    boolean hurryCompaction(int tenant);
+
+    /** The memory of a tenant's users and roles; 0 if there is no such tenant. */
+    long usersBytes(int tenant);
+}

@@ -1,0 +1,53 @@
+package io.metastore.sharing;
+
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A number of bytes that several owners share. They count what they take, and ask before. Any
+ * thread.
+ */
+public final class Budget {
+    /** A tenant has at most one part in so many of what the member has for all. */
+    public static final int SHARES = 4;
+
+    private final LongSupplier limit;
+    private final @Nullable Budget whole;
+    private final AtomicLong used = new AtomicLong();
+
+    public Budget(LongSupplier limit) {
+        this(limit, null);
+    }
+
+    private Budget(LongSupplier limit, @Nullable Budget whole) {
+        this.limit = limit;
+        this.whole = whole;
+    }
+
+    /** The part of a tenant: one of so many shares, and no more than a limit of its own. */
+    public Budget part(int shares, LongSupplier ownLimit) {
+        return new Budget(() -> Math.min(limit.getAsLong() / shares, ownLimit.getAsLong()), this);
+    }
+
+    public long limitBytes() {
+        return limit.getAsLong();
+    }
+
+    public long usedBytes() {
+        return used.get();
+    }
+
+    /** Negative beyond the limit. */
+    public long freeBytes() {
+        long free = limit.getAsLong() - used.get();
+        return whole == null ? free : Math.min(free, whole.freeBytes());
+    }
+
+    public void add(long bytes) {
+        used.addAndGet(bytes);
+        if (whole != null) {
+            whole.add(bytes);
+        }
+    }
+}
