@@ -27,7 +27,7 @@ final class LimitsPage {
 
             This page lists the limits that have a setting, the metric that shows each, and what happens to a client that reaches it.
             [HTTP](../using/rest.md) has some fixed limits of its own.
-            Each [tenant](tenants.md#limits) has its own quota and limits, and at most a quarter of several of these.
+            Each [tenant](tenant-reference.md#limits) has its own quota and limits, and at most a quarter of several of these.
 
             - `metastore_client_refusals_total` counts refusals by the label `limit`, which is the name of the setting, or `strangers`.
             - Where it can, a member makes a client wait. Where a request fails at a limit that etcd lacks, the member logs the limit and its remedy,

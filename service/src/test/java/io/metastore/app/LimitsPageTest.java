@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 final class LimitsPageTest {
     private static final Path PAGE = Path.of("..", "docs", "running", "limits.md");
-    private static final Path TENANTS_PAGE = PAGE.resolveSibling("tenants.md");
+    private static final Path TENANTS_PAGE = PAGE.resolveSibling("tenant-reference.md");
     private static final Path SOURCES = Path.of("src/main/java");
     private static final String NODE =
             sources(SOURCES.resolve("io/metastore/node"))
