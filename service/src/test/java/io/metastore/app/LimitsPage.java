@@ -23,7 +23,6 @@ final class LimitsPage {
             - A new process is slower for its first minute or two.
             - With RocksDB on a machine with 512 MiB, a full heap and a full cache leave little room. Lower `rocksdb-memory-bytes` there.
             - A connection with TLS and a watch takes about 22 kB. With a heap below 1 GiB, lower `max-connections`.
-            - Below [level](upgrade.md#levels) 8, puts with `ignore_value` and leases with very many keys can take more memory than a member has.
 
             This page lists the limits that have a setting, the metric that shows each, and what happens to a client that reaches it.
             [HTTP](../using/rest.md) has some fixed limits of its own.
