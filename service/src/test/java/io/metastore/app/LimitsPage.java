@@ -14,12 +14,12 @@ final class LimitsPage {
             """
             # Limits
 
-            The limits are set so that no client can end a member or make the calls of others fail, and others wait no longer than
+            The limits are set so that no client can crash a member or make the calls of others fail, and others wait no longer than
             they would on etcd, or 100 ms if that is more. These are the exceptions:
 
             - As in etcd, a client that may write can fill the quota of its tenant. In `default`, that is the quota of the cluster.
             - Many clients that do not read their responses can delay the large responses of their tenant for some seconds. From `default`, that also hits the other tenants.
-            - All wait for each single write. One that deletes 100,000 keys, or ends a lease with as many, can take seconds.
+            - Writes are applied one at a time. One that deletes 100,000 keys, or ends a lease with as many, can take seconds.
             - A new process is slower for its first minute or two.
             - With RocksDB on a machine with 512 MiB, a full heap and a full cache leave little room. Lower `rocksdb-memory-bytes` there.
             - A connection with TLS and a watch takes about 22 kB. With a heap below 1 GiB, lower `max-connections`.
@@ -32,7 +32,7 @@ final class LimitsPage {
             - Where it can, a member makes a client wait. Where a request fails at a limit that etcd lacks, the member logs the limit and its remedy,
               at most once a minute for each. For connections, it warns at four fifths. `metastore_limit_reached_total` counts the failed requests by `limit` and `cause`.
             - Programs behind one proxy or NAT share its IP address. If there are many, raise `max-connections-per-address`.
-            - A connection also takes a file. The limit for open files (`ulimit -n`) should be higher than `max-connections`.
+            - A connection also takes a file descriptor. The limit for open files (`ulimit -n`) should be higher than `max-connections`.
 
             ## Large reads and writes
 
@@ -59,23 +59,23 @@ final class LimitsPage {
                of etcd try again elsewhere, and watches miss no event.
             5. It waits for all other calls, up to `shutdown-timeout`. Then it exits with code 0.
 
-            A member whose disk or apply thread is stuck ends after `shutdown-timeout` without closing its files, with code 1. Any other
+            A member whose disk or apply thread is stuck exits after `shutdown-timeout` without closing its files, with code 1. Any other
             member does so 30 s later. No acknowledged write is lost. The kernel may keep the process until the disk responds.
 
             A second signal ends the process at once. In Kubernetes, `terminationGracePeriodSeconds` (30 by default) should be some
             seconds longer than `shutdown-timeout`.
             """;
 
-    /** Name, setting, metric, consequence. */
+    /** Name, setting, metric, consequence, and for a derived limit its share of the setting. */
     private static final String ROWS =
             """
             # Connections
             Connections to one URL that the member listens on|max-connections|metastore_client_refusals_total|The connection is closed at once.
             Those connections from one IP address|max-connections-per-address|metastore_client_refusals_total|The connection is closed at once.
-            Connections to tenants whose clients have not signed in (`strangers`): a sixteenth of all|max-connections|metastore_client_refusals_total|The oldest from the address with most is closed.
+            Connections to tenants whose clients have not signed in (`strangers`)|max-connections|metastore_client_refusals_total|The oldest from the address with most is closed.|a sixteenth of the setting
             Time until the first request, or until HTTP/2 has started|connection-start-timeout|metastore_client_refusals_total|The connection is closed.
             New connections from one IP address that wait for the member|max-waiting-connections-per-address|metastore_client_refusals_total|The connection is closed at once.
-            Handshakes of TLS from one IP address that wait to begin|max-waiting-connections-per-address|metastore_client_tls_handshakes_total|The connection is closed.
+            TLS handshakes from one IP address that wait to begin|max-waiting-connections-per-address|metastore_client_tls_handshakes_total|The connection is closed.
             Streams on one connection|max-concurrent-streams|metastore_client_calls|Clients wait before they start another call.
             gRPC calls in progress, for all clients together|max-open-calls|metastore_client_refusals_total|`etcdserver: too many requests` for clients with more than 10 calls.
             Bytes per second on one HTTP/2 connection that belong to no request, such as pings. Clients that receive responses may send more|connection-overhead-bytes|metastore_client_refusals_total|The member reads less often from the client. If that does not help, it closes the connection with `too_many_pings`.
@@ -85,11 +85,11 @@ final class LimitsPage {
             Size of a request|max-request-bytes|grpc_server_handled_total|`etcdserver: request is too large`
             Operations in a transaction|max-txn-ops|grpc_server_handled_total|`etcdserver: too many operations in txn request`
             Memory for requests and responses in progress|message-memory-bytes|metastore_message_memory_refusals_total|A response waits for its turn, and gets `etcdserver: too many requests` only if no other has had one for 7 s. A request above 16 KiB gets that error if the memory is full, or if those of its client take half of it; each that waits takes 64 KiB.
-            The response to a write, or to a transaction with an [`Idempotency-Key`](../using/rest.md#repeat-requests): a third of this memory|message-memory-bytes|metastore_limit_reached_total|`etcdserver: request is too large`, and nothing is written. Read the keys with a separate request.
-            The keys that a `limit` selects from a range that is not sorted by key, with 160 bytes more for each: about twice this memory. Values count if it is sorted by them|message-memory-bytes|metastore_limit_reached_total|`grpc: trying to send message larger than max`. Without the `limit`, the range succeeds.
-            Values that one write keeps with `ignore_value`: a quarter of this memory. In a tenant, as much for the values that it compares, or twice the tenant's size if that is more|message-memory-bytes|grpc_server_handled_total|`this write keeps, compares or deletes more bytes than one write may`
-            Keys that one write deletes with RocksDB. Each takes three times its size, and 270 bytes, of this memory|message-memory-bytes|grpc_server_handled_total|`this write keeps, compares or deletes more bytes than one write may`
-            Time in which a client must take 64 KiB and a sixteenth of what it holds, while others need that memory|connection-stall-timeout|metastore_message_memory_dropped_connections_total|The connection is closed.
+            Size of the response to a write, or to a transaction with an [`Idempotency-Key`](../using/rest.md#repeat-requests)|message-memory-bytes|metastore_limit_reached_total|`etcdserver: request is too large`, and nothing is written. Read the keys with a separate request.|a third of the setting
+            Memory to sort a range that has a `limit` by anything but the key. Each selected key counts its size and 160 bytes, and its value if the range is sorted by value|message-memory-bytes|metastore_limit_reached_total|`grpc: trying to send message larger than max`. Without the `limit`, the range succeeds.|about twice the setting
+            Size of the stored values that one write reuses with `ignore_value`. In a tenant, the values that a transaction compares have the same limit, or twice the tenant's size if that is more|message-memory-bytes|grpc_server_handled_total|`this write keeps, compares or deletes more bytes than one write may`|a quarter of the setting
+            Memory for one deletion with RocksDB. Each key counts three times its size, and 270 bytes|message-memory-bytes|grpc_server_handled_total|`this write keeps, compares or deletes more bytes than one write may`|the whole setting
+            Time for which a client may stall while others wait for memory. It stalls until it has transferred 64 KiB, and at least a sixteenth of what the member buffers for it|connection-stall-timeout|metastore_message_memory_dropped_connections_total|The connection is closed.
             Writes that wait for a place in the log. They also take at most half of `message-memory-bytes`, or 64 MiB|max-waiting-writes|etcd_server_proposals_pending|`etcdserver: too many requests` for clients that already have such writes
             Bytes per second that one client can write in values of 256 KiB or more while others write|large-write-bytes|etcd_server_proposals_pending|The next of these writes waits for its time.
             Linearizable reads that wait until the member is up to date|max-waiting-reads|grpc_server_handled_total|`etcdserver: too many requests`
@@ -101,10 +101,10 @@ final class LimitsPage {
             Watchers, for all clients and tenants together; a tenant always gets its first|max-watchers|metastore_watcher_refusals_total|The watcher is canceled with `mvcc: too many watchers`, and the log names the limit.
             Watchers on one stream|max-watchers-per-stream|metastore_watcher_refusals_total|The watcher is canceled with `mvcc: too many watchers`, and the log names the limit.
             Events on one stream that the client has not read|watch-buffer-bytes|etcd_debugging_mvcc_slow_watcher_total|The stream continues from the history and loses nothing.
-            One event with its previous value: about a third of this memory. Without fragments, those of one revision: 2 GiB|message-memory-bytes|metastore_watcher_refusals_total|The watcher gets all earlier events. Then it is canceled with `mvcc: previous values are too large` and the revision, and the log names the remedies.
+            Size of one event with its previous value. Without fragments, all events of a revision must also fit into 2 GiB|message-memory-bytes|metastore_watcher_refusals_total|The watcher gets all earlier events. Then it is canceled with `mvcc: previous values are too large` and the revision, and the log names the remedies.|about a third of the setting
             Event streams over HTTP|max-event-streams|metastore_http_requests_in_progress|429 with the code `TOO_MANY_REQUESTS`; an `EventSource` is told to [try again](../using/rest.md#events)
             Leases in the tenant `default`, by their number|max-leases|metastore_lease_refusals_total|The grant is rejected with `too many requests`.
-            Keys that end with their lease in one revision. Each takes five times its size, and 500 bytes, of this memory|message-memory-bytes|metastore_leases|They are deleted in several revisions. The lease cannot be renewed meanwhile.
+            Memory to delete the keys of a lease in one revision. Each key counts five times its size, and 500 bytes|message-memory-bytes|metastore_leases|They are deleted in several revisions. The lease cannot be renewed meanwhile.|the whole setting
             Leases|quota-backend-bytes|etcd_server_quota_backend_bytes|Leases are part of the data and count towards its quota.
             # Data
             Size of the data|quota-backend-bytes|etcd_server_quota_backend_bytes|`etcdserver: mvcc: database space exceeded`, and the alarm NOSPACE
@@ -152,9 +152,10 @@ final class LimitsPage {
                 page.append("|---|---|---|---|---|\n");
             } else {
                 String[] row = line.split("\\|", -1);
+                String limit = row.length > 4 ? row[4] : preset(row[1]);
                 page.append(
                         "| %s | %s | `%s` | `%s` | %s |\n"
-                                .formatted(row[0], preset(row[1]), row[1], row[2], row[3]));
+                                .formatted(row[0], limit, row[1], row[2], row[3]));
             }
         }
         return page.append(
