@@ -32,12 +32,12 @@ public record Health(
                         state.desired().replicas(),
                         Math.max(expectedBefore, state.voters().size()));
         Optional<Problem> outage = outageOf(state);
-        Optional<Problem> fault =
-                outage.or(() -> voterDown(state)).or(() -> voterMissing(state, expected));
+        Optional<Problem> missing = state.members().flatMap(all -> voterMissing(state, expected));
+        Optional<Problem> fault = outage.or(() -> voterDown(state)).or(() -> missing);
         return new Health(
                 expected,
                 outage,
-                fault.filter(problem -> problem.reason() != Reason.Starting),
+                fault.filter(problem -> problem.reason() != Reason.Starting).or(() -> missing),
                 fault.map(problem -> excused(state, problem)).or(() -> difference(state)));
     }
 

@@ -38,6 +38,13 @@ final class HealthTest {
     }
 
     @Test
+    void the_last_of_three_members_is_degraded_also_while_its_pod_starts() {
+        assertThat(reasons(Scene.settled(1).starting(0))).isEqualTo("Starting - Starting");
+        assertThat(reasons(Scene.settled(1).wantsReplicas(3).starting(0)))
+                .isEqualTo("Starting MemberMissing Starting");
+    }
+
+    @Test
     void a_pause_hides_nothing() {
         Scene scene = Scene.settled(3).wants(new DesiredState(3, "t", true, true, true));
 

@@ -178,6 +178,24 @@ final class Scene {
         return leaderSays(Set.of(memberId), Refusal.None);
     }
 
+    /** Its member answers, but the kubelet has not yet found its new pod ready. */
+    Scene starting(int ordinal) {
+        return replace(
+                ordinal,
+                pod ->
+                        new Pod(
+                                ordinal,
+                                pod.uid(),
+                                pod.template(),
+                                false,
+                                false,
+                                false,
+                                false,
+                                false,
+                                pod.answer(),
+                                new Trouble(Trouble.Kind.Restarting, "")));
+    }
+
     Scene troubled(int ordinal, Trouble.Kind kind) {
         return replace(ordinal, pod -> pod.withTrouble(new Trouble(kind, "")));
     }
