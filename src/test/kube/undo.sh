@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # "undo --namespace" takes back "kubectl delete namespace" below a real API server and its controllers: from the history,
 # and after a compaction from an encrypted backup. The API server is a tenant, has a prefix of its own and encrypts secrets.
+# Then undo-conflicts.sh shows that it harms nothing that lives.
 set -euo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -47,24 +48,36 @@ backup=(--backup "$store_directory/backup" --key-file "$own/backup.key")
 backup_start --key-file "$own/backup.key"
 trap 'status=$?; set +e; [[ -z $controllers ]] || kill -KILL "$controllers"; apiserver_stop; (exit $status); backup_close' EXIT
 
-cat >"$own/encryption.yaml" <<END
+# serve KEY...   starts the API server anew, with these encryption keys
+serve() {
+    local name keys=
+    for name; do
+        keys+="{name: $name, secret: \"$(openssl dgst -sha256 -binary <<<"$name" | base64)\"},"
+    done
+    cat >"$own/encryption.yaml" <<END
 apiVersion: apiserver.config.k8s.io/v1
 kind: EncryptionConfiguration
-resources: [{resources: [secrets], providers: [{secretbox: {keys: [{name: one, secret: "$(openssl rand -base64 32)"}]}}]}]
+resources: [{resources: [secrets], providers: [{secretbox: {keys: [${keys%,}]}}]}]
 END
+    apiserver_stop
+    apiserver_start "$programs/kube-apiserver" "$own" "$ETCDCTL_ENDPOINTS" --etcd-prefix=/acme --encryption-provider-config="$own/encryption.yaml" \
+        --etcd-cafile="$pki/ca.crt" --etcd-certfile="$own/apiserver.crt" --etcd-keyfile="$own/apiserver.key"
+}
 apiserver_certificates "$own"
-apiserver_start "$programs/kube-apiserver" "$own" "$ETCDCTL_ENDPOINTS" --etcd-prefix=/acme --encryption-provider-config="$own/encryption.yaml" \
-    --etcd-cafile="$pki/ca.crt" --etcd-certfile="$own/apiserver.crt" --etcd-keyfile="$own/apiserver.key"
+serve one
 kubectl apply -f "$here/widgets.yaml"
 kubectl wait --for=condition=Established -f "$here/widgets.yaml" --timeout=60s
 "$programs/kube-controller-manager" --kubeconfig "$own/kubeconfig" --secure-port=0 --leader-elect=false --kube-api-qps=200 \
-    --controllers=namespace,garbagecollector,deployment,replicaset,serviceaccount >"$own/controllers.log" 2>&1 &
+    --controllers=namespace,garbagecollector,deployment,replicaset,serviceaccount,persistentvolume-binder,pvc-protection \
+    >"$own/controllers.log" 2>&1 &
 controllers=$!
 disown
 
 # The pods need more than one transaction, and their keys come before that of their owner.
 kubectl create namespace shop
 kubectl create namespace shop2
+# This secret shows that the encryption key is still in use.
+kubectl -n shop2 create secret generic other
 kubectl -n shop create configmap prices --from-literal=tea=3
 kubectl -n shop create secret generic card --from-literal=pin=1234
 kubectl -n shop create service clusterip web --tcp=80
@@ -100,3 +113,6 @@ for way in history backup; do
     [[ -z $(kubectl -n shop2 get configmaps -o name) ]] || store_fail "an object of another namespace is back"
     echo "the namespace is back from the $way, and stays"
 done
+
+# shellcheck source=undo-conflicts.sh
+source "$here/undo-conflicts.sh"

@@ -401,6 +401,14 @@ paths:
           description: The revision to go back to. Needed unless there is `at`.
           schema: { type: integer, minimum: 1 }
           example: 2
+        - name: deletedBy
+          in: query
+          description: Only the keys that existed at `revision` and were missing at this later revision.
+          schema: { type: integer, minimum: 0 }
+        - name: override
+          in: query
+          description: The conflicts that leave no key out, with commas between them.
+          schema: { type: string, pattern: "^((recreated|volume|address|encryption|owner)(,|$))*$" }
         - name: seen
           in: query
           description: From the step before.
@@ -431,6 +439,8 @@ paths:
                 end64: { type: string }
                 revision: { type: integer, minimum: 1 }
                 seen: { type: integer, minimum: 0, description: From the step before. }
+                deletedBy: { type: integer, minimum: 0, description: As for GET. }
+                override: { type: string, pattern: "^((recreated|volume|address|encryption|owner)(,|$))*$" }
                 continue: { type: string }
             example: { prefix: team/, revision: 2 }
       responses:

@@ -69,6 +69,10 @@ public final class KubernetesValues {
         }
     }
 
+    static boolean isProtobuf(ByteString value) {
+        return value.startsWith(ENVELOPE);
+    }
+
     /** Whether Kubernetes has encrypted the value. */
     public static boolean isEncrypted(ByteString value) {
         return value.startsWith(ENCRYPTED);

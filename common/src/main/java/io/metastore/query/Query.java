@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import io.metastore.kubernetes.CborObjects;
 import io.metastore.kubernetes.DecodedObject;
 import io.metastore.kubernetes.FieldTree;
+import io.metastore.kubernetes.JsonPart;
 import io.metastore.kubernetes.KubernetesValues;
 import java.util.ArrayList;
 import java.util.List;

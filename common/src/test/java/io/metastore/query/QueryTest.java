@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
 import io.metastore.SeedSource;
+import io.metastore.kubernetes.JsonPart;
 import io.metastore.kubernetes.KubernetesValues;
 import io.metastore.query.Query.Gap;
 import io.metastore.query.Query.Verdict;

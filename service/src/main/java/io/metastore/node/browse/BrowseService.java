@@ -174,7 +174,7 @@ public final class BrowseService {
                         (txn, room) -> {
                             ReadAccess.requireAll(
                                     KeyRange.of(request.key(), request.rangeEnd()), caller);
-                            return new DifferenceReader(txn, request, room).read();
+                            return new DifferenceReader(txn, request, caller, room).read();
                         });
         return request.dryRun()
                 ? differences.thenApply(Restorer::planned)

@@ -2,6 +2,7 @@ package io.metastore.node.browse;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.kubernetes.StoredObject;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,14 +11,25 @@ import org.jspecify.annotations.Nullable;
  * @param modRevision its mod revision at the later one; 0 if it did not exist
  * @param past its version at the earlier one; null if it did not exist
  * @param lease the one that it gets
+ * @param then the object of Kubernetes in the earlier version, or null
+ * @param now that in the later version, or null
  */
-record Difference(ByteString key, long modRevision, @Nullable KeyValue past, long lease) {
+record Difference(
+        ByteString key,
+        long modRevision,
+        @Nullable KeyValue past,
+        long lease,
+        @Nullable StoredObject then,
+        @Nullable StoredObject now) {
     Restored.Key shown() {
         return new Restored.Key(
                 key,
                 past == null,
                 past == null ? 0 : past.getValue().size(),
-                past != null && past.getLease() != 0 && lease == 0);
+                past != null && past.getLease() != 0 && lease == 0,
+                then == null
+                        ? null
+                        : new Restored.Kubernetes(then.isLost(now), then.hasNodePort()));
     }
 
     /** The approximate size of the operation that puts the key back. */

@@ -2,12 +2,18 @@ package io.metastore.node.browse;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.kubernetes.Conflict;
+import io.metastore.kubernetes.RestoreChecks;
 import io.metastore.lease.LeaseRows;
 import io.metastore.mvcc.AnswerRoom;
+import io.metastore.mvcc.KeyWalk;
 import io.metastore.mvcc.ReadTxn;
 import io.metastore.mvcc.row.KeyRange;
+import io.metastore.node.access.Caller;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,11 +31,18 @@ final class DifferenceReader {
     private final RestoreRequest request;
     private final PageBudget budget;
     private final List<Difference> differences = new ArrayList<>();
+    private final List<Restored.LeftOut> leftOut = new ArrayList<>();
+    private final RestoreChecks checks;
 
-    DifferenceReader(ReadTxn txn, RestoreRequest request, AnswerRoom room) {
+    DifferenceReader(ReadTxn txn, RestoreRequest request, Caller caller, AnswerRoom room) {
         this.txn = txn;
         this.request = request;
         this.budget = new PageBudget(room);
+        this.checks =
+                new RestoreChecks(
+                        new ReadableObjects(txn, request.revision(), caller),
+                        new ReadableObjects(txn, txn.revision(), caller),
+                        request.overridden());
     }
 
     Differences read() {
@@ -40,7 +53,10 @@ final class DifferenceReader {
                 ReadableWalk past = new ReadableWalk(txn, keys, request.revision(), ROWS_MAX)) {
             byte[] from = request.from().toByteArray();
             ByteString next = compare(new Side(present, from), new Side(past, from));
-            return new Differences(seen, differences, next);
+            Set<Difference> orphans = checks.orphans(differences, Difference::then);
+            orphans.forEach(orphan -> leaveOut(orphan, RestoreChecks.ORPHAN));
+            differences.removeAll(orphans);
+            return new Differences(seen, differences, leftOut, next);
         }
     }
 
@@ -49,16 +65,15 @@ final class DifferenceReader {
             int order = order(present.key, past.key);
             ByteString key = order <= 0 ? present.key : past.key;
             boolean undecided = (order <= 0 && !present.exists) || (order >= 0 && !past.exists);
-            if (undecided || differences.size() == KEYS_MAX || budget.isUsedUp()) {
+            if (undecided || differences.size() + leftOut.size() == KEYS_MAX || budget.isUsedUp()) {
                 return key;
             }
-            if (order < 0) {
-                add(new Difference(key, present.walk.modRevision(), null, 0));
-            } else if (order > 0) {
-                KeyValue old = past.walk.version();
-                add(new Difference(key, 0, old, lease(old, 0)));
-            } else if (present.walk.modRevision() != past.walk.modRevision()) {
-                addIfChanged(key, present.walk, past.walk.version());
+            boolean written = order != 0 || present.walk.modRevision() != past.walk.modRevision();
+            if (written && (request.deletedBy() == 0 || (order >= 0 && wasDeleted(key)))) {
+                addIfChanged(
+                        key,
+                        order >= 0 ? past.walk.version() : null,
+                        order <= 0 ? present.walk.version() : null);
             }
             if (order <= 0) {
                 present.advance();
@@ -70,12 +85,26 @@ final class DifferenceReader {
         return null;
     }
 
-    private void addIfChanged(ByteString key, ReadableWalk present, KeyValue past) {
-        KeyValue now = present.version();
-        ByteString value = now.getValue();
-        budget.read((long) value.size() + past.getValue().size());
-        if (!value.equals(past.getValue())) {
-            add(new Difference(key, present.modRevision(), past, lease(past, now.getLease())));
+    private boolean wasDeleted(ByteString key) {
+        try (KeyWalk walk =
+                txn.walk(KeyRange.of(key, ByteString.EMPTY), request.deletedBy(), ROWS_MAX)) {
+            return !walk.next();
+        }
+    }
+
+    private void addIfChanged(ByteString key, @Nullable KeyValue past, @Nullable KeyValue now) {
+        KeyValue present = now == null ? KeyValue.getDefaultInstance() : now;
+        budget.read((long) present.getValue().size() + (past == null ? 0 : past.getValue().size()));
+        if (past == null || now == null || !now.getValue().equals(past.getValue())) {
+            long lease = past == null ? 0 : lease(past, present.getLease());
+            add(
+                    new Difference(
+                            key,
+                            present.getModRevision(),
+                            past,
+                            lease,
+                            ReadableObjects.of(past),
+                            ReadableObjects.of(now)));
         }
     }
 
@@ -87,7 +116,21 @@ final class DifferenceReader {
 
     private void add(Difference difference) {
         budget.show(difference.bytes());
-        differences.add(difference);
+        Optional<Conflict> conflict =
+                checks.check(difference.key().toStringUtf8(), difference.then(), difference.now());
+        boolean deletedAndBack = request.deletedBy() != 0 && difference.modRevision() != 0;
+        if (conflict.isPresent()) {
+            leaveOut(difference, conflict.get());
+        } else if (deletedAndBack && !request.overridden().contains(Conflict.Kind.RECREATED)) {
+            leaveOut(difference, RestoreChecks.RECREATED);
+        } else {
+            differences.add(difference);
+        }
+    }
+
+    private void leaveOut(Difference difference, Conflict conflict) {
+        budget.show(conflict.reason().length());
+        leftOut.add(new Restored.LeftOut(difference.shown(), conflict));
     }
 
     /** Compares keys; null is greater than all of them. */

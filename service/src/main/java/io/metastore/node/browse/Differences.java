@@ -10,4 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param seen the later revision
  * @param next the first key that was not compared, or null if all were
  */
-record Differences(long seen, List<Difference> list, @Nullable ByteString next) {}
+record Differences(
+        long seen,
+        List<Difference> list,
+        List<Restored.LeftOut> leftOut,
+        @Nullable ByteString next) {}

@@ -1,6 +1,8 @@
 package io.metastore.node.browse;
 
 import com.google.protobuf.ByteString;
+import io.metastore.kubernetes.Conflict;
+import java.util.Set;
 
 /**
  * Puts keys back to what they were at an earlier revision: changed and deleted keys get their old
@@ -13,6 +15,9 @@ import com.google.protobuf.ByteString;
  *     one. Keys that were changed after it are conflicts
  * @param from where to continue, from {@link Restored#next}; empty for the beginning
  * @param dryRun whether to show the differences and change nothing
+ * @param deletedBy if not 0, only the keys that were deleted after {@code revision} and missing at
+ *     this revision come back
+ * @param overridden the conflicts that leave no key out
  */
 public record RestoreRequest(
         ByteString key,
@@ -20,7 +25,9 @@ public record RestoreRequest(
         long revision,
         long seen,
         ByteString from,
-        boolean dryRun) {
+        boolean dryRun,
+        long deletedBy,
+        Set<Conflict.Kind> overridden) {
     /** Rejects revisions that never exist. */
     public RestoreRequest {
         if (revision < 1 || seen < 0) {

@@ -1,6 +1,7 @@
 package io.metastore.node.browse;
 
 import com.google.protobuf.ByteString;
+import io.metastore.kubernetes.Conflict;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,16 +12,22 @@ import org.jspecify.annotations.Nullable;
  * @param seen the revision that the keys were compared with. Further steps name it, so that a
  *     change by another client is a conflict
  * @param keys the keys that were changed, in order. For a dry run, those that would be
+ * @param leftOut the keys that stay as they are, because putting them back would do harm
  * @param conflict a key that was changed after {@code seen}, or null. Neither it nor any later key
  *     was put back
  * @param next where the next step begins, or null if nothing is left. After a conflict, this is the
  *     first key that was not put back
  */
 public record Restored(
-        long seen, List<Key> keys, @Nullable ByteString conflict, @Nullable ByteString next) {
-    /** Copies the list. */
+        long seen,
+        List<Key> keys,
+        List<LeftOut> leftOut,
+        @Nullable ByteString conflict,
+        @Nullable ByteString next) {
+    /** Copies the lists. */
     public Restored {
         keys = List.copyOf(keys);
+        leftOut = List.copyOf(leftOut);
     }
 
     /**
@@ -29,6 +36,23 @@ public record Restored(
      * @param deleted whether it was deleted, because it did not exist at the earlier revision
      * @param valueBytes the size of the value that it got
      * @param leaseEnded whether it had a lease, and has none now
+     * @param kubernetes null unless it gets an object of Kubernetes
      */
-    public record Key(ByteString key, boolean deleted, int valueBytes, boolean leaseEnded) {}
+    public record Key(
+            ByteString key,
+            boolean deleted,
+            int valueBytes,
+            boolean leaseEnded,
+            @Nullable Kubernetes kubernetes) {}
+
+    /**
+     * An object of Kubernetes that comes back.
+     *
+     * @param lost whether it had been deleted or marked for deletion, and not just changed
+     * @param nodePort whether it has a node port, which Kubernetes counts as free for a while
+     */
+    public record Kubernetes(boolean lost, boolean nodePort) {}
+
+    /** A change that is not made. */
+    public record LeftOut(Key change, Conflict conflict) {}
 }

@@ -71,6 +71,7 @@ public final class Restorer {
         return new Restored(
                 all.seen(),
                 all.list().subList(0, done).stream().map(Difference::shown).toList(),
+                all.leftOut(),
                 conflict,
                 conflict == null ? all.next() : all.list().get(done).key());
     }

@@ -47,7 +47,14 @@ public final class BrowseRoutes {
                         "continue",
                         "limit",
                         "revision"),
-                Route.get("/api/v1/restore", restore::get, "revision", "seen", "continue")
+                Route.get(
+                                "/api/v1/restore",
+                                restore::get,
+                                "revision",
+                                "seen",
+                                "continue",
+                                "deletedBy",
+                                "override")
                         .taking(Range.PARAMETERS),
                 Route.post("/api/v1/restore", restore::post));
     }

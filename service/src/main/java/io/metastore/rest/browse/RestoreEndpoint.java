@@ -1,6 +1,8 @@
 package io.metastore.rest.browse;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import io.metastore.input.Range;
+import io.metastore.kubernetes.Conflict;
 import io.metastore.node.browse.BrowseService;
 import io.metastore.node.browse.RestoreRequest;
 import io.metastore.node.browse.Restored;
@@ -12,7 +14,11 @@ import io.metastore.rest.exchange.Reply;
 import io.metastore.rest.json.BytesFormat;
 import io.metastore.rest.json.JsonContent;
 import io.metastore.rest.problem.ProblemCode;
+import java.io.IOException;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Puts a key or a range back to an earlier revision, step by step. Event loop. */
@@ -31,9 +37,8 @@ public final class RestoreEndpoint {
                 call,
                 request(
                         Range.required(parameters::bytes),
-                        parameters.number("revision", 0),
-                        parameters.number("seen", 0),
-                        parameters.text("continue"),
+                        name -> parameters.number(name, 0),
+                        parameters::text,
                         true));
     }
 
@@ -44,9 +49,8 @@ public final class RestoreEndpoint {
                             RestoreRequest request =
                                     request(
                                             Range.required(input::bytes),
-                                            input.number("revision", 0),
-                                            input.number("seen", 0),
-                                            input.text("continue"),
+                                            name -> input.number(name, 0),
+                                            input::text,
                                             false);
                             input.end();
                             return request;
@@ -59,13 +63,37 @@ public final class RestoreEndpoint {
     }
 
     private static RestoreRequest request(
-            Range range, long revision, long seen, @Nullable String place, boolean onlyShow) {
+            Range range,
+            ToLongFunction<String> numbers,
+            Function<String, @Nullable String> texts,
+            boolean onlyShow) {
+        long revision = numbers.applyAsLong("revision");
         if (revision == 0) {
             throw ProblemCode.INVALID_ARGUMENT.exception(
                     "\"revision\" must be the revision to go back to");
         }
+        long deletedBy = numbers.applyAsLong("deletedBy");
+        if (deletedBy != 0 && deletedBy <= revision) {
+            throw ProblemCode.INVALID_ARGUMENT.exception(
+                    "\"deletedBy\" must be after \"revision\"");
+        }
         return new RestoreRequest(
-                range.key(), range.end(), revision, seen, ContinueToken.parse(place), onlyShow);
+                range.key(),
+                range.end(),
+                revision,
+                numbers.applyAsLong("seen"),
+                ContinueToken.parse(texts.apply("continue")),
+                onlyShow,
+                deletedBy,
+                overridden(texts.apply("override")));
+    }
+
+    private static Set<Conflict.Kind> overridden(@Nullable String names) {
+        try {
+            return names == null ? Set.of() : Conflict.Kind.parse(names);
+        } catch (IllegalArgumentException e) {
+            throw ProblemCode.INVALID_ARGUMENT.exception("\"override\": " + e.getMessage());
+        }
     }
 
     private static Reply reply(Call call, Restored restored) {
@@ -75,12 +103,16 @@ public final class RestoreEndpoint {
                     json.writeArrayFieldStart("items");
                     for (Restored.Key key : restored.keys()) {
                         json.writeStartObject();
-                        json.writeStringField("type", key.deleted() ? "delete" : "put");
-                        BytesFormat.TEXT.write(json, "key", key.key());
-                        json.writeNumberField("valueBytes", key.valueBytes());
-                        if (key.leaseEnded()) {
-                            json.writeBooleanField("leaseEnded", true);
-                        }
+                        writeFields(json, key);
+                        json.writeEndObject();
+                    }
+                    json.writeEndArray();
+                    json.writeArrayFieldStart("leftOut");
+                    for (Restored.LeftOut left : restored.leftOut()) {
+                        json.writeStartObject();
+                        writeFields(json, left.change());
+                        json.writeStringField("conflict", left.conflict().kind().toString());
+                        json.writeStringField("reason", left.conflict().reason());
                         json.writeEndObject();
                     }
                     json.writeEndArray();
@@ -92,5 +124,21 @@ public final class RestoreEndpoint {
                     }
                 };
         return JsonReply.object(call.exchange().revision(), 0, content);
+    }
+
+    private static void writeFields(JsonGenerator json, Restored.Key key) throws IOException {
+        json.writeStringField("type", key.deleted() ? "delete" : "put");
+        BytesFormat.TEXT.write(json, "key", key.key());
+        json.writeNumberField("valueBytes", key.valueBytes());
+        if (key.leaseEnded()) {
+            json.writeBooleanField("leaseEnded", true);
+        }
+        Restored.Kubernetes object = key.kubernetes();
+        if (object != null) {
+            json.writeObjectFieldStart("kubernetes");
+            json.writeBooleanField("lost", object.lost());
+            json.writeBooleanField("nodePort", object.nodePort());
+            json.writeEndObject();
+        }
     }
 }

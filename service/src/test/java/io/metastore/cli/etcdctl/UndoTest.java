@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.metastore.Eventually;
 import io.metastore.grpc.SoloServer;
+import io.metastore.kubernetes.Samples;
 import io.metastore.node.SoloMember;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -307,10 +309,10 @@ final class UndoTest {
     @Test
     @Tag("real-time")
     void an_object_comes_back_after_its_owner() {
-        String owned = "{\"metadata\":{\"uid\":\"%s\",\"ownerReferences\":[{\"uid\":\"%s\"}]}}";
-        Stream.of("a x", "b a", "c b", "d x")
+
+        Stream.of("c b", "a x", "b a", "d x")
                 .map(uids -> uids.split(" ", -1))
-                .forEach(uids -> ok("put /k/" + uids[0] + " " + owned.formatted(uids[0], uids[1])));
+                .forEach(uids -> ok("put /k/" + uids[0] + " " + Samples.object(uids[0], uids[1])));
         ok("del /k/ /l");
 
         ok("undo /k/ --before 8 -y");
@@ -319,6 +321,74 @@ final class UndoTest {
                 .containsOnly("/k/a", "/k/d", "");
         assertThat(ok("get /k/ --prefix --keys-only --min-mod-rev 11").lines())
                 .containsOnly("/k/c", "");
+    }
+
+    @Test
+    void the_plan_names_each_conflict_and_its_override() {
+        ok("put /r/deployments/shop/a " + Samples.object("old"));
+        ok("put /r/pods/shop/a " + Samples.object("pod", "old"));
+        ok("put /r/secrets/shop/a " + Samples.encrypted("one"));
+        ok("put /r/plain 1");
+        ok("del --prefix /r/");
+        ok("put /r/deployments/shop/a " + Samples.object("new"));
+
+        assertThat(run("undo /r/ --before 8 -y --force")).isOne();
+
+        assertThat(script.out().lines())
+                .containsExactly(
+                        "+ /r/plain",
+                        "! /r/deployments/shop/a (recreated: it was created again since then)",
+                        "! /r/pods/shop/a (owner: its owner is left out)",
+                        "! /r/secrets/shop/a (encryption: no present value in /r/secrets/ has its encryption key aescbc:v1:one)");
+        assertThat(script.err())
+                .contains("--override recreated", "--override encryption")
+                .endsWith("1 key restored, 3 keys left out\n");
+        assertThat(run("restore-keys /r/ --before 8")).isOne();
+        assertThat(ok("get --prefix /r/ --print-value-only").lines())
+                .containsExactly(Samples.object("new"), "1");
+        assertThat(
+                        ok("undo /r/ --before 8 --dry-run --override recreated,owner --override encryption")
+                                .lines())
+                .containsExactly(
+                        "~ /r/deployments/shop/a", "+ /r/pods/shop/a", "+ /r/secrets/shop/a");
+        assertThat(run("undo /r/ --before 8 --override all")).isNotZero();
+        assertThat(script.err()).contains("expected some of [recreated, ");
+    }
+
+    @Test
+    void a_port_that_is_taken_during_the_question_stops_the_plan() {
+        ok("put /r/services/specs/shop/web " + Samples.service("a", "10.0.0.1", 30080));
+        ok("del --prefix /r/");
+        var person = new EtcdctlRun(server.endpoint()).forPeople();
+        InputStream answer =
+                yesAfter(
+                        () ->
+                                ok(
+                                        "put /r/services/specs/b/c "
+                                                + Samples.service("b", "10.0.0.2", 30080)));
+
+        assertThat(person.run(answer, List.of("undo", "/r/", "--before=5"))).isOne();
+
+        assertThat(person.err()).contains("node port as free", "b/c has its node port 30080");
+        assertThat(ok("get /r/services/specs/shop/web")).isEmpty();
+    }
+
+    @Test
+    @Tag("real-time")
+    void an_object_that_is_deleted_again_is_not_reported_as_restored() throws Exception {
+        ok("put /k/a " + Samples.object("a"));
+        ok("put /k/b " + Samples.object("b", "a"));
+        ok("del --prefix /k/");
+        var person = new EtcdctlRun(server.endpoint()).asMetastore();
+
+        var undo =
+                CompletableFuture.supplyAsync(() -> person.run("undo", "/k/", "--before=6", "-y"));
+        Eventually.until("it is deleted again", () -> ok("del /k/a").equals("1\n"));
+
+        assertThat(undo.get()).isOne();
+        assertThat(person.err())
+                .contains("\"/k/a\" was written, and then deleted again")
+                .endsWith("1 key restored\n");
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.metastore.command.Command;
 import io.metastore.node.access.Caller;
 import io.metastore.query.Query;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.BeforeEach;
@@ -104,8 +105,18 @@ final class PermissionsTest {
 
     @Test
     void putting_back_needs_the_right_to_write() {
-        RestoreRequest request = new RestoreRequest(bytes("a/"), bytes("a0"), 1, 0, ALL, false);
+        RestoreRequest request =
+                new RestoreRequest(bytes("a/"), bytes("a0"), 1, 0, ALL, false, 0, Set.of());
         assertDenied(member.service.restore(request, alice));
+    }
+
+    @Test
+    void the_checks_of_a_restore_see_only_what_the_caller_may_read() {
+        try (var txn = member.member.store.read()) {
+            var objects = new ReadableObjects(txn, txn.revision(), alice);
+            assertThat(objects.visit("a/", (key, object) -> true)).isTrue();
+            assertThat(objects.visit("b/", (key, object) -> true)).isFalse();
+        }
     }
 
     private static void assertDenied(CompletionStage<?> answer) {

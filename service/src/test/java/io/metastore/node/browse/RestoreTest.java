@@ -17,6 +17,7 @@ import io.metastore.mvcc.ReadTxn;
 import io.metastore.node.access.Caller;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -140,7 +141,8 @@ final class RestoreTest {
         assertThat(state()).hasSize(1).containsKey(first.next());
 
         RestoreRequest rest =
-                new RestoreRequest(bytes("k"), bytes("l"), 1, first.seen(), first.next(), false);
+                new RestoreRequest(
+                        bytes("k"), bytes("l"), 1, first.seen(), first.next(), false, 0, Set.of());
         Restored second = member.await(member.service.restore(rest, ALICE));
         assertThat(second.keys()).hasSize(1);
         assertThat(second.next()).isNull();
@@ -150,7 +152,8 @@ final class RestoreTest {
     private Restored restore(ByteString prefix, long revision, long seen, boolean dryRun) {
         ByteString end = RangeEnds.ofPrefix(prefix);
         RestoreRequest request =
-                new RestoreRequest(prefix, end, revision, seen, ByteString.EMPTY, dryRun);
+                new RestoreRequest(
+                        prefix, end, revision, seen, ByteString.EMPTY, dryRun, 0, Set.of());
         return member.await(member.service.restore(request, ALICE));
     }
 

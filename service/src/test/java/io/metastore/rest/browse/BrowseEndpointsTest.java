@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import io.metastore.Eventually;
+import io.metastore.kubernetes.Samples;
 import io.metastore.query.Query;
 import io.metastore.rest.RestFixture;
 import java.net.http.HttpResponse;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -171,6 +173,51 @@ final class BrowseEndpointsTest {
         assertThat(restored.headers().firstValue("Metastore-Lease")).isPresent();
         assertThat(REST.get("/kv/r/b").body()).isEqualTo("deleted later");
         assertThat(REST.get("/kv/r/c").statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void an_object_in_conflict_is_left_out_unless_that_is_overridden() throws Exception {
+        String web = "/kv/k8s/services/specs/shop/web";
+        REST.put(web + "2", Samples.object("owned", "a"));
+        long revision = revision(REST.put(web, Samples.service("a", "10.0.0.1", 30080)));
+        REST.send("DELETE", web, "");
+        REST.send("DELETE", web + "2", "");
+        REST.put("/kv/k8s/services/specs/other/web", Samples.service("b", "10.0.0.2", 30080));
+        String body = "{\"prefix\":\"k8s/services/specs/shop/\",\"revision\":" + revision;
+
+        JsonNode refused = data(REST.json("POST", "/api/v1/restore", body + "}"));
+
+        assertThat(refused.get("leftOut").findValuesAsText("conflict"))
+                .containsExactly("address", "owner");
+        assertThat(refused.get("items")).isEmpty();
+        assertThat(REST.get(web).statusCode()).isEqualTo(404);
+        assertThat(
+                        REST.json("POST", "/api/v1/restore", body + ",\"override\":\"all\"}")
+                                .statusCode())
+                .isEqualTo(400);
+        data(REST.json("POST", "/api/v1/restore", body + ",\"override\":\"address\"}"));
+        assertThat(REST.get(web).statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void one_deletion_is_undone_and_later_changes_stay() throws Exception {
+        for (String name : List.of("a", "b", "c", "d")) {
+            REST.put("/kv/one/" + name, "old");
+        }
+        long before = revision(REST.put("/kv/one/e", "old"));
+        for (String name : List.of("a", "b", "c")) {
+            REST.send("DELETE", "/kv/one/" + name, "");
+        }
+        for (String name : List.of("b", "d", "f")) {
+            REST.put("/kv/one/" + name, "new");
+        }
+        String path = "/api/v1/restore?prefix=one/&revision=" + before + "&deletedBy=";
+
+        JsonNode plan = data(REST.get(path + (before + 2)));
+
+        assertThat(plan.get("items").findValuesAsText("key")).containsExactly("one/a");
+        assertThat(plan.get("leftOut").findValuesAsText("key")).containsExactly("one/b");
+        assertThat(REST.get(path + before).statusCode()).isEqualTo(400);
     }
 
     private static JsonNode data(HttpResponse<String> response) throws Exception {

@@ -13,6 +13,9 @@ import java.util.stream.Stream;
 
 /** A key at two revisions. It is empty at the one at which it does not exist. */
 record Difference(Optional<KeyValue> before, Optional<KeyValue> after) {
+    static final Comparator<KeyValue> BY_KEY =
+            Comparator.comparing(KeyValue::getKey, ByteString.unsignedLexicographicalComparator());
+
     /** Each key of two sorted lists, also if it is the same in both. It can be read once. */
     static Iterable<Difference> pairs(Iterator<KeyValue> before, Iterator<KeyValue> after) {
         PeekingIterator<KeyValue> left = Iterators.peekingIterator(before);
@@ -25,11 +28,9 @@ record Difference(Optional<KeyValue> before, Optional<KeyValue> after) {
 
     private static Difference next(
             PeekingIterator<KeyValue> left, PeekingIterator<KeyValue> right) {
-        var keys =
-                Comparator.comparing(
-                        KeyValue::getKey, ByteString.unsignedLexicographicalComparator());
+
         boolean both = left.hasNext() && right.hasNext();
-        int order = both ? keys.compare(left.peek(), right.peek()) : 0;
+        int order = both ? BY_KEY.compare(left.peek(), right.peek()) : 0;
         return new Difference(
                 Optional.ofNullable(order <= 0 ? Iterators.getNext(left, null) : null),
                 Optional.ofNullable(order >= 0 ? Iterators.getNext(right, null) : null));

@@ -10,7 +10,6 @@ import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.api.mvccpb.Event;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.command.Invocation;
-import io.metastore.cli.etcdctl.kv.KeyPages;
 import io.metastore.cli.etcdctl.kv.KeyRange;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
 import io.metastore.cli.etcdctl.kv.WatchStream;
@@ -39,7 +38,12 @@ final class History {
 
     /** With 0, the present. */
     Past at(long revision) {
-        return prefix -> new KeyPages(call.client(), KeyRange.prefix(prefix), revision, false);
+        return new ClusterKeys(call, revision);
+    }
+
+    /** The current revision, however long it is read. */
+    Past current() {
+        return at(probe(0));
     }
 
     /** When Kubernetes last began to delete an object, up to a revision; 0 if that is not known. */

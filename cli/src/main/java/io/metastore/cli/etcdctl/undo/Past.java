@@ -12,6 +12,11 @@ public interface Past {
     /** Those with a prefix, in order. */
     Iterator<KeyValue> keys(ByteString prefix);
 
+    /** The same without their values. */
+    default Iterator<ByteString> names(ByteString prefix) {
+        return Iterators.transform(keys(prefix), KeyValue::getKey);
+    }
+
     default Optional<KeyValue> get(ByteString key) {
         return Optional.ofNullable(Iterators.getNext(keys(key), null))
                 .filter(first -> first.getKey().equals(key));

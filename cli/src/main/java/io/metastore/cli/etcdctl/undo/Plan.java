@@ -1,7 +1,5 @@
 package io.metastore.cli.etcdctl.undo;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.etcdserverpb.LeaseGrpc;
@@ -15,18 +13,17 @@ import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.output.GoQuote;
 import io.metastore.cli.tool.BackupFlags;
-import io.metastore.query.Query;
+import io.metastore.kubernetes.StoredObject;
 import io.metastore.text.ByteSize;
 import io.metastore.text.Reasons;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -45,19 +42,17 @@ final class Plan {
                     Flag.bool(
                             "force",
                             "Begin although the quota seems too small, or the namespace is still being deleted."),
+                    Conflicts.OVERRIDE,
                     BackupFlags.WORK_DIR);
 
-    private static final String UID = "metadata.uid";
-    private static final String OWNER = "metadata.ownerReferences[0].uid";
-    private static final Query UIDS = Query.parse("", "", UID + "," + OWNER);
-    private static final ObjectMapper JSON = new ObjectMapper();
-
-    /** A change in the file. Those with a lower turn are written first. The UIDs may be empty. */
-    private record Step(long place, long turn, String uid, String owner) {}
+    /** The time that Kubernetes gets to see owners before what they own. */
+    private static final long WAVE_PAUSE_MILLIS = 2_000;
 
     private final Invocation call;
     private final History history;
-    private final Predicate<Difference> chosen;
+    private final Scope scope;
+    private final Past past;
+    private final Conflicts conflicts;
     private final List<Step> steps = new ArrayList<>();
     private final Map<Long, Boolean> leases = new HashMap<>();
     private RestoreCount count = RestoreCount.NONE;
@@ -66,41 +61,35 @@ final class Plan {
     /** The oldest object that comes back although Kubernetes was deleting it. */
     private @Nullable KeyValue marked;
 
-    Plan(Invocation call, History history, Predicate<Difference> chosen) {
+    Plan(Invocation call, History history, Scope scope, Past past) {
         call.output().requireOneOf("simple", "json");
         this.call = call;
         this.history = history;
-        this.chosen = chosen;
+        this.scope = scope;
+        this.past = past;
+        this.conflicts = new Conflicts(call, past, history.at(0));
     }
 
     /**
      * Obeys the {@link #FLAGS} and {@code --yes}, and returns the exit code.
      *
+     * @param chosen whether a change is wanted
      * @param asks whether such a plan needs the user's consent
      */
-    int run(ByteString prefix, Past past, Predicate<RestoreCount> asks) {
+    int run(Predicate<Difference> chosen, Predicate<RestoreCount> asks) {
         try (var file = new PlanFile(BackupFlags.workDirectory(call.arguments()))) {
-            // The current revision comes first, so that it is not older than the other one.
-            Iterator<KeyValue> now = history.at(0).keys(prefix);
-            Iterator<KeyValue> then = past.keys(prefix);
-            if (!now.hasNext() && !then.hasNext()) {
-                call.note(
-                        "no key begins with %s, neither now nor then; a prefix is no pattern, and a leading / counts"
-                                .formatted(GoQuote.of(prefix)));
-            }
-            for (Difference pair : Difference.pairs(then, now)) {
-                consider(pair, file);
-            }
+            read(chosen, file);
             show(file);
             boolean dry = call.arguments().isOn("dry-run");
             requireRoom(dry);
             if (dry || steps.isEmpty()) {
-                call.note(count.summary(dry));
-                return ExitCodes.OK;
+                call.note(count.summary(dry) + conflicts.summary());
+                return dry || conflicts.isEmpty() ? ExitCodes.OK : ExitCodes.ERROR;
             }
             if (!call.arguments().isOn("yes") && asks.test(count)) {
                 requireConsent();
             }
+            conflicts.requireAddressesStillFree();
             return write(file);
         } catch (IOException e) {
             throw new CommandFailure(
@@ -108,10 +97,27 @@ final class Plan {
         }
     }
 
-    private void consider(Difference pair, PlanFile file) throws IOException {
-        if (pair.isNone() || !chosen.test(pair)) {
-            return;
+    private void read(Predicate<Difference> chosen, PlanFile file) throws IOException {
+        // The current revision comes first, so that it is not older than the other one.
+        Iterator<KeyValue> now = scope.keysIn(history.current());
+        Iterator<KeyValue> then = scope.keysIn(past);
+        if (!now.hasNext() && !then.hasNext()) {
+            call.note(
+                    "no key begins with %s, neither now nor then; a prefix is no pattern, and a leading / counts"
+                            .formatted(GoQuote.of(scope.prefix())));
         }
+        for (Difference pair : Difference.pairs(then, now)) {
+            if (!pair.isNone() && chosen.test(pair)) {
+                consider(pair, file);
+            }
+        }
+        conflicts.removeOrphans(steps, file);
+        for (Step step : steps) {
+            tally(file.read(step.place()));
+        }
+    }
+
+    private void consider(Difference pair, PlanFile file) throws IOException {
         KeyValue old = pair.before().orElse(KeyValue.getDefaultInstance());
         boolean renewed =
                 old.getLease() != 0 && pair.after().filter(now -> now.getLease() != 0).isPresent();
@@ -140,17 +146,18 @@ final class Plan {
                 >= 0;
     }
 
-    /**
-     * Keys come back in the order of their creation, because Kubernetes deletes an object whose
-     * owner is missing. A namespace comes last, because until then no controller can create
-     * anything in it.
-     */
     private void add(Difference change, PlanFile file) throws IOException {
-        long turn = Long.MAX_VALUE;
+        StoredObject object = change.before().map(KubernetesObjects::of).orElse(null);
+        if (conflicts.admit(change, object)) {
+            steps.add(Step.of(file.add(change), change, object));
+        }
+    }
+
+    private void tally(Difference change) {
         if (change.before().isPresent()) {
             KeyValue old = change.before().get();
             long created = old.getCreateRevision();
-            turn = Namespace.KEY.matcher(old.getKey().toStringUtf8()).matches() ? turn : created;
+
             // Rather too much: copies of the key, RocksDB's of small values, and the gaps in etcd's
             // pages.
             long value = old.getValue().size();
@@ -164,14 +171,6 @@ final class Plan {
                 marked = old;
             }
         }
-        String fields = change.before().map(old -> UIDS.apply(old.getValue()).fields()).orElse("");
-        var uids = JSON.readTree(fields);
-        steps.add(
-                new Step(
-                        file.add(change),
-                        turn,
-                        uids.path(UID).asText(""),
-                        uids.path(OWNER).asText("")));
         count = count.plus(change);
     }
 
@@ -183,6 +182,7 @@ final class Plan {
         for (Step step : steps) {
             call.print(file.read(step.place()).line(true));
         }
+        conflicts.show();
         if (marked != null) {
             call.terminal().alert(history.explainMark(marked));
         }
@@ -222,39 +222,38 @@ final class Plan {
         }
     }
 
-    /**
-     * Owners come a wave before what they own. Kubernetes' garbage collector remembers deleted
-     * owners, and may delete an object again if it sees that before the object's owner.
-     */
-    private List<List<Step>> waves() {
-        steps.sort(Comparator.comparingLong(Step::turn));
-        List<List<Step>> waves = new ArrayList<>(List.of(new ArrayList<>()));
-        Map<String, Integer> waveOf = new HashMap<>();
-        for (Step step : steps) {
-            int wave = step.owner.isEmpty() ? 0 : waveOf.getOrDefault(step.owner, -1) + 1;
-            if (wave == waves.size()) {
-                waves.add(new ArrayList<>());
-            }
-            waves.get(step.turn == Long.MAX_VALUE ? waves.size() - 1 : wave).add(step);
-            waveOf.put(step.uid, wave);
-        }
-        return waves;
-    }
-
     private int write(PlanFile file) throws IOException {
         var writer = new PlanWriter(call);
+        long lost = 0;
         try {
-            for (List<Step> wave : waves()) {
-                Uninterruptibles.sleepUninterruptibly(
-                        Duration.ofSeconds(writer.done.equals(RestoreCount.NONE) ? 0 : 2));
+            for (List<Step> wave : Step.waves(steps)) {
+                call.pause(writer.done.equals(RestoreCount.NONE) ? 0 : WAVE_PAUSE_MILLIS);
                 for (Step step : wave) {
                     writer.add(file.read(step.place()));
                 }
                 writer.flush();
             }
+            lost = reportLost(file, writer.skipped);
         } finally {
-            call.note(writer.done.summary(false));
+            var kept = new RestoreCount(writer.done.restored() - lost, writer.done.deleted());
+            call.note(kept.summary(false) + conflicts.summary());
         }
-        return writer.done.equals(count) ? ExitCodes.OK : ExitCodes.ERROR;
+        return writer.done.equals(count) && lost == 0 && conflicts.isEmpty()
+                ? ExitCodes.OK
+                : ExitCodes.ERROR;
+    }
+
+    /** Names the keys that were written and have not stayed, and returns their number. */
+    private int reportLost(PlanFile file, Set<ByteString> skipped) throws IOException {
+        List<ByteString> lost =
+                new ReadBack(call, steps, file).lost(() -> scope.keysIn(history.current()));
+        lost.removeIf(skipped::contains);
+        lost.forEach(key -> call.note(GoQuote.of(key) + " was written, and then deleted again"));
+        if (!lost.isEmpty()) {
+            call.terminal()
+                    .alert(
+                            "Stop the program that deletes these keys, and run this command again. Kubernetes deletes an object whose owner is missing.");
+        }
+        return lost.size();
     }
 }

@@ -15,6 +15,7 @@ import io.metastore.cli.output.GoQuote;
 import io.metastore.client.grpc.Failover;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -42,6 +43,9 @@ If the quota is full, raise it and run metastore alarm disarm.""";
     private final List<Difference> waiting = new ArrayList<>();
     private long waitingBytes;
     RestoreCount done = RestoreCount.NONE;
+
+    /** The keys that were not written, because somebody else had changed them. */
+    final Set<ByteString> skipped = new HashSet<>();
 
     PlanWriter(Invocation call) {
         this.call = call;
@@ -73,6 +77,7 @@ If the quota is full, raise it and run metastore alarm disarm.""";
             write(batch.subList(0, batch.size() / 2));
             write(batch.subList(batch.size() / 2, batch.size()));
         } else {
+            skipped.add(batch.get(0).key());
             call.note(GoQuote.of(batch.get(0).key()) + " has just changed again");
         }
     }

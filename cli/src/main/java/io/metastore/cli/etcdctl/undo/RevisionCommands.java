@@ -79,7 +79,7 @@ public final class RevisionCommands {
         var history = new History(call, prefix, null);
         history.noteDeletionsInSecond(revision);
         boolean person = call.terminal().interaction().answers();
-        return new Plan(call, history, change -> true)
-                .run(prefix, history.at(revision), count -> person && count.deleted() > 0);
+        return new Plan(call, history, new Scope(prefix, null), history.at(revision))
+                .run(change -> true, count -> person && count.deleted() > 0);
     }
 }

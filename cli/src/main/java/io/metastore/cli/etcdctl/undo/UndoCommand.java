@@ -15,7 +15,6 @@ import io.metastore.cli.output.GoQuote;
 import io.metastore.cli.tool.BackupFlags;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +27,7 @@ public final class UndoCommand {
 Without a time or a revision, it lists the latest changes, deletions first, and changes nothing.
 With one, it shows what would bring all keys below the prefix back to that moment, and asks:
 + comes back, ~ gets its old value, - is deleted because it did not exist then.
+! is left out, because it would harm Kubernetes. The plan says why, and the exit code is 1.
 Keys get their leases back if these still exist. A key that somebody changes meanwhile stays as it is.
 --namespace needs no time: it goes back to just before Kubernetes began to delete that namespace.""";
 
@@ -136,11 +136,8 @@ Keys get their leases back if these still exist. A key that somebody changes mea
             requireItStays(namespace.key(), past);
         }
         boolean all = !call.arguments().isOn("only-deleted");
-        Predicate<Difference> chosen =
-                change ->
-                        (all || change.after().isEmpty())
-                                && (namespace == null || namespace.has(change.key()));
-        return new Plan(call, history, chosen).run(prefix, past, count -> true);
+        return new Plan(call, history, new Scope(prefix, namespace), past)
+                .run(change -> all || change.after().isEmpty(), count -> true);
     }
 
     private void requireItStays(ByteString key, Past past) {

@@ -1,4 +1,4 @@
-package io.metastore.query;
+package io.metastore.kubernetes;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
@@ -10,14 +10,13 @@ import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
-import io.metastore.kubernetes.FieldTree;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Parses some fields of a JSON value, and only checks the others. */
-final class JsonPart {
+public final class JsonPart {
     /** A node can take thirty times the memory of its text. */
-    static final int NODES_MAX = 100_000;
+    public static final int NODES_MAX = 100_000;
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final JsonFactory JSON =
@@ -33,7 +32,7 @@ final class JsonPart {
      *
      * @throws StreamConstraintsException if the fields are too many, or the value is too deep
      */
-    static @Nullable JsonNode parse(ByteString value, FieldTree wanted)
+    public static @Nullable JsonNode parse(ByteString value, FieldTree wanted)
             throws StreamConstraintsException {
         if (!beginsWithBracket(value)) {
             return null;

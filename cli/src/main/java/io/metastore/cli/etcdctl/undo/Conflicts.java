@@ -1,0 +1,158 @@
+package io.metastore.cli.etcdctl.undo;
+
+import com.google.protobuf.ByteString;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.output.LineAnswer;
+import io.metastore.kubernetes.Conflict;
+import io.metastore.kubernetes.RestoreChecks;
+import io.metastore.kubernetes.StoredObject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The changes that a plan leaves out because they would harm Kubernetes, and its warnings about the
+ * others. Used once.
+ */
+final class Conflicts {
+    static final Flag OVERRIDE =
+            Flag.text(
+                    "override",
+                    "Write Kubernetes' objects despite these conflicts: recreated,volume,address,encryption,owner.");
+
+    private record Service(String key, StoredObject then, @Nullable StoredObject now) {}
+
+    private final Invocation call;
+    private final Supplier<RestoreChecks> newChecks;
+    private final RestoreChecks checks;
+    private final Map<ByteString, Conflict> leftOut =
+            new TreeMap<>(ByteString.unsignedLexicographicalComparator());
+    private final List<Service> services = new ArrayList<>();
+    private boolean unreadableOwners;
+
+    Conflicts(Invocation call, Past past, Past present) {
+        Set<Conflict.Kind> overridden = overridden(call);
+        this.call = call;
+        this.newChecks =
+                () ->
+                        new RestoreChecks(
+                                new KubernetesObjects(past),
+                                new KubernetesObjects(present),
+                                overridden);
+        this.checks = newChecks.get();
+    }
+
+    private static Set<Conflict.Kind> overridden(Invocation call) {
+        try {
+            return Conflict.Kind.parse(String.join(",", call.arguments().texts(OVERRIDE.name())));
+        } catch (IllegalArgumentException e) {
+            throw CommandFailure.arguments("--override: " + e.getMessage());
+        }
+    }
+
+    /** Returns whether the change can be made, and otherwise keeps its conflict. */
+    boolean admit(Difference change, @Nullable StoredObject then) {
+        String key = change.key().toStringUtf8();
+        StoredObject now = change.after().map(KubernetesObjects::of).orElse(null);
+        Optional<Conflict> conflict = checks.check(key, then, now);
+        if (conflict.isPresent()) {
+            leftOut.put(change.key(), conflict.get());
+            return false;
+        }
+        if (then != null && key.contains("/services/specs/")) {
+            services.add(new Service(key, then, now));
+        }
+        // Secrets are often encrypted, but rarely own anything.
+        unreadableOwners |=
+                then != null && now == null && !then.isReadable() && !key.contains("/secrets/");
+        return true;
+    }
+
+    /** Removes the steps whose owners are left out. */
+    void removeOrphans(List<Step> steps, PlanFile file) throws IOException {
+        Set<Step> orphans = checks.orphans(steps, Step::object);
+        for (Step orphan : orphans) {
+            leftOut.put(file.read(orphan.place()).key(), RestoreChecks.ORPHAN);
+        }
+        steps.removeIf(orphans::contains);
+    }
+
+    /** Another service may have taken an address while the user was reading the plan. */
+    void requireAddressesStillFree() {
+        RestoreChecks again = newChecks.get();
+        for (Service service : services) {
+            Optional<Conflict> conflict = again.check(service.key, service.then, service.now);
+            if (conflict.isPresent()) {
+                throw new CommandFailure(
+                        "nothing was changed, because %s has a new conflict: %s. Run this command again"
+                                .formatted(service.key, conflict.get().reason()));
+            }
+        }
+    }
+
+    boolean isEmpty() {
+        return leftOut.isEmpty();
+    }
+
+    /** The end of the plan's summary. */
+    String summary() {
+        return isEmpty() ? "" : ", %s left out".formatted(RestoreCount.keys(leftOut.size()));
+    }
+
+    void show() {
+        leftOut.forEach((key, conflict) -> call.print(line(key, conflict)));
+        leftOut.values().stream()
+                .map(Conflict::kind)
+                .distinct()
+                .forEach(kind -> call.terminal().alert(advice(kind)));
+        if (services.stream().anyMatch(service -> service.then.hasNodePort())) {
+            call.note(
+                    "Kubernetes counts a restored node port as free until the API server repairs its table, at its start and every three minutes. Create no service with node ports until then.");
+        }
+        if (unreadableOwners) {
+            call.terminal()
+                    .alert(
+                            "Some objects cannot be read, so owners may come back after what they own, and Kubernetes may delete that again. Stop kube-controller-manager during the undo.");
+        }
+    }
+
+    private static LineAnswer line(ByteString key, Conflict conflict) {
+        String kind = conflict.kind().toString();
+        ByteString why = ByteString.copyFromUtf8(" (%s: %s)".formatted(kind, conflict.reason()));
+        return new LineAnswer(
+                "! ",
+                key.concat(why),
+                Map.of(
+                        "key",
+                        key,
+                        "type",
+                        "leftOut",
+                        "conflict",
+                        kind,
+                        "reason",
+                        conflict.reason()));
+    }
+
+    private static String advice(Conflict.Kind kind) {
+        return switch (kind) {
+            case RECREATED ->
+                    "Objects that were created again stay as they are. To replace or delete them, add --override recreated.";
+            case VOLUME ->
+                    "Living claims and volumes stay as they are. --override volume changes them, and Kubernetes may then erase each volume without the policy Retain.";
+            case ADDRESS ->
+                    "A service is left out if its address or node port may be in use. Create it anew, or delete the other service and run this again. With --override address, both have the same one.";
+            case ENCRYPTION ->
+                    "A value that the API server cannot decrypt keeps it from becoming ready. Make sure that its --encryption-provider-config has that key, or identity for plain values. Then add --override encryption.";
+            case OWNER ->
+                    "Kubernetes deletes an object whose owners are missing. Resolve their conflicts, or add --override owner.";
+        };
+    }
+}

@@ -1,0 +1,77 @@
+package io.metastore.kubernetes;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the addresses and node ports that are in use. Reads the services once. One thread. */
+final class ServiceAddresses {
+    /** The services of one API server. */
+    private static final class Services {
+        final Map<String, String> byAddress = new HashMap<>();
+        boolean complete = true;
+    }
+
+    private final StoredObjects present;
+    private final Map<String, Services> byResource = new HashMap<>();
+
+    ServiceAddresses(StoredObjects present) {
+        this.present = present;
+    }
+
+    /** Checks an object in the folder of a resource, such as {@code /registry/services/specs/}. */
+    Optional<Conflict> check(String resource, StoredObject then, @Nullable StoredObject now) {
+        if (!resource.endsWith("/services/specs/")) {
+            return Optional.empty();
+        }
+        if (!then.isReadable()) {
+            return conflict("its addresses cannot be read, and may be in use");
+        }
+        List<String> wanted =
+                then.addresses.stream()
+                        .filter(address -> now == null || !now.addresses.contains(address))
+                        .toList();
+        if (wanted.isEmpty()) {
+            return Optional.empty();
+        }
+        Services services = byResource.computeIfAbsent(resource, this::read);
+        String taken =
+                wanted.stream()
+                        .filter(services.byAddress::containsKey)
+                        .map(
+                                address ->
+                                        "%s has its %s"
+                                                .formatted(
+                                                        services.byAddress.get(address), address))
+                        .collect(Collectors.joining(", "));
+        if (!taken.isEmpty()) {
+            return conflict(taken);
+        }
+        return services.complete
+                ? Optional.empty()
+                : conflict("not all services can be read, so its addresses may be in use");
+    }
+
+    private Services read(String resource) {
+        var services = new Services();
+        boolean visitedAll =
+                present.visit(
+                        resource,
+                        (key, service) -> {
+                            String name = key.substring(resource.length());
+                            service.addresses.forEach(
+                                    address -> services.byAddress.put(address, name));
+                            services.complete &= service.isReadable();
+                            return true;
+                        });
+        services.complete &= visitedAll;
+        return services;
+    }
+
+    private static Optional<Conflict> conflict(String reason) {
+        return Optional.of(new Conflict(Conflict.Kind.ADDRESS, reason));
+    }
+}

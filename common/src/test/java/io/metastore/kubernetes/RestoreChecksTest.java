@@ -1,0 +1,209 @@
+package io.metastore.kubernetes;
+
+import static io.metastore.kubernetes.Samples.encrypted;
+import static io.metastore.kubernetes.Samples.object;
+import static io.metastore.kubernetes.Samples.service;
+import static io.metastore.kubernetes.Samples.withSpec;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.metastore.kubernetes.Conflict.Kind;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import org.junit.jupiter.api.Test;
+
+final class RestoreChecksTest {
+    private static final String WEB = "/r/services/specs/shop/web";
+    private static final String CARD = "/r/secrets/shop/card";
+
+    private static final class Store implements StoredObjects {
+        final Map<String, StoredObject> objects = new TreeMap<>();
+        boolean permitted = true;
+
+        void put(String key, String value) {
+            objects.put(key, parse(value, 9));
+        }
+
+        @Override
+        public StoredObject get(String key) {
+            return objects.get(key);
+        }
+
+        @Override
+        public boolean visit(String prefix, BiPredicate<String, StoredObject> visitor) {
+            for (String key : objects.keySet()) {
+                if (permitted && key.startsWith(prefix) && !visitor.test(key, get(key))) {
+                    break;
+                }
+            }
+            return permitted;
+        }
+    }
+
+    private final Store past = new Store();
+    private final Store present = new Store();
+
+    private static StoredObject parse(String value, long created) {
+        return StoredObject.of(ByteString.copyFromUtf8(value), created);
+    }
+
+    /** An empty value deletes the key. */
+    private String conflict(String key, String value, Kind... overridden) {
+        return new RestoreChecks(past, present, Set.of(overridden))
+                .check(key, parse(value, 2), present.get(key))
+                .map(found -> found.kind() + ": " + found.reason())
+                .orElse("");
+    }
+
+    @Test
+    void an_object_with_another_uid_is_not_replaced() {
+        present.put("/r/pods/shop/a", object("new"));
+        assertThat(conflict("/r/pods/shop/a", object("old"))).startsWith("recreated");
+        assertThat(conflict("/r/pods/shop/a", object("old"), Kind.RECREATED)).isEmpty();
+        assertThat(conflict("/r/pods/shop/a", object("new", "owner"))).isEmpty();
+    }
+
+    @Test
+    void an_encrypted_object_is_known_by_its_create_revision() {
+        present.put(CARD, encrypted("one"));
+        assertThat(conflict(CARD, encrypted("one"))).startsWith("recreated");
+        present.objects.put(CARD, parse(encrypted("one"), 2));
+        assertThat(conflict(CARD, encrypted("one"))).isEmpty();
+    }
+
+    @Test
+    void nothing_is_deleted_in_a_namespace_that_was_created_again() {
+        past.put("/r/namespaces/shop", object("old"));
+        for (String key : List.of("/r/pods/shop/a", "/r/a.io/widgets/shop/a")) {
+            present.put(key, object("a"));
+            present.put("/r/namespaces/shop", object("old"));
+            assertThat(conflict(key, "")).isEmpty();
+            present.put("/r/namespaces/shop", object("new"));
+            assertThat(conflict(key, "")).startsWith("recreated");
+        }
+    }
+
+    @Test
+    void claims_and_volumes_need_their_own_override() {
+        String claim = "/r/persistentvolumeclaims/shop/data";
+        String volume = "/r/persistentvolumes/disk";
+        present.put(claim, object("new"));
+        present.put(
+                volume,
+                withSpec("v", "'claimRef':{'uid':'new'},'persistentVolumeReclaimPolicy':'Retain'"));
+        assertThat(conflict(claim, object("old"), Kind.RECREATED)).startsWith("volume");
+        assertThat(conflict(claim, object("new", "gone"))).contains("earlier owner");
+        assertThat(conflict(claim, "")).startsWith("volume");
+        assertThat(conflict(claim, object("old"), Kind.VOLUME)).isEmpty();
+        assertThat(conflict(volume, withSpec("v", "'claimRef':{'uid':'old'}")))
+                .contains("another claim");
+        assertThat(conflict(volume, withSpec("v", "'claimRef':{'uid':'new'}"))).contains("Retain");
+    }
+
+    @Test
+    void a_service_takes_nothing_that_another_has() throws IOException {
+        try (var real = getClass().getResourceAsStream("service.value")) {
+            present.objects.put(
+                    "/r/services/specs/b/real", StoredObject.of(ByteString.readFrom(real), 1));
+        }
+        present.put("/r/services/specs/b/port", service("p", "None", 30080));
+        present.put(WEB, service("w", "10.0.0.1", 30001));
+        assertThat(conflict(WEB, service("w", "10.96.221.0", 30080)))
+                .isEqualTo(
+                        "address: b/real has its address 10.96.221.0, b/port has its node port 30080");
+        assertThat(conflict(WEB, withSpec("w", "'healthCheckNodePort':30080")))
+                .startsWith("address");
+        assertThat(conflict(WEB, service("w", "10.0.0.1", 30002))).isEmpty();
+        assertThat(conflict(WEB, service("w", "None", 0))).isEmpty();
+        assertThat(conflict("/other" + WEB, service("w", "None", 30080))).isEmpty();
+    }
+
+    @Test
+    void what_cannot_be_checked_is_a_conflict() {
+        present.permitted = false;
+        assertThat(conflict(WEB, service("w", "10.0.0.1", 0))).startsWith("address: not all");
+        assertThat(conflict(CARD, encrypted("one"))).startsWith("encryption: not all");
+        present.permitted = true;
+        present.put("/r/services/specs/b/hidden", encrypted("one"));
+        assertThat(conflict(WEB, service("w", "10.0.0.1", 0))).startsWith("address: not all");
+        assertThat(conflict(WEB, encrypted("one"))).startsWith("address");
+    }
+
+    @Test
+    void an_encryption_key_must_be_in_use_for_the_same_resource() {
+        present.put("/r/configmaps/b/a", encrypted("one"));
+        assertThat(conflict(CARD, object("plain"))).isEmpty();
+        assertThat(conflict(CARD, encrypted("one"))).endsWith("key aescbc:v1:one");
+        present.put("/r/secrets/b/a", encrypted("one2"));
+        assertThat(conflict(CARD, encrypted("one"))).startsWith("encryption");
+        assertThat(conflict(CARD, object("plain"))).startsWith("encryption");
+        present.put("/r/secrets/c/a", encrypted("one"));
+        assertThat(conflict(CARD, encrypted("one"))).isEmpty();
+    }
+
+    @Test
+    void an_object_is_left_out_with_its_last_owner() {
+        var checks = new RestoreChecks(past, present, Set.of());
+        assertThat(
+                        checks.check(
+                                "/r/deployments/shop/a",
+                                parse(object("old"), 1),
+                                parse(object("new"), 2)))
+                .isPresent();
+        var values =
+                List.of(
+                        object("pod", "set"),
+                        object("set", "old"),
+                        object("shared", "old", "other"),
+                        object("free"));
+        assertThat(checks.orphans(values, value -> parse(value, 1)))
+                .hasSameElementsAs(values.subList(0, 2));
+    }
+
+    @Test
+    void all_owners_come_first_and_unreadable_values_last() {
+        String adopted = object("adopted", "app", "db");
+        var values =
+                List.of(encrypted("one"), adopted, object("db", "app"), object("app"), "plain");
+        assertThat(OwnersFirst.waves(values, value -> parse(value, 1)))
+                .isEqualTo(
+                        List.of(
+                                values.subList(3, 5),
+                                List.of(object("db", "app")),
+                                List.of(adopted),
+                                List.of(encrypted("one"))));
+        var circle = List.of(object("a", "b"), object("b", "a"));
+        assertThat(OwnersFirst.waves(circle, value -> parse(value, 1))).isEqualTo(List.of(circle));
+    }
+
+    @Test
+    void an_object_that_is_marked_or_replaced_is_lost() {
+        StoredObject written = parse(object("a"), 1);
+        assertThat(written.isLost(parse(object("a", "owner"), 2))).isFalse();
+        assertThat(written.isLost(parse(object("b"), 2))).isTrue();
+        assertThat(
+                        written.isLost(
+                                parse(
+                                        object("a")
+                                                .replace(
+                                                        "\"uid",
+                                                        "\"deletionTimestamp\":\"x\",\"uid"),
+                                        2)))
+                .isTrue();
+    }
+
+    @Test
+    void other_values_are_no_objects_and_damaged_ones_are_unreadable() {
+        for (String value :
+                List.of("", "{", "[1]", "[".repeat(5000), "{\"metadata\":{\"uid\":\"a\"}}")) {
+            assertThat(parse(value, 1)).isNull();
+        }
+        for (String value : List.of("k8s:enc:", "k8s\0", "k8s\0\n~")) {
+            assertThat(parse(value, 1).isReadable()).isFalse();
+        }
+    }
+}

@@ -1,0 +1,104 @@
+# shellcheck shell=bash
+# Sourced by undo.sh: five deleted namespaces, each of which would do harm or not stay if its keys were simply written back.
+# shellcheck disable=SC2154 # the variables of undo.sh
+
+# undo_ends CODE PATTERN ARGUMENT...
+undo_ends() {
+    local code=0
+    metastore undo --tenant acme --yes "${@:3}" >"$own/undo.log" 2>&1 || code=$?
+    cat "$own/undo.log"
+    ((code == $1)) || store_fail "undo has ended with $code, not $1"
+    grep -q -- "$2" "$own/undo.log" || store_fail "undo does not say: $2"
+}
+
+# claim NAMESPACE VOLUME POLICY   the claim "data", bound to a new volume
+claim() {
+    kubectl -n "$1" create -f - <<END
+apiVersion: v1
+kind: PersistentVolume
+metadata: {name: $2, annotations: {pv.kubernetes.io/provisioned-by: disks.example.com}}
+spec:
+  accessModes: [ReadWriteOnce]
+  capacity: {storage: 1Gi}
+  persistentVolumeReclaimPolicy: $3
+  csi: {driver: disks.example.com, volumeHandle: $2}
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, volumeName: $2}
+END
+    await "the claim is bound" says Bound kubectl -n "$1" get pvc data
+}
+
+# service NAMESPACE NUMBER   the number ends its address and its node port
+service() {
+    kubectl -n "$1" create -f - <<END
+apiVersion: v1
+kind: Service
+metadata: {name: web}
+spec: {type: NodePort, clusterIP: 10.96.0.$2, ports: [{port: 80, nodePort: 300$2}]}
+END
+}
+
+# new_owner NAME OBJECT...   a new widget adopts objects that are older than it
+new_owner() {
+    local uid type='"apiVersion": "acceptance.metastore.io/v1", "kind": "Widget"'
+    uid=$(kubectl -n owners create -o 'jsonpath={.metadata.uid}' -f - <<<"{$type, \"metadata\": {\"name\": \"$1\"}}")
+    kubectl -n owners patch "${@:2}" --type merge -p "{\"metadata\": {\"ownerReferences\": [{$type, \"name\": \"$1\", \"uid\": \"$uid\"}]}}"
+}
+
+identities() { kubectl get "$@" --no-headers -o custom-columns=:.kind,:.metadata.name,:.metadata.uid,:.metadata.deletionTimestamp; }
+
+namespaces=(claims owners addresses ports keys)
+for namespace in "${namespaces[@]}"; do kubectl create namespace "$namespace"; done
+claim claims old Delete
+kubectl -n claims create configmap prices
+claim owners kept Retain
+kubectl -n owners create configmap settings
+kubectl -n owners create secret generic password
+new_owner db pvc/data configmap/settings secret/password
+new_owner app widget/db
+identities -n owners widgets,pvc,configmaps,secrets >"$own/owned"
+service addresses 50
+service ports 60
+kubectl -n keys create secret generic card --from-literal=pin=1234
+revision=$(metastore put later 2 --tenant acme -w json | grep -oP '"revision":\K\d+')
+kubectl delete namespace "${namespaces[@]}" --timeout=180s
+
+echo "A claim that was created again keeps its volume."
+kubectl create namespace claims
+claim claims new Delete
+undo_ends 1 '^! /acme/persistentvolumeclaims/claims/data (volume' /acme --namespace claims
+undo_ends 1 '--override volume' /acme/persistentvolumeclaims/claims/ --rev "$revision" --override recreated
+kubectl -n claims get configmap prices
+
+echo "Adopted and encrypted objects come back after their owners."
+undo_ends 0 'keys restored$' /acme --namespace owners
+
+echo "No address or node port is given to a second service."
+service shop2 50
+undo_ends 1 'shop2/web has its address 10.96.0.50, shop2/web has its node port 30050' /acme --namespace addresses
+[[ $(kubectl get services -A | grep -c :30050/) == 1 ]] || store_fail "two services have one port"
+
+echo "A restored node port comes with a warning."
+undo_ends 0 'counts a restored node port as free' /acme --namespace ports
+
+# The controllers have had the time of the later cases to act on the first two.
+identities -n owners widgets,pvc,configmaps,secrets | diff "$own/owned" - || store_fail "owned objects have not stayed"
+says "Bound new" kubectl -n claims get pvc data -o 'jsonpath={.status.phase} {.spec.volumeName}' || store_fail "the new claim is lost"
+says Bound kubectl get pv new || store_fail "the new volume is released"
+
+echo "A secret stays out while its encryption key is gone."
+kubectl delete secrets --all -A
+serve two
+kubectl -n shop2 create secret generic other
+undo_ends 1 'has its encryption key secretbox:v1:one' /acme --namespace keys
+kubectl get secrets -A
+serve two one
+undo_ends 0 '^1 key restored$' /acme --namespace keys --only-deleted --override encryption
+says "$(printf 1234 | base64)" kubectl -n keys get secret card -o yaml || store_fail "the secret cannot be read"
+
+# As the warning says, the API server has repaired its table at its start.
+says "already allocated" kubectl -n shop2 create service nodeport second --tcp=80 --node-port=30060 || store_fail "the restored node port is free"
+echo "undo has harmed nothing"
