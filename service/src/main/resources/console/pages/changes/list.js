@@ -44,7 +44,7 @@ function Change({row: {last, count, deletions}, first}) {
     ${open && html`<div class="change-details">
       <${Details} key=${revision} change=${last} keyBytes=${key} />
       <p class="row"><a href=${link('key', {key})}>${t('changes.open')}</a>
-        <${Undo} keyBytes=${key} revision=${revision} />
+        <${Undo} keyBytes=${key} revision=${revision} deletion=${kind === 'delete'} />
         ${count > 1 && html`<a href=${link('changes', {key, from: first})}>${t('changes.each')}</a>`}</p>
     </div>`}
   </li>`;

@@ -2,14 +2,14 @@ import {html, useState} from '../../lib.js';
 import {Problem} from '../../api/client.js';
 import {canWrite, useSession} from '../../api/session.js';
 import {t} from '../../i18n/text.js';
-import {toEntry} from '../../parts/bytes.js';
 import {AsCommand} from '../../parts/command.js';
 import {Button} from '../../parts/controls.js';
 import {Confirm} from '../../parts/dialog.js';
 import {Difference} from '../../parts/diff-view.js';
 import {State, useResource} from '../../parts/state.js';
 import {link} from '../../routes.js';
-import {restore} from '../keys/restore-steps.js';
+import {Conflicts} from '../keys/conflicts.js';
+import {bodyOf, carryOut, shortfall} from '../keys/restore-steps.js';
 import {comparable, readVersion, readableAt} from './versions.js';
 
 /** What a version has changed, and the way back to it. */
@@ -54,18 +54,24 @@ function PutBack({entry, version, revision, seen, then, onDone, onClose}) {
   const [opened] = useState(seen);
   const now = useResource(signal => readVersion(key,
     entry.exists ? {type: 'put', modRevision: 0} : undefined, 0, signal));
+  const [leftOut, setLeftOut] = useState([]);
+  const [override, setOverride] = useState([]);
+  const request = {range: {key}, revision, seen: opened, override};
   const confirm = async () => {
-    const {conflict} = await restore({key}, {revision, seen: opened});
-    onDone();
-    if (conflict !== undefined) throw new Problem({code: 'REVISION_MISMATCH'});
+    const outcome = await carryOut(request);
+    setLeftOut(outcome.leftOut);
+    if (outcome.leftOut.length === 0) onDone();
+    const failure = outcome.conflict ? new Problem({code: 'REVISION_MISMATCH'}) : shortfall(outcome, []);
+    if (failure) throw failure;
   };
   return html`<${Confirm} title=${t('key.putBackTitle', {revision: version.modRevision})} wide
       action=${t('key.putBack')} disabled=${!now.data || !then} onConfirm=${confirm} onClose=${onClose}>
     <p class="quiet">${t('key.putBackHint')}</p>
     <${State} of=${now}>${current =>
       then && html`<${Difference} ...${comparable(current, then)} />`}<//>
+    <${Conflicts} leftOut=${leftOut} override=${override} onOverride=${setOverride} />
     <${AsCommand} commands=${{
-      curl: {method: 'POST', path: 'api/v1/restore', body: {...toEntry(key), revision}},
+      curl: {method: 'POST', path: 'api/v1/restore', body: bodyOf(request)},
     }} />
   <//>`;
 }

@@ -73,7 +73,7 @@ export function DeletedKeys({place, onClose, onDone}) {
     {title: t('key.deletion'), numeric: true,
       cell: (/** @type {Change} */ {time, modRevision}) => (time ? html`<${Clock} at=${time} />` : number(modRevision))},
     {title: t('undo.action'), cell: (/** @type {Change} */ change) =>
-      html`<${Undo} keyBytes=${fromEntry(change)} revision=${change.modRevision} onDone=${onDone} />`},
+      html`<${Undo} keyBytes=${fromEntry(change)} revision=${change.modRevision} deletion onDone=${onDone} />`},
   ];
   return html`<${Dialog} title=${t('keys.deletedKeys')} onClose=${onClose} wide>
     <${State} of=${found}>${(/** @type {Search} */ result) => {

@@ -5,8 +5,10 @@ import {KeyName} from '../../parts/key-name.js';
 import {restore} from './restore-steps.js';
 
 /**
- * @typedef {{type: string, key?: string, key64?: string, leaseEnded?: boolean}} Item
- * @typedef {{revision: number, seen: number, count: number, deleted: number, ended: number, items: Item[]}} Found
+ * @typedef {import('./restore-steps.js').Item} Item
+ * @typedef {import('./restore-steps.js').Request} Request
+ * @typedef {Request & {count: number, deleted: number, ended: number, nodePort: boolean, items: Item[],
+ *   leftOut: import('./restore-steps.js').LeftOut[]}} Found
  */
 
 const SHOWN_MAX = 100;
@@ -17,15 +19,16 @@ const rank = item => (item.type === 'delete' ? 0 : item.leaseEnded ? 1 : 2);
 /**
  * What going back to a revision would change.
  *
- * @param {{prefix: Uint8Array}|{key: Uint8Array}} range
- * @param {number} revision
+ * @param {Request} request
  * @param {AbortSignal} signal
  * @returns {Promise<Found>}
  */
-export async function planOf(range, revision, signal) {
-  const found = {revision, count: 0, deleted: 0, ended: 0, items: /** @type {Item[]} */ ([])};
-  const {seen} = await restore(range, {revision, dryRun: true}, step => {
-    const items = /** @type {Item[]} */ (step);
+export async function planOf(request, signal) {
+  /** @type {Found} */
+  const found = {...request, count: 0, deleted: 0, ended: 0, nodePort: false, items: [], leftOut: []};
+  const {seen} = await restore({...request, dryRun: true}, (items, leftOut) => {
+    found.leftOut.push(...leftOut);
+    found.nodePort ||= items.some(({kubernetes}) => kubernetes?.nodePort);
     found.count += items.length;
     found.deleted += items.filter(({type}) => type === 'delete').length;
     found.ended += items.filter(({leaseEnded}) => leaseEnded).length;
@@ -44,11 +47,12 @@ export function actionOf(plan) {
 
 /** @param {{plan: Found}} props */
 export function Plan({plan}) {
-  if (plan.count === 0) return html`<p role="status">${t('keys.restoreNothing')}</p>`;
+  if (plan.count === 0) return plan.leftOut.length === 0 && html`<p role="status">${t('keys.restoreNothing')}</p>`;
   return html`<div class="plan">
     ${plan.deleted > 0 && html`<p class="bad" role="alert"><strong>${t('undo.deletes', {count: plan.deleted})}</strong></p>`}
     <p role="status">${t('keys.restorePlan', {count: plan.count})}</p>
     ${plan.ended > 0 && html`<p>${t('undo.ended', {count: plan.ended})}</p>`}
+    ${plan.nodePort && html`<p>${t('undo.nodePort')}</p>`}
     <ul tabindex="0" aria-label=${t('keys.restoreKeys')}>${plan.items.map(item => html`<li>
       <span class=${item.type === 'delete' ? 'bad' : 'good'}>${t(item.type === 'delete' ? 'keys.removed' : 'keys.restored')}</span>
       <span><${KeyName} bytes=${fromEntry(item)} />${item.leaseEnded && ` (${t('undo.noLease')})`}</span>

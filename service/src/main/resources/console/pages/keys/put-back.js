@@ -1,23 +1,24 @@
 import {html, useEffect, useState} from '../../lib.js';
-import {get, Problem} from '../../api/client.js';
+import {get} from '../../api/client.js';
 import {canWrite, session} from '../../api/session.js';
 import {sentences, t} from '../../i18n/text.js';
 import {AsCommand} from '../../parts/command.js';
 import {InBackup} from '../../parts/continuous-backup.js';
 import {Button, Field, Notice} from '../../parts/controls.js';
 import {Confirm} from '../../parts/dialog.js';
-import {KeyName, nameText} from '../../parts/key-name.js';
+import {KeyName} from '../../parts/key-name.js';
 import {ProblemNotice} from '../../parts/problem-notice.js';
 import {revisionOf, RevisionTime} from '../../parts/revision-time.js';
+import {Conflicts} from './conflicts.js';
 import {argument} from './place.js';
 import {actionOf, Plan, planOf} from './plan.js';
-import {restore} from './restore-steps.js';
+import {carryOut, shortfall} from './restore-steps.js';
 
 /** The time without a key press after which the text is taken as complete. */
 const PAUSE_MILLIS = 400;
 
 /** What putting a prefix back would change. It is found while the user types, and again after `renew`. */
-function usePlan(prefix, given) {
+function usePlan(prefix, given, override) {
   const [found, setFound] = useState(null);
   const [turn, setTurn] = useState(0);
   const wanted = !/^0*$/.test(given);
@@ -26,7 +27,7 @@ function usePlan(prefix, given) {
     const controller = new AbortController();
     const {signal} = controller;
     const keep = result => signal.aborted || setFound({given, turn, ...result});
-    const timer = setTimeout(() => planFor(prefix, given, signal).then(plan => keep({plan}), problem => keep({problem})),
+    const timer = setTimeout(() => planFor(prefix, given, override, signal).then(plan => keep({plan}), problem => keep({problem})),
       PAUSE_MILLIS);
     return () => {
       clearTimeout(timer);
@@ -38,11 +39,11 @@ function usePlan(prefix, given) {
   return {plan, problem, looking: wanted && !plan && !problem, renew: () => setTurn(turn + 1)};
 }
 
-async function planFor(prefix, given, signal) {
+async function planFor(prefix, given, override, signal) {
   // A time such as 10m moves on, so the plan keeps its revision.
   const revision = await revisionOf(given);
   const deletion = /^\d+$/.test(given) ? undefined : await deletionIn(prefix, given, revision, signal);
-  return {...await planOf({prefix}, revision, signal), deletion};
+  return {...await planOf({range: {prefix}, revision, override}, signal), deletion};
 }
 
 /** The revision of the first deletion in the second that the user has named. They probably mean the moment before it. */
@@ -63,7 +64,8 @@ export function PutBack({place, onClose, onDone}) {
   const {prefix} = place;
   const [text, setText] = useState(place.revision ? String(place.revision) : '');
   const given = text.trim();
-  const {plan, problem, looking, renew} = usePlan(prefix, given);
+  const [override, setOverride] = useState([]);
+  const {plan, problem, looking, renew} = usePlan(prefix, given, override);
   // Whoever ends the text with Enter has not yet read the plan.
   const press = event => {
     if (event.key !== 'Enter') return;
@@ -71,15 +73,15 @@ export function PutBack({place, onClose, onDone}) {
     if (problem) renew();
   };
   const write = async () => {
-    let count = 0;
-    const {conflict} = await restore({prefix}, {revision: plan.revision, seen: plan.seen}, items => {
-      count += items.length;
-    });
+    const failure = shortfall(await carryOut(plan), plan.leftOut);
     onDone?.();
-    if (conflict === undefined) return;
+    if (!failure) return;
     renew();
-    const key = nameText(conflict);
-    throw new Problem({code: 'CONFLICT', detail: t('keys.restoreConflict', {count, key})});
+    throw failure;
+  };
+  const changeOverride = kinds => {
+    setOverride(kinds);
+    renew();
   };
   return html`<${Confirm} title=${t('keys.restore')} wide
       action=${actionOf(plan)} danger=${plan?.deleted > 0}
@@ -94,9 +96,11 @@ export function PutBack({place, onClose, onDone}) {
     ${plan?.deletion && html`<${Notice} tone="warn" title=${t('undo.sameSecond', {revision: plan.deletion})}>
       <${Button} onClick=${() => setText(String(plan.deletion - 1))}>${t('undo.before')}<//><//>`}
     ${plan && html`<${RevisionTime} revision=${plan.revision} /><${Plan} plan=${plan} />`}
+    <${Conflicts} leftOut=${plan?.leftOut} override=${override} onOverride=${changeOverride} />
     ${plan && session.reason === 'console' && html`<p class="quiet">${t('health.readOnly.console')}</p>`}
     <${AsCommand} commands=${{
       metastore: ['undo', '--prefix', argument(prefix),
+        ...override.flatMap(kind => ['--override', kind]),
         ...(plan ? ['--rev', plan.revision] : [/^\d*$/.test(given) ? '--rev' : '--at', given || 0, '--dry-run'])],
     }} />
   <//>`;

@@ -1,51 +1,67 @@
 import {html, useState} from '../../lib.js';
-import {Problem} from '../../api/client.js';
 import {canDelete, useSession} from '../../api/session.js';
 import {t} from '../../i18n/text.js';
-import {toEntry} from '../../parts/bytes.js';
-import {AsCommand} from '../../parts/command.js';
-import {Button} from '../../parts/controls.js';
+import {textOf} from '../../parts/bytes.js';
+import {AsCommand, CommandLine} from '../../parts/command.js';
+import {Button, Notice} from '../../parts/controls.js';
 import {Confirm} from '../../parts/dialog.js';
-import {KeyName, nameText} from '../../parts/key-name.js';
+import {KeyName} from '../../parts/key-name.js';
 import {State, useResource} from '../../parts/state.js';
+import {Conflicts} from './conflicts.js';
+import {folderOf, wholeDeletion} from './deletion.js';
 import {actionOf, Plan, planOf} from './plan.js';
-import {restore} from './restore-steps.js';
+import {bodyOf, carryOut, shortfall} from './restore-steps.js';
 
-/** @typedef {{keyBytes: Uint8Array, revision: number, onDone?: () => void}} Change */
+/** @typedef {{keyBytes: Uint8Array, revision: number, deletion: boolean, onDone?: () => void}} Change */
 
-const SLASH = 47;
+/** The key of a namespace of Kubernetes, with the API server's prefix and the name. */
+const NAMESPACE = /^(\/(?:.*\/)?)namespaces\/([a-z0-9][a-z0-9-]*)$/;
 
 /**
- * A button that takes back a change of a key, or everything in its folder since then.
+ * A button that takes back a whole deletion, a change of a key, or everything in its folder since then.
  *
  * @param {Change} props
  */
 export function Undo(props) {
   useSession();
-  const [open, setOpen] = useState(false);
-  return canDelete(props.keyBytes) && html`<${Button} icon="undo" onClick=${() => setOpen(true)}>${t('undo.action')}<//>
-    ${open && html`<${Question} ...${props} onClose=${() => setOpen(false)} />`}`;
+  // The dialog keeps its change while the row moves on to a later one.
+  const [change, setChange] = useState(/** @type {Change|null} */ (null));
+  return canDelete(props.keyBytes) && html`<${Button} icon="undo" onClick=${() => setChange(props)}>${t('undo.action')}<//>
+    ${change && html`<${Question} ...${change} onClose=${() => setChange(null)} />`}`;
 }
 
 /** @param {Change & {onClose: () => void}} props */
-function Question({keyBytes: key, revision, onDone, onClose}) {
-  const folder = key.subarray(0, key.lastIndexOf(SLASH) + 1);
-  const [whole, setWhole] = useState(false);
-  const range = whole ? {prefix: folder} : {key};
-  const found = useResource(async signal => ({whole, ...await planOf(range, revision - 1, signal)}), [whole]);
-  const plan = found.data?.whole === whole ? found.data : undefined;
+function Question({keyBytes: key, revision, deletion, onDone, onClose}) {
+  const folder = folderOf(key);
+  const scopes = [...deletion ? ['deletion'] : [], 'key', ...folder.length > 0 ? ['folder'] : []];
+  const [choice, choose] = useState({scope: scopes[0], override: /** @type {string[]} */ ([])});
+  const {scope, override} = choice;
+  const found = useResource(async signal => {
+    const request = scope === 'deletion'
+      ? await wholeDeletion(key, revision, signal)
+      : {range: scope === 'folder' ? {prefix: folder} : {key}, revision: revision - 1};
+    return {choice, ...await planOf({...request, override}, signal)};
+  }, [choice]);
+  const plan = found.data?.choice === choice ? found.data : undefined;
   const write = async () => {
-    const {conflict} = await restore(range, {revision: revision - 1, seen: plan.seen});
+    const failure = shortfall(await carryOut(plan), plan.leftOut);
     onDone?.();
-    if (conflict !== undefined) throw new Problem({code: 'CONFLICT', detail: t('undo.conflict', {key: nameText(conflict)})});
+    if (!failure) return;
+    // A new choice gets a new plan.
+    choose({...choice});
+    throw failure;
   };
-  return html`<${Confirm} title=${t('undo.title', {revision})} wide action=${actionOf(plan)} danger=${plan?.deleted > 0}
-      disabled=${!plan?.count} onConfirm=${write} onClose=${onClose}>
-    ${folder.length > 0 && html`<p><label><input type="checkbox" checked=${whole} onChange=${() => setWhole(!whole)} />
-      ${' '}${t('undo.folder')} <${KeyName} bytes=${folder} /></label></p>`}
+  const namespace = deletion && NAMESPACE.exec(textOf(key) ?? '');
+  return html`<${Confirm} title=${t('undo.title', {revision: plan ? plan.revision + 1 : revision})} wide action=${actionOf(plan)}
+      danger=${plan?.deleted > 0 || override.length > 0} disabled=${!plan?.count} onConfirm=${write} onClose=${onClose}>
+    ${namespace && html`<${Notice} tone="warn" title=${t('undo.namespace')}>
+      <${CommandLine} args=${['undo', namespace[1], '--namespace', namespace[2]]} /><//>`}
+    ${scopes.length > 1 && html`<div role="radiogroup" aria-label=${t('undo.action')}>${scopes.map(one => html`<p><label>
+      <input type="radio" name="scope" checked=${one === scope} onChange=${() => choose({scope: one, override: []})} />
+      ${' '}${t(`undo.scope.${one}`)} ${one === 'folder' && html`<${KeyName} bytes=${folder} />`}</label></p>`)}</div>`}
     <${State} of=${found}>${() => plan && html`<${Plan} plan=${plan} />`}<//>
-    <${AsCommand} commands=${{
-      curl: {method: 'POST', path: 'api/v1/restore', body: {...whole ? toEntry(folder, 'prefix') : toEntry(key), revision: revision - 1}},
-    }} />
+    <${Conflicts} leftOut=${plan?.leftOut} override=${override}
+      onOverride=${(/** @type {string[]} */ kinds) => choose({scope, override: kinds})} />
+    ${plan && html`<${AsCommand} commands=${{curl: {method: 'POST', path: 'api/v1/restore', body: bodyOf(plan)}}} />`}
   <//>`;
 }
