@@ -37,7 +37,7 @@ function line(args) {
 const thisMember = () => `${location.protocol === 'https:' ? 'https://' : ''}${location.host}`;
 
 /** A command with the options that lead to this cluster as this user. */
-function tool(name, args, {member = thisMember(), input, output}) {
+function tool(name, args, {member = thisMember(), input = undefined, output = undefined}) {
   const options = [`--endpoints=${member}`];
   if (session.user) options.push(`--user=${session.user}`);
   if (entered) options.push(`--tenant=${entered}`);

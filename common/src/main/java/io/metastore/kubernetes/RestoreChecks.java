@@ -35,6 +35,9 @@ public final class RestoreChecks {
     /** By folder, whether its namespace was created again. */
     private final Map<String, Boolean> inNewNamespace = new HashMap<>();
 
+    /** By folder, the UIDs of the owners of the present claims in its namespace. */
+    private final Map<String, Set<String>> claimOwners = new HashMap<>();
+
     /** The UIDs of the objects that stay deleted because of a conflict. */
     private final Set<String> absent = new HashSet<>();
 
@@ -56,6 +59,9 @@ public final class RestoreChecks {
             String key, @Nullable StoredObject then, @Nullable StoredObject now) {
         Optional<Conflict> conflict =
                 now == null ? Optional.empty() : ofLiving(key, then, now).filter(this::counts);
+        if (now != null && (then == null || !then.isSameAs(now))) {
+            conflict = conflict.or(() -> ofOwnedClaim(key, now).filter(this::counts));
+        }
         if (then == null) {
             return conflict;
         }
@@ -111,12 +117,37 @@ public final class RestoreChecks {
                 : Optional.empty();
     }
 
+    /** Kubernetes deletes a claim when its owner is gone. */
+    private Optional<Conflict> ofOwnedClaim(String key, StoredObject ending) {
+        return claimOwners.computeIfAbsent(parent(key), this::readClaimOwners).contains(ending.uid)
+                ? Optional.of(new Conflict(Kind.VOLUME, "a living claim would lose its owner"))
+                : Optional.empty();
+    }
+
+    private Set<String> readClaimOwners(String folder) {
+        String resource = parent(folder);
+        String namespace = folder.substring(resource.length());
+        Set<String> owners = new HashSet<>();
+        for (String prefix : List.of(parent(resource), parent(parent(resource)))) {
+            present.visit(
+                    prefix + "persistentvolumeclaims/" + namespace,
+                    (key, claim) -> {
+                        owners.addAll(claim.owners);
+                        return true;
+                    });
+        }
+        return owners;
+    }
+
     private static Optional<String> harmToVolume(@Nullable StoredObject then, StoredObject now) {
         if (then == null) {
             return Optional.of("a living claim or volume would be deleted");
         }
         if (!then.isSameAs(now)) {
             return Optional.of("another claim or volume has this name now");
+        }
+        if (!then.isReadable() || !now.isReadable()) {
+            return Optional.of("it cannot be read, and may have another claim or policy now");
         }
         if (!now.claim.isEmpty() && !now.claim.equals(then.claim)) {
             return Optional.of("the volume has another claim now");

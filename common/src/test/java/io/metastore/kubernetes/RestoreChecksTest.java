@@ -105,6 +105,24 @@ final class RestoreChecksTest {
     }
 
     @Test
+    void the_owner_of_a_living_claim_stays() {
+        String owner = "/r/a.io/databases/shop/orders";
+        present.put(owner, object("db"));
+        present.put("/r/persistentvolumeclaims/shop/data", object("claim", "db"));
+
+        assertThat(conflict(owner, "")).startsWith("volume");
+        assertThat(conflict(owner, object("old"), Kind.RECREATED)).startsWith("volume");
+        assertThat(conflict(owner, object("db"))).isEmpty();
+    }
+
+    @Test
+    void an_encrypted_volume_is_not_changed() {
+        present.objects.put("/r/persistentvolumes/disk", parse(encrypted("one"), 2));
+
+        assertThat(conflict("/r/persistentvolumes/disk", encrypted("one"))).startsWith("volume");
+    }
+
+    @Test
     void a_service_takes_nothing_that_another_has() throws IOException {
         try (var real = getClass().getResourceAsStream("service.value")) {
             present.objects.put(
