@@ -45,7 +45,10 @@ final class SeparateHttpIT {
         Tool diagnosis =
                 Tool.succeed(directory, "diagnose", file.toString(), "--profile=1s", endpoint());
 
-        assertThat(diagnosis.err()).isEqualTo("recording for 1 s\n");
+        assertThat(diagnosis.err())
+                .startsWith("recording for 1 s\nChecks for production:\n")
+                .contains("  members: ", "  tls (", "  users: ", "  compaction (", "  backup: ")
+                .doesNotContain("incomplete", "unchecked");
         String folder = member.clientUrl().replace("http://", "").replace(':', '_');
         try (var report = FileSystems.newFileSystem(file)) {
             assertThat(Files.readString(report.getPath(folder, "metrics.txt")))
@@ -53,6 +56,7 @@ final class SeparateHttpIT {
             assertThat(Files.readString(report.getPath(folder, "settings.txt"))).contains(http);
             assertThat(Files.readString(report.getPath(folder, "threads.txt")))
                     .contains("at io.metastore.app.NodeApplication.run");
+            assertThat(Files.readString(report.getPath("production.txt"))).contains("users: ");
             Path profile = directory.resolve("profile.jfr");
             Files.copy(report.getPath(folder, "profile.jfr"), profile);
             assertThat(RecordingFile.readAllEvents(profile)).isNotEmpty();

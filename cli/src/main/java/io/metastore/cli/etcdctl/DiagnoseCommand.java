@@ -2,6 +2,9 @@ package io.metastore.cli.etcdctl;
 
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
+import io.metastore.cli.etcdctl.production.Findings;
+import io.metastore.cli.etcdctl.production.Inspection;
+import io.metastore.cli.etcdctl.production.Safeguard;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.flags.Flag;
@@ -13,10 +16,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** Collects in one file what helps to find the cause of a problem. */
+/**
+ * Says what a cluster lacks, and collects in one file what helps to find the cause of a problem.
+ */
 final class DiagnoseCommand {
     private static final String LOG = "log";
     private static final String PROFILE = "profile";
+    private static final String PRODUCTION = "production";
+    private static final String SKIP = "skip";
 
     private DiagnoseCommand() {}
 
@@ -28,7 +35,16 @@ final class DiagnoseCommand {
                 "Writes the status, versions, health, hashes, alarms, metrics, settings, latest events and figures of all"
                         + " members to a ZIP file. It contains no keys, values or passwords.";
         return Command.of("diagnose", "[file]", summary, call -> run(call, program))
+                .explained(
+                        "It also says what the cluster lacks for production, each with its remedy.")
                 .with(
+                        Flag.bool(
+                                PRODUCTION,
+                                "Only check for production: write no file, and exit with 1 if something is missing or cannot be checked."),
+                        Flag.of(
+                                Flag.Kind.LIST,
+                                SKIP,
+                                "Checks to leave out, separated by commas, such as compaction,backup."),
                         Flag.text(LOG, "", "Also include the end of this log file."),
                         Flag.duration(
                                 PROFILE,
@@ -38,11 +54,31 @@ final class DiagnoseCommand {
                                         + " --enable-pprof."))
                 .examples(
                         "diagnose",
+                        "diagnose --production",
                         "diagnose problem.zip --log /var/log/metastore/m1.log",
                         "diagnose --profile 30s");
     }
 
     private static int run(Invocation call, String program) {
+        List<Safeguard> skipped = call.arguments().list(SKIP, Safeguard::named);
+        return call.arguments().isOn(PRODUCTION)
+                ? check(call, skipped)
+                : collect(call, program, skipped);
+    }
+
+    private static int check(Invocation call, List<Safeguard> skipped) {
+        var arguments = call.arguments();
+        if (!arguments.words().isEmpty() || arguments.isGiven(LOG) || arguments.isGiven(PROFILE)) {
+            throw CommandFailure.arguments(
+                    "--production writes no report, so it takes no file, --log or --profile");
+        }
+        call.output().requireOneOf("simple");
+        Findings findings = Inspection.of(call, skipped);
+        call.terminal().print(findings.text());
+        return findings.isEmpty() ? ExitCodes.OK : ExitCodes.ERROR;
+    }
+
+    private static int collect(Invocation call, String program, List<Safeguard> skipped) {
         List<String> words = call.words(count -> count <= 1, "diagnose takes at most one file");
         Path file = Path.of(words.isEmpty() ? "metastore-diagnose.zip" : words.get(0));
         String log = call.arguments().text(LOG);
@@ -62,6 +98,7 @@ final class DiagnoseCommand {
             if (!log.isEmpty()) {
                 report.log(Path.of(log));
             }
+            report.production(Inspection.of(call, skipped));
         } catch (IOException e) {
             throw new CommandFailure("cannot write " + Reasons.of(file, e));
         }

@@ -3,6 +3,7 @@ package io.metastore.cli.etcdctl;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.metastore.cli.command.Invocation;
+import io.metastore.cli.etcdctl.production.Findings;
 import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.flags.Interaction;
 import io.metastore.cli.flags.Terminal;
@@ -155,6 +156,11 @@ final class DiagnoseReport implements AutoCloseable {
         String line = "%s is incomplete: %s".formatted(name, reason);
         call.note(line);
         incomplete.append(line).append('\n');
+    }
+
+    void production(Findings findings) throws IOException {
+        add("production.txt", findings.text().getBytes(UTF_8));
+        call.note("Checks for production:\n" + findings.text().indent(2).stripTrailing());
     }
 
     void log(Path file) throws IOException {

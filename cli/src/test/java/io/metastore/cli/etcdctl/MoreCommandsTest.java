@@ -176,6 +176,22 @@ class MoreCommandsTest {
     }
 
     @Test
+    void a_cluster_that_cannot_be_checked_is_not_fit_for_production() {
+        assertThat(script.run("diagnose", "--production", "--skip=members,users")).isEqualTo(1);
+        assertThat(script.out()).startsWith("unchecked (cluster): ").hasLineCount(1);
+
+        assertThat(script.run("diagnose", "--production", "--tenant=acme")).isEqualTo(1);
+        assertThat(script.out()).contains("Leave out --tenant");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--skip=backups, --skip: expected some of", "report.zip, writes no report"})
+    void a_check_for_production_refuses_what_it_would_ignore(String argument, String error) {
+        assertThat(script.run("diagnose", "--production", argument)).isEqualTo(128);
+        assertThat(script.err()).contains(error);
+    }
+
+    @Test
     void a_diagnosis_names_the_recordings_that_it_lacks(@TempDir Path directory) {
         String file = directory.resolve("report.zip").toString();
 
