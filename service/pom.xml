@@ -335,11 +335,31 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- The next plugin reads either all libraries, which takes 15 s, or none. It borrows the few classes that it needs. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
         <executions>
           <execution>
+            <!-- "metastore init" writes them for Prometheus. -->
+            <id>alert-rules</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.outputDirectory}/io/metastore/cli/tool/init</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>../deploy/prometheus</directory>
+                  <includes>
+                    <include>member-rules.yaml</include>
+                    <include>backup-rules.yaml</include>
+                  </includes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- The next plugin reads either all libraries, which takes 15 s, or none. It borrows the few classes that it needs. -->
             <id>borrow-results</id>
             <phase>process-classes</phase>
             <goals>

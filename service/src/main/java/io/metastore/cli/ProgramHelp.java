@@ -12,6 +12,7 @@ final class ProgramHelp {
             Commands:
               server       Runs a member. This is the default if the first argument is a flag.
               demo         Runs a small cluster to try things on, until Ctrl-C.
+              init         Writes the files for a new cluster with TLS, users, a backup and alerts.
               get, put, del, txn, watch, compaction
                            Read and change keys.
               undo         Lists the latest changes below a prefix, or takes them back (also: restore-keys).
@@ -41,7 +42,7 @@ final class ProgramHelp {
               bench        Generates load on a running cluster and measures it.
               shell, batch Run many commands in one process.
               top          Shows the busiest clients and keys, and what takes the most space.
-              diagnose     Collects the status and metrics of all members in a file.
+              diagnose     Says what a cluster lacks for production, and collects its status in a file.
               console      Opens the web console.
               context      Stores connections to clusters under short names.
               completion   Prints a completion script for a shell.

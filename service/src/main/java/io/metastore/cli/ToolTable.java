@@ -14,6 +14,7 @@ import io.metastore.cli.tool.backup.BackupRunCommand;
 import io.metastore.cli.tool.backup.BackupVerifyCommand;
 import io.metastore.cli.tool.connection.ConnectionFlags;
 import io.metastore.cli.tool.demo.DemoCommand;
+import io.metastore.cli.tool.init.InitCommand;
 import io.metastore.cli.tool.pool.PoolCommands;
 import io.metastore.cli.tool.restore.SnapshotRestoreCommand;
 import io.metastore.cli.tool.restore.TenantRestoreCommand;
@@ -45,6 +46,7 @@ enum ToolTable {
     EXPORT(Start.SHORT, ""),
     CHECK(Start.WHOLE, ""),
     CERT(Start.SHORT, ""),
+    INIT(Start.SHORT, ""),
     DEMO(Start.SHORT, ""),
     BENCH(Start.MEASURING, "");
 
@@ -81,6 +83,7 @@ enum ToolTable {
             case EXPORT -> BackupExportCommand.command();
             case CHECK -> CheckCommand.command();
             case CERT -> CertCommand.command();
+            case INIT -> InitCommand.command();
             case DEMO -> DemoCommand.command();
             case BENCH -> BenchCommand.command();
         };

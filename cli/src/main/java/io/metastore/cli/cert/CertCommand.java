@@ -8,16 +8,9 @@ import io.metastore.tls.issue.CertificateAuthority;
 import io.metastore.tls.issue.CertificateProfile;
 import java.time.Clock;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The commands that issue certificates. */
 public final class CertCommand {
-    private static final int DAYS = 365;
-    private static final int DAYS_OF_AUTHORITY = 3650;
-
-    /** Tools on the same machine use these. */
-    private static final List<String> LOCAL = List.of("localhost", "127.0.0.1", "::1");
-
     private CertCommand() {}
 
     public static Command command() {
@@ -66,7 +59,7 @@ public final class CertCommand {
         var authority =
                 CertificateAuthority.create(
                         call.arguments().text("name"),
-                        files.validity(DAYS_OF_AUTHORITY),
+                        files.validity(CertDefaults.DAYS_OF_AUTHORITY),
                         Clock.systemUTC());
         return created(call, files.write(CertFiles.AUTHORITY, authority.identity()));
     }
@@ -74,19 +67,16 @@ public final class CertCommand {
     private static int member(Invocation call) {
         var files = new CertFiles(call.arguments());
         String name = call.arguments().word(0);
-        List<String> hosts =
-                Stream.concat(LOCAL.stream(), call.arguments().list("hosts", host -> host).stream())
-                        .distinct()
-                        .toList();
-        var profile = new CertificateProfile(name, hosts, true, files.validity(DAYS));
+        List<String> hosts = call.arguments().list("hosts", host -> host);
+        var profile = CertDefaults.member(name, hosts, files.validity(CertDefaults.DAYS));
         String written = files.write(name, files.authority(Clock.systemUTC()).issue(profile));
-        return created(call, written + ", for " + String.join(", ", hosts));
+        return created(call, written + ", for " + String.join(", ", profile.hosts()));
     }
 
     private static int client(Invocation call) {
         var files = new CertFiles(call.arguments());
         String name = call.arguments().word(0);
-        var profile = CertificateProfile.client(name, files.validity(DAYS));
+        var profile = CertificateProfile.client(name, files.validity(CertDefaults.DAYS));
         return created(call, files.write(name, files.authority(Clock.systemUTC()).issue(profile)));
     }
 

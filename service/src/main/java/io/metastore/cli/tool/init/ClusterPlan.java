@@ -1,0 +1,108 @@
+package io.metastore.cli.tool.init;
+
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.tool.ToolUsageException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The cluster that the user has asked for.
+ *
+ * @param agent the machine of the backup agent, which may be that of a member
+ * @param location where the backup is kept
+ */
+record ClusterPlan(String name, List<Machine> members, Machine agent, String location) {
+    /** The Debian package lets the agent write only here. */
+    static final String BACKUP_DIRECTORY = "/var/lib/metastore-backup";
+
+    /**
+     * @throws ToolUsageException if the arguments would not give a cluster that works
+     */
+    static ClusterPlan of(Arguments arguments) {
+        List<Machine> members = arguments.list("members", Machine::parse);
+        if (!Set.of(3, 5, 7).contains(members.size())) {
+            throw new ToolUsageException(
+                    "--members: expected 3, 5 or 7 machines with commas between them, not "
+                            + members.size());
+        }
+        requireDistinct(members);
+        Machine agent = arguments.orNull("agent", text -> agent(text, members));
+        var plan =
+                new ClusterPlan(
+                        arguments.word(0, ClusterPlan::checkedName),
+                        members,
+                        agent == null ? members.get(members.size() - 1) : agent,
+                        checkedLocation(arguments.text("backup")));
+        requireDistinct(plan.machines());
+        return plan;
+    }
+
+    /** In the order of their installation. The agent's comes last, because it needs a majority. */
+    List<Machine> machines() {
+        return Stream.concat(
+                        members.stream().filter(member -> !member.equals(agent)), Stream.of(agent))
+                .toList();
+    }
+
+    boolean usesS3() {
+        return location.startsWith("s3://");
+    }
+
+    private static Machine agent(String text, List<Machine> members) {
+        return members.stream()
+                .filter(
+                        member ->
+                                text.equalsIgnoreCase(member.name())
+                                        || text.equalsIgnoreCase(member.host()))
+                .findFirst()
+                .orElseGet(() -> Machine.parse(text));
+    }
+
+    private static void requireDistinct(List<Machine> machines) {
+        requireDistinct(machines, Machine::host, "two machines have the host ");
+        requireDistinct(
+                machines,
+                Machine::name,
+                "write NAME=HOST with different names; two machines are called ");
+    }
+
+    private static void requireDistinct(
+            List<Machine> machines, Function<Machine, String> part, String problem) {
+        Set<String> seen = new HashSet<>();
+        for (Machine machine : machines) {
+            if (!seen.add(part.apply(machine))) {
+                throw new ToolUsageException(problem + part.apply(machine));
+            }
+        }
+    }
+
+    private static String checkedName(String name) {
+        if (!name.matches("[a-z0-9][a-z0-9-]{0,39}")) {
+            throw new IllegalArgumentException(
+                    "the name of a cluster has up to 40 lower-case letters, digits and dashes; --dir chooses the directory");
+        }
+        if (name.matches(".*(backup|agent|follower|operator).*")) {
+            throw new IllegalArgumentException(
+                    "the alert rules would not recognize the members; choose a name without backup, agent, follower and operator");
+        }
+        return name;
+    }
+
+    private static String checkedLocation(String location) {
+        // systemd would split the location at spaces, and remove quotes and backslashes.
+        if (!location.matches("[\\w@+=:./-]*")) {
+            throw new ToolUsageException("--backup: use only letters, digits and _ @ + = : . / -");
+        }
+        if (!location.matches("s3://[\\w.-]+(/.*)?")
+                && !Path.of(location).normalize().startsWith(BACKUP_DIRECTORY)) {
+            throw new ToolUsageException(
+                    "--backup: expected s3://bucket/prefix, or a directory in %s, where the agent may write, not \"%s\""
+                            .formatted(BACKUP_DIRECTORY, location));
+        }
+        return location;
+    }
+}

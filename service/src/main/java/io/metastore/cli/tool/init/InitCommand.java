@@ -1,0 +1,114 @@
+package io.metastore.cli.tool.init;
+
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.tool.ToolFailure;
+import io.metastore.datadir.ShellWord;
+import io.metastore.disk.DirectoryTree;
+import io.metastore.text.Reasons;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.stream.Collectors;
+
+/** Writes all files of a new cluster, and tells the remaining steps. */
+public final class InitCommand {
+    private InitCommand() {}
+
+    public static Command command() {
+        String summary = "Writes the files for a new cluster with TLS, users, a backup and alerts.";
+        return Command.of("init", "<name>", summary, InitCommand::run)
+                .explained(
+                        "Each machine gets a folder with its certificates, its settings, and a script that installs them for the Debian package. A machine is a host name, or NAME=HOST with a host name or an IP address. The command contacts no machine and overwrites nothing.")
+                .with(
+                        Flag.of(
+                                        Flag.Kind.LIST,
+                                        "members",
+                                        "The machines of 3, 5 or 7 members, separated by commas.")
+                                .mandatory(),
+                        Flag.text(
+                                        "backup",
+                                        "Where the backup is kept: s3://bucket/prefix, or a directory in "
+                                                + ClusterPlan.BACKUP_DIRECTORY
+                                                + " on the agent's machine.")
+                                .mandatory(),
+                        Flag.text(
+                                "agent",
+                                "The machine of the backup agent (default: that of the last member)."),
+                        Flag.text(
+                                "dir",
+                                "The directory to create (default: the name of the cluster)."))
+                .examples(
+                        "init prod --members m1=10.0.0.1,m2=10.0.0.2,m3=10.0.0.3 --backup s3://backups/prod",
+                        "init prod --members m1,m2,m3 --agent vault --backup /var/lib/metastore-backup/prod");
+    }
+
+    private static int run(Invocation call) {
+        var plan = ClusterPlan.of(call.arguments());
+        String chosen = call.arguments().text("dir");
+        Path directory = Path.of(chosen.isEmpty() ? plan.name() : chosen);
+        try {
+            write(plan, directory);
+        } catch (FileAlreadyExistsException e) {
+            throw new ToolFailure(
+                    "%s exists already, and init overwrites nothing; choose another --dir"
+                            .formatted(e.getFile()),
+                    e);
+        } catch (IOException e) {
+            throw new ToolFailure("cannot create " + Reasons.of(directory, e), e);
+        }
+        call.console().print(remainingSteps(plan, directory));
+        if (!plan.usesS3() && plan.members().contains(plan.agent())) {
+            call.console()
+                    .error(
+                            "warning: the backup would be lost together with the member %s; mount another machine's disk at %s there"
+                                    .formatted(plan.agent().name(), ClusterPlan.BACKUP_DIRECTORY));
+        }
+        return ExitCode.OK;
+    }
+
+    private static void write(ClusterPlan plan, Path directory) throws IOException {
+        Files.createDirectory(directory);
+        try {
+            new ClusterFolders(plan, directory, Clock.systemUTC()).write();
+        } catch (IOException e) {
+            // A part of the files would block the next attempt.
+            DirectoryTree.delete(directory);
+            throw e;
+        }
+    }
+
+    private static String remainingSteps(ClusterPlan plan, Path directory) {
+        String place = ShellWord.quote(directory.toString());
+        String credentials =
+                plan.usesS3()
+                        ? "Put the credentials for S3 into %s/%s/backup.env.\n   "
+                                .formatted(place, plan.agent().name())
+                        : "";
+        String installations =
+                plan.machines().stream()
+                        .map(
+                                machine ->
+                                        "     sh %s/install.sh    # on %s"
+                                                .formatted(machine.name(), machine.host()))
+                        .collect(Collectors.joining("\n"));
+        return """
+                Created %1$s. Keep a copy of %1$s/admin in a safe place: it has the keys of the CA, of the
+                user root and of the backup, which cannot be restored without it.
+
+                1. %2$sInstall the Debian package on each machine, and copy its folder from %1$s to it.
+                2. Run these as root, in this order. The last one turns on authentication and the backup:
+                %3$s
+                3. Name your Alertmanager in the settings of Prometheus, and start it:
+                     prometheus --config.file=%1$s/prometheus/prometheus.yml
+                4. Check the cluster:
+                     . %1$s/admin/env
+                     %4$s diagnose --production
+                """
+                .formatted(place, credentials, installations, ShellWord.program());
+    }
+}

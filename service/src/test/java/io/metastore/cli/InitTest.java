@@ -1,0 +1,167 @@
+package io.metastore.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.metastore.app.sources.SettingsResolver;
+import io.metastore.cli.tool.ExitCode;
+import io.metastore.continuous.BackupKey;
+import io.metastore.tls.Identity;
+import io.metastore.tls.KeyFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The tier "production" of .ci/long installs these files, and runs their cluster. */
+final class InitTest {
+    private static final String MIXED =
+            "prod --members M1.example.com,m2=10.0.0.2,m3=fd00:0::3 --backup s3://b/p";
+
+    @TempDir private Path directory;
+
+    private final ToolRun tool = new ToolRun();
+
+    private int init(String line) {
+        return tool.run(
+                ("init\n" + line.replace(' ', '\n') + "\n--dir=" + file("")).split("\n", -1));
+    }
+
+    private Path file(String name) {
+        return directory.resolve("my files").resolve(name);
+    }
+
+    private X509Certificate certificate(String name) {
+        return Identity.read(new KeyFiles(file(name + ".crt"), file(name + ".key"))).certificate();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "m1, m1.example.com, 0.0.0.0",
+        "m2, 10.0.0.2, 10.0.0.2",
+        "m3, fd00:0:0:0:0:0:0:3, [fd00::3]"
+    })
+    void member_accepts_its_file_and_has_a_certificate_for_its_host(
+            String name, String host, String listening) throws Exception {
+        assertThat(init(MIXED)).isZero();
+
+        var settings =
+                SettingsResolver.resolve(
+                        List.of("--config-file=" + file(name + "/metastore.yaml")),
+                        Map.of(),
+                        Map.of());
+        assertThat(settings.warnings()).isEmpty();
+        assertThat(settings.node().member().name()).isEqualTo(name);
+        assertThat(settings.node().cluster().members()).hasSize(3);
+        assertThat(settings.node().urls().listenPeer().get(0))
+                .hasToString("https://" + listening + ":2380");
+        X509Certificate own = certificate(name + "/" + name);
+        own.verify(certificate("admin/ca").getPublicKey());
+        assertThat(own.getSubjectAlternativeNames()).anyMatch(entry -> entry.get(1).equals(host));
+    }
+
+    @Test
+    void machines_get_only_the_secrets_that_they_need() throws IOException {
+        assertThat(init(MIXED + " --agent vault")).isZero();
+
+        assertThat(file("m3").toFile().list())
+                .containsOnly("install.sh", "ca.crt", "m3.crt", "m3.key", "metastore.yaml");
+        assertThat(file("vault").toFile().list())
+                .containsOnly(
+                        "install.sh", "ca.crt", "root.crt", "root.key", "backup.key", "backup.env");
+        for (String secret :
+                List.of("m3/m3.key", "vault/backup.env", "vault/backup.key", "admin/ca.key")) {
+            assertThat(Files.getPosixFilePermissions(file(secret)))
+                    .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        }
+        assertThat(file("admin/backup.key")).hasSameBinaryContentAs(file("vault/backup.key"));
+        assertThat(BackupKey.read(file("admin/backup.key"))).isNotNull();
+    }
+
+    @Test
+    void prometheus_gets_all_targets_and_the_shipped_rules() {
+        assertThat(init(MIXED)).isZero();
+
+        assertThat(file("prometheus/prometheus.yml"))
+                .content()
+                .contains(
+                        "[\"m1.example.com:2381\", \"10.0.0.2:2381\", \"[fd00::3]:2381\"]",
+                        "[\"[fd00::3]:2382\"]");
+        for (String rules : List.of("member-rules.yaml", "backup-rules.yaml")) {
+            assertThat(file("prometheus/" + rules))
+                    .hasSameBinaryContentAs(Path.of("../deploy/prometheus", rules));
+        }
+    }
+
+    @Test
+    void member_with_the_agent_is_installed_last() {
+        assertThat(init(MIXED + " --agent m2")).isZero();
+
+        assertThat(tool.out())
+                .containsSubsequence(
+                        "my files'/m2/backup.env",
+                        "sh m1/",
+                        "sh m3/",
+                        "sh m2/",
+                        "diagnose --production");
+        assertThat(tool.err()).isEmpty();
+    }
+
+    @Test
+    void backup_on_the_disk_of_a_member_gets_a_warning() {
+        assertThat(init("prod --members a,b,c --backup /var/lib/metastore-backup")).isZero();
+
+        assertThat(tool.err()).contains("lost together with the member c");
+    }
+
+    @Test
+    void nothing_is_overwritten() {
+        assertThat(init(MIXED)).isZero();
+        X509Certificate first = certificate("admin/ca");
+
+        assertThat(init(MIXED)).isEqualTo(ExitCode.FAILURE);
+
+        assertThat(tool.err()).contains("exists already");
+        assertThat(certificate("admin/ca")).isEqualTo(first);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+"""
+p | a,b | s3://b | expected 3, 5 or 7 machines
+p | a,b,A | s3://b | two machines have the host a
+p | a,b=fd00::1,c=fd00:0::1 | s3://b | two machines have the host fd00::1
+p | a,db.east,db.west | s3://b | two machines are called db
+p | a,b,c --agent a=other | s3://b | two machines are called a
+p | a,b,10.0.0.3 | s3://b | 10.0.0.3 needs a name
+p | a,b,c=10.0.0.256 | s3://b | "10.0.0.256" is neither a host name nor an IP address
+p | a,b,c= | s3://b | "" is neither
+p | a,b,https://c:2380 | s3://b | leave out the scheme, the port
+p | a,b,c=0.0.0.0 | s3://b | cannot connect to 0.0.0.0
+p | a,b,localhost | s3://b | cannot connect to localhost
+p | a,b,../c=c | s3://b | "../c" cannot be a name
+p | a,b,root.example.com | s3://b | the name root is reserved
+p | a,b,c --agent admin | s3://b | --agent: the name admin is reserved
+p | a,b,c | s3:// | expected s3://bucket/prefix
+p | a,b,c | /var/lib/metastore-backup/../x | where the agent may write
+p | a,b,c | s3://b/$x | use only letters
+a/b | a,b,c | s3://b | --dir chooses the directory
+agents | a,b,c | s3://b | the alert rules
+""")
+    void mistake_is_named_before_anything_is_written(
+            String name, String members, String backup, String error) {
+        assertThat(init("%s --members %s --backup %s".formatted(name, members, backup)))
+                .isEqualTo(ExitCode.USAGE);
+
+        assertThat(tool.err()).hasLineCount(1).contains(error);
+        assertThat(directory).isEmptyDirectory();
+    }
+}
