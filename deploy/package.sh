@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Makes the packages that people install, and builds MetaStore first if necessary.
 #
-# usage: deploy/package.sh [--java HOME] [--output DIRECTORY] [--archives-only]
+# usage: deploy/package.sh [--java HOME] [--output DIRECTORY] [--archives-only | --plain]
 #
 #   metastore-VERSION.tar.gz              runs with any Java, 17 or newer
 #   metastore-VERSION-linux-ARCH.tar.gz   has its own Java and needs nothing
@@ -12,6 +12,7 @@
 #                        $JAVA25_HOME or one in /usr/lib/jvm
 #   --output DIRECTORY   target/packages by default
 #   --archives-only      leaves out the Debian package, and so does not need dpkg-deb
+#   --plain              makes only the first, and needs neither JDK 25, Linux nor GNU's tools
 #
 # SOURCE_DATE_EPOCH sets the time of all files. By default, it is the time of the last commit.
 set -euo pipefail
@@ -25,10 +26,12 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 java=${JAVA25_HOME:-$(ls -d /usr/lib/jvm/*25* 2>/dev/null | head -n 1 || true)}
 output=$root/target/packages
 debian=true
+plain=false
 while (($#)); do
     case $1 in
-    --help | -h) sed -n '2,/^set/{/^set/d;s/^# \{0,1\}//p}' "${BASH_SOURCE[0]}" && exit ;;
+    --help | -h) sed -n '2,/^set/{/^set/d;s/^# \{0,1\}//p;}' "${BASH_SOURCE[0]}" && exit ;;
     --archives-only) debian=false ;;
+    --plain) plain=true debian=false ;;
     --java) java=${2:?--java needs a directory} && shift ;;
     --output) output=${2:?--output needs a directory} && shift ;;
     *) fail "unknown option \"$1\"; see --help" ;;
@@ -36,9 +39,15 @@ while (($#)); do
     shift
 done
 
-# An older Java cannot use a class archive that was made in another directory.
-build=$(sed -n 's/^JAVA_RUNTIME_VERSION="\(.*\)"/\1/p' "$java/release" 2>/dev/null || true)
-((${build%%[!0-9]*} + 0 >= 25)) || fail "\"$java\" is not a JDK 25 or newer; see --java"
+if $plain; then
+    jar_tool=$(command -v "${JAVA_HOME:+$JAVA_HOME/bin/}jar") || fail "jar is missing; install a JDK, or set JAVA_HOME"
+else
+    [[ $(uname -s) == Linux ]] || fail "the packages with their own Java can only be made on Linux; use --plain"
+    # An older Java cannot use a class archive that was made in another directory.
+    build=$(sed -n 's/^JAVA_RUNTIME_VERSION="\(.*\)"/\1/p' "$java/release" 2>/dev/null || true)
+    ((${build%%[!0-9]*} + 0 >= 25)) || fail "\"$java\" is not a JDK 25 or newer; see --java and --plain"
+    jar_tool=$java/bin/jar
+fi
 if $debian && ! command -v dpkg-deb >/dev/null; then
     fail "dpkg-deb is missing; install Debian's package dpkg, or use --archives-only"
 fi
@@ -71,20 +80,31 @@ stage_program() {
 drop_dead_links() {
     local page target
     find "$1" -name '*.md' | while read -r page; do
-        { grep -oP '\]\(\K[^):#]+(?=[)#])' "$page" || true; } | sort -u | while read -r target; do
-            [[ -e ${page%/*}/$target && $target != ../../README.md ]] ||
-                sed -i -E "s|\[([^][]*)\]\($target(#[^)]*)?\)|\1|g" "$page"
+        { grep -oE '\]\([^):#]+[)#]' "$page" || true; } | sed 's/^..//;s/.$//' | sort -u | while read -r target; do
+            if [[ ! -e ${page%/*}/$target || $target == ../../README.md ]]; then
+                sed -E "s|\[([^][]*)\]\($target(#[^)]*)?\)|\1|g" "$page" >"$page.part"
+                mv "$page.part" "$page"
+            fi
         done
     done
 }
 
+# Prints the time of all files in a format. The second form is that of BSD.
+file_time() {
+    date -u -d "@$epoch" "$1" 2>/dev/null || date -u -r "$epoch" "$1"
+}
+
 # The JVM compares the times of the program's files with those in the class archive.
 set_times() {
-    find "$1" -exec touch -h -d "@$epoch" {} +
+    TZ=UTC0 find "$1" -exec touch -h -t "$(file_time +%Y%m%d%H%M.%S)" {} +
 }
 
 pack() {
-    tar -C "$1" --sort=name --owner=0 --group=0 --numeric-owner --format=gnu -cf - "$name" | gzip -n >"$2.part"
+    local options=(--owner=0 --group=0 --format=gnu)
+    [[ $(tar --version) == *GNU* ]] || options=(--uid 0 --gid 0 --format gnutar)
+    # Without COPYFILE_DISABLE, macOS adds files with extended attributes.
+    (cd "$1" && find "$name" | LC_ALL=C sort |
+        COPYFILE_DISABLE=1 tar -cf - "${options[@]}" --numeric-owner --no-recursion -T -) | gzip -n >"$2.part"
     mv "$2.part" "$2"
 }
 
@@ -96,10 +116,10 @@ keep_platforms() {
     shift
     for platform; do unwanted+=(! -name "librocksdbjni-$platform.*"); done
     mkdir "$contents"
-    (cd "$contents" && "$java/bin/jar" -xf "$jar")
-    find "$contents" "${unwanted[@]}" -delete
+    (cd "$contents" && "$jar_tool" -xf "$jar")
+    find "$contents" "${unwanted[@]}" -exec rm {} +
     ls "$contents"/librocksdbjni-* >/dev/null || fail "RocksDB has no library for $machine"
-    "$java/bin/jar" --create --no-manifest --file "$jar" --date "$(date -u -d "@$epoch" +%FT%TZ)" -C "$contents" .
+    "$jar_tool" --create --no-manifest --file "$jar" --date "$(file_time +%FT%TZ)" -C "$contents" .
     rm -rf "$contents"
 }
 
@@ -145,6 +165,13 @@ pack_debian() {
 
 say() { echo "package.sh: $*" >&2; }
 
+list_packages() {
+    local checksum=(sha256sum)
+    command -v sha256sum >/dev/null || checksum=(shasum -a 256)
+    (cd "$output" && "${checksum[@]}" metastore[-_]* >SHA256SUMS && ls -sh1 metastore[-_]*)
+    say "the packages are in $output"
+}
+
 rm -f "$output"/metastore[-_]* "$output/SHA256SUMS"
 say "packing the program"
 stage_program "$work/plain/$name"
@@ -153,6 +180,11 @@ set_times "$work/plain/$name"
 # Packing takes as long as everything else, so it happens meanwhile.
 pack "$work/plain" "$output/$name.tar.gz" &
 packing=$!
+if $plain; then
+    wait "$packing"
+    list_packages
+    exit
+fi
 
 say "adding Java $build"
 own=$work/own/$name
@@ -173,5 +205,4 @@ if $debian; then
     pack_debian "$own"
 fi
 wait "$packing"
-(cd "$output" && sha256sum metastore[-_]* >SHA256SUMS && ls -sh1 metastore[-_]*)
-say "the packages are in $output"
+list_packages
