@@ -3,12 +3,16 @@
 # The machines are namespaces, whose files and processes end with this script. The logs stay in target/lost.
 #
 #   lost.sh [alerts|survivor|backup|disks|standby]...
+#   lost.sh --production      checks that example itself, and diagnose; the logs stay in target/production
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=/dev/null
 source "$here/../tools/prometheus.sh"
 
+script=$here/lost/drill.py logs=lost
+[[ ${1:-} != --production ]] || script=$here/lost/production.py logs=production
+
 # A build needs the network.
 "$here/../../../metastore" version >/dev/null
-PYTHONPATH=$here/../tools PYTHONDONTWRITEBYTECODE=1 \
-    unshare --mount --net --pid --mount-proc --fork --kill-child python3 -u "$here/lost/drill.py" "$@"
+LOGS=$here/../../../target/$logs PYTHONPATH=$here/../tools PYTHONDONTWRITEBYTECODE=1 \
+    unshare --mount --net --pid --mount-proc --fork --kill-child python3 -u "$script" "$@"

@@ -2,7 +2,6 @@
 
 import contextlib
 import json
-import shutil
 import signal
 import subprocess
 import time
@@ -12,7 +11,6 @@ from collections.abc import Callable
 from typing import Any
 
 from machines import HOME, LOGS
-from manual import REPOSITORY
 from members import Failure
 
 ADDRESS = "127.0.0.1:9090"
@@ -71,14 +69,10 @@ def await_history_known() -> None:
 
 
 class Prometheus:
-    def __init__(self, settings: str) -> None:
-        self.file = HOME / "prometheus.yml"
-        self.file.write_text(settings)
-        for rules in (REPOSITORY / "deploy/prometheus").glob("*-rules.yaml"):
-            shutil.copy(rules, HOME)
+    def __init__(self, command: str) -> None:
+        self.file = HOME / "prod/prometheus/prometheus.yml"
         with (LOGS / "prometheus.log").open("w") as log:
-            self.process = subprocess.Popen(["prometheus", f"--config.file={self.file}", f"--storage.tsdb.path={HOME}/series",
-                                             f"--web.listen-address={ADDRESS}"], stdout=log, stderr=log)
+            self.process = subprocess.Popen(command.split(), cwd=HOME, stdout=log, stderr=log)
 
     def replace_targets(self, old: str, new: str) -> None:
         self.file.write_text(self.file.read_text().replace(old, new))

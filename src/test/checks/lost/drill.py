@@ -32,6 +32,9 @@ class Drill:
         self.variables = variables.text
         self.unused = set(self.page.blocks) - {variables}
         self.cluster = Example()
+        self.cluster.stop_agent()
+        self.cluster.start_prometheus()
+        self.cluster.prepare_loss()
         self.part_start = time.monotonic()
 
     def on(self, names: Sequence[str], script: str, codes: Collection[int] = (0,)) -> str:
@@ -67,9 +70,9 @@ class Drill:
         alerts.await_quiet()
 
     def without_backup(self) -> None:
-        """No agent has run yet. Meanwhile, the disks are too full for writes."""
+        """Prometheus has never seen an agent. Meanwhile, the disks are too full for writes."""
         self.on(MEMBERS, f"{CRASH}; sed -i.usual '$a disk-reserve-bytes: 1000000GiB' $CONFIG; {START}")
-        if status_of("certs/root", "m1", "refused", b"value") < 400:
+        if status_of("prod/admin/root", "m1", "refused", b"value") < 400:
             raise Failure("the full cluster takes writes")
         alerts.await_firing("WritesRefused", "BackupMissing")
         self.on(MEMBERS, f"{CRASH}; mv $CONFIG.usual $CONFIG; {START}")
@@ -91,12 +94,12 @@ class Drill:
         self.afterwards()
 
     def backup(self) -> None:
-        """All members lose their disks, and start as an empty cluster. One machine is then installed anew."""
+        """All members lose their disks, and their settings let them start an empty cluster. One machine is then installed anew."""
         self.cluster.write("backed-up")
         time.sleep(UPLOAD_SECONDS)
         timeline = self.newest_timeline()
         self.on(MEMBERS, f"{CRASH}; rm -r $DATA")
-        self.on(MEMBERS, START)
+        self.on(MEMBERS, f"sed -i.usual '$a initial-cluster-state: new' $CONFIG; {START}; mv $CONFIG.usual $CONFIG")
         alerts.await_firing("HistoryChanged", "BackupHistoryUndecided")
         stop, listing, ask, restore, start = self.page.below("From a backup")
         self.enter(stop)

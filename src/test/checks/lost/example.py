@@ -8,17 +8,18 @@ import urllib.request
 
 import alerts
 import machines
-from machines import ADDRESSES, HOME
+from machines import DESK, HOME
 from manual import Page
 from members import Failure
 
 MEMBERS = ["m1", "m2", "m3"]
 # The files of their certificates. The second one leads to the tenant acme.
-CLIENTS = ["certs/root", "acme/app"]
+CLIENTS = ["prod/admin/root", "acme/app"]
 TENANT = """
+. prod/admin/env
 metastore cert ca --dir acme --name acme
 metastore cert client app --dir acme
-metastore cert client alice
+metastore cert client alice --dir prod/admin
 metastore user add alice --no-password
 metastore tenant add acme --authority acme/ca.crt
 """
@@ -34,7 +35,7 @@ OPTIONS="--all-tenants --from-cacert=$ETCDCTL_CACERT --from-cert=$ETCDCTL_CERT -
 
 def status_of(client: str, member: str, key: str, value: bytes | None = None) -> int:
     """Reads or writes a key over HTTP."""
-    tls = ssl.create_default_context(cafile=HOME / "certs/ca.crt")
+    tls = ssl.create_default_context(cafile=HOME / "prod/admin/ca.crt")
     tls.load_cert_chain(HOME / f"{client}.crt", HOME / f"{client}.key")
     opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=tls))
     request = urllib.request.Request(f"https://{member}:2379/kv/{key}", value, method="PUT" if value else "GET")
@@ -58,36 +59,39 @@ def agent_readiness() -> str:
 
 class Example:
     def __init__(self) -> None:
-        """Starts all but the agent."""
-        page = Page("production.md")
-        certificates, self.member_file, agent_file, start, users, self.agent_start = page.below("A complete example")
+        """Starts the members and the agent."""
+        self.page = Page("production.md")
+        self.steps = self.page.below("Set up a cluster")
+        init, installations, self.prometheus_start, _ = self.steps
         self.members = MEMBERS
         # Whether each key that was written must exist.
         self.keys: dict[str, bool] = {}
-        machines.run("backup", certificates.text)
-        for name in [*MEMBERS, "backup"]:
-            self.install(name)
-        (machines.settings("backup") / "backup.env").write_text(agent_file.text)
-        self.prometheus = alerts.Prometheus(page.below("Alerts")[0].text)
-        machines.run_together(start.machines(), start.text)
-        machines.run_together(users.machines(), users.text + TENANT)
+        self.advice = machines.run(DESK, init.text)
+        for command in installations.text.splitlines():
+            name = command.rpartition("# on ")[2]
+            machines.run(name, f"cp -r prod/{name} .\n{command}")
+
+    def start_prometheus(self) -> None:
+        self.prometheus = alerts.Prometheus(self.prometheus_start.text)
+
+    def prepare_loss(self) -> None:
+        """Adds data, and gives the members the files that lost.md asks for."""
+        machines.run_together(MEMBERS, "install -m 600 prod/admin/{root.crt,root.key,backup.key} /etc/metastore")
+        machines.run(DESK, TENANT)
         self.write("first")
 
-    def install(self, name: str) -> None:
-        machines.run(name, "install -m 640 -g metastore certs/* /etc/metastore")
-        lines = [line if line.startswith("initial-cluster:") else line.replace("m1", name).replace(ADDRESSES["m1"], ADDRESSES[name])
-                 for line in self.member_file.text.splitlines(keepends=True)]
-        (machines.settings(name) / "metastore.yaml").write_text("".join(lines))
+    def stop_agent(self) -> None:
+        machines.run("backup", "systemctl stop metastore-backup")
 
     def start_agent(self) -> None:
-        machines.run_together(self.agent_start.machines(), self.agent_start.text)
+        machines.run("backup", "systemctl start metastore-backup")
         alerts.wait_until("the agent is ready", lambda: agent_readiness() == "ok")
 
     def start_standby(self) -> None:
-        machines.run("backup", "metastore cert member s1 --hosts s1")
-        self.install("s1")
-        file = machines.settings("s1") / "metastore.yaml"
-        file.write_text(re.sub(r"initial-cluster:.*", "initial-cluster: s1=https://s1:2380", file.read_text()))
+        machines.run(DESK, "metastore cert member s1 --hosts s1 --dir prod/admin")
+        machines.run("s1", "install -m 640 -g metastore prod/admin/{ca.crt,s1.*,root.*} /etc/metastore")
+        settings = (HOME / "prod/m1/metastore.yaml").read_text().replace("m1", "s1")
+        (machines.settings("s1") / "metastore.yaml").write_text(re.sub(r"initial-cluster:.*", "initial-cluster: s1=https://s1:2380", settings))
         (machines.settings("s1") / "standby.env").write_text(FOLLOWER)
         machines.run("s1", "systemctl start metastore; systemctl start metastore-standby")
 
@@ -104,5 +108,5 @@ class Example:
                 for key, exists in self.keys.items():
                     if (status := status_of(client, member, key)) != (200 if exists else 404):
                         raise Failure(f"{client} gets {status} for {key} at {member}")
-            if (status := status_of("certs/alice", member, "first")) != 403:
+            if (status := status_of("prod/admin/alice", member, "first")) != 403:
                 raise Failure(f"a user without a role gets {status} at {member}")

@@ -1,6 +1,6 @@
 """Machines with the Debian package, inside the namespaces that lost.sh has made.
 
-They share a network and /var/lib/metastore-backup. Each has its own name, /etc/metastore and /var/lib/metastore.
+They share a bridge and /var/lib/metastore-backup. Each has its own name, network namespace, /etc/metastore and /var/lib/metastore.
 """
 
 import os
@@ -13,11 +13,14 @@ from pathlib import Path
 from manual import REPOSITORY
 from members import Failure
 
-ADDRESSES = {"m1": "10.0.0.1", "m2": "10.0.0.2", "m3": "10.0.0.3", "backup": "10.0.0.4", "s1": "10.0.1.1"}
-LOGS = REPOSITORY / "target/lost"
+# The administrator's own machine.
+DESK = "desk"
+ADDRESSES = {"m1": "10.0.0.1", "m2": "10.0.0.2", "m3": "10.0.0.3", "backup": "10.0.0.4", "s1": "10.0.1.1", DESK: "10.0.2.1"}
+LOGS = Path(os.environ["LOGS"]).resolve()
 SYSTEMCTL = REPOSITORY / "src/test/checks/lost/systemctl.sh"
 # The working directory of all commands.
 HOME = Path("/run/lost")
+DISKS = Path("/run/disks")
 COMMAND_SECONDS_MAX = 300
 
 
@@ -32,7 +35,11 @@ def create() -> None:
     LOGS.mkdir(parents=True)
     shell(f"""
         ip link set lo up
-        mount -t tmpfs -o mode=755 tmpfs /run
+        ip link add switch address 02:00:00:00:00:01 type bridge
+        ip address add 10.0.2.2/16 dev switch
+        ip link set switch up
+        # Hardly any of this size is used, but the members' quota must fit into it.
+        mount -t tmpfs -o mode=755,size=32g tmpfs /run
         for directory in /etc /usr/lib/systemd /var/lib /var/cache /var/log; do
             layer=/run/layers$directory
             mkdir -p $layer/changes $layer/work
@@ -46,16 +53,22 @@ def create() -> None:
         echo 127.0.0.1 localhost >/etc/hosts""")
     for name, address in ADDRESSES.items():
         shell(f"""
-            ip address add {address}/32 dev lo
+            ip netns add {name}
+            ip link add to-{name} type veth peer name eth0 netns {name}
+            ip link set to-{name} master switch up
+            ip -n {name} address add {address}/16 dev eth0
+            ip -n {name} link set eth0 up
+            ip -n {name} link set lo up
             echo {address} {name} >>/etc/hosts
-            mkdir -p {HOME}/{name}/etc {HOME}/{name}/lib
-            chown --reference /var/lib/metastore {HOME}/{name}/lib""")
+            mkdir -p {settings(name)} {DISKS}/{name}/lib
+            cp deploy/debian/metastore.yaml deploy/debian/*.env {settings(name)}
+            chown --reference /var/lib/metastore {DISKS}/{name}/lib""")
     os.environ.update(PATH=f"{HOME}/bin:{os.environ['PATH']}", LOGS=str(LOGS), AWS_EC2_METADATA_DISABLED="true")
 
 
 def settings(machine: str) -> Path:
     """Its /etc/metastore."""
-    return HOME / machine / "etc"
+    return DISKS / machine / "etc"
 
 
 def latest_log(machine: str) -> str:
@@ -68,9 +81,10 @@ def run(machine: str, script: str, codes: Collection[int] = (0,)) -> str:
     entering = f"""
         hostname {machine}
         mount --bind {settings(machine)} /etc/metastore
-        mount --bind {HOME}/{machine}/lib /var/lib/metastore
+        mount --bind {DISKS}/{machine}/lib /var/lib/metastore
         """
-    ended = subprocess.run(["unshare", "--mount", "--uts", "bash", "-euo", "pipefail", "-c", entering + script], cwd=HOME, text=True,
+    namespaces = ["nsenter", f"--net=/run/netns/{machine}", "unshare", "--mount", "--uts"]
+    ended = subprocess.run([*namespaces, "bash", "-euo", "pipefail", "-c", entering + script], cwd=HOME, text=True,
                            stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=COMMAND_SECONDS_MAX, check=False)
     record = f"=== on {machine}, exit code {ended.returncode}:\n{script.strip()}\n---\n{ended.stdout}"
     with (LOGS / "commands.log").open("a") as log:
