@@ -1,6 +1,6 @@
 package io.metastore.cli.tool.init;
 
-import io.metastore.datadir.ShellWord;
+import io.metastore.text.ShellWord;
 import java.nio.file.Path;
 import java.util.function.Function;
 import java.util.stream.Collectors;
