@@ -120,7 +120,7 @@ final class CoveredKeys {
 
     /** A guess, which only decides how many writes may be under way. */
     long expectedNanos(Engine engine) {
-        long many = WriteTimeLimiter.AHEAD_NANOS_MAX / KEY_NANOS;
+        long many = WriteTimeLimiter.OTHERS_NANOS / KEY_NANOS;
         return nanos + KEY_NANOS * (hasRanges() ? countBriefly(engine, many).orElse(many) : 0);
     }
 

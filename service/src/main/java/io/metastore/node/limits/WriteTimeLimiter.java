@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
  * writes-per-second} bounds that; the rest is {@code scan-percent} of one processor.
  *
  * <p>The time is known only afterwards. So no more writes are under way at once than are likely to
- * take its share of {@link #AHEAD_NANOS_MAX}: 10 ms by default. Any thread.
+ * take its share of a round in which all others get 40 ms. By default, that is 10 ms. Any thread.
  */
 final class WriteTimeLimiter {
     static final long FREE_NANOS = 200_000;
-    static final long AHEAD_NANOS_MAX = 50_000_000;
+    static final long OTHERS_NANOS = 40_000_000;
     private static final long AHEAD_NANOS_MIN = 10_000_000;
 
     /** A member that stands still, or applies its log again, must not get writes refused. */
@@ -167,7 +167,10 @@ final class WriteTimeLimiter {
     }
 
     private long aheadNanosMax() {
-        return Math.max(AHEAD_NANOS_MIN, AHEAD_NANOS_MAX * percent.getAsLong() / 100);
+        long share = percent.getAsLong();
+        return share >= 100
+                ? Long.MAX_VALUE
+                : Math.max(AHEAD_NANOS_MIN, OTHERS_NANOS * share / (100 - share));
     }
 
     private boolean isLongAgo(long nanos) {

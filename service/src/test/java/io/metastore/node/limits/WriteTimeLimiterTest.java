@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class WriteTimeLimiterTest {
     private static final long MILLISECOND = 1_000_000;
@@ -74,15 +76,16 @@ class WriteTimeLimiterTest {
         assertThat(writes).filteredOn(CompletableFuture::isDone).hasSize(2);
     }
 
-    @Test
-    void a_higher_share_allows_more_writes_at_once() {
-        percent = 100;
+    @ParameterizedTest
+    @CsvSource({"1,2", "20,2", "50,10", "100,20"})
+    void a_higher_share_allows_more_writes_at_once(long share, int writes) {
+        percent = share;
 
         IntStream.range(0, 20)
                 .mapToObj(each -> write(4 * MILLISECOND))
                 .forEach(write -> assertThat(write).isNotDone());
 
-        assertThat(started).hasSize(12);
+        assertThat(started).hasSize(writes);
     }
 
     @Test
@@ -99,7 +102,7 @@ class WriteTimeLimiterTest {
 
     @Test
     void a_write_that_waits_too_long_learns_whether_its_tenant_or_the_log_is_the_cause() {
-        var unused = write(WriteTimeLimiter.AHEAD_NANOS_MAX);
+        var unused = write(WriteTimeLimiter.OTHERS_NANOS);
         CompletableFuture<Void> behindTheLog = write(1);
         timer.passMillis(7000);
         CompletableFuture<Void> behindItsTenant = write(1);
