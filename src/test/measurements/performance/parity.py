@@ -1,5 +1,6 @@
 """A tenant whose limits are raised, in turns with "default" in the same three members, with TLS."""
 
+import random
 import shutil
 from pathlib import Path
 
@@ -27,13 +28,19 @@ RAISED = ["--quota", "1GiB", "--overcommit", "--scan-percent", 100, "--writes-pe
 def measure(cluster: Cluster, objects: int, turn_seconds: float, turns: int, warm_turns: int) -> None:
     cluster.start(3)
     stores = {"default": cluster.certificates, "tenant": add_tenant(cluster)}
+    order = random.Random(0)
     for name, flags in LOADS.items():
         # Reads have less code to compile, and no compactions to even out.
-        warm, seconds = (warm_turns // 2, turn_seconds) if name == "writes" else (warm_turns // 4, turn_seconds / 4)
+        writes = name == "writes"
+        warm = warm_turns // (2 if writes else 4)
+        seconds = turn_seconds / (2 if writes else 4)
         rates: dict[str, list[float]] = {store: [] for store in stores}
-        for turn in range(-warm, turns):
-            # Each goes first as often, because members still get faster.
-            for store in sorted(stores, reverse=turn % 2 == 1):
+        for turn in range(-warm, 2 * turns if writes else turns):
+            if turn == 0:
+                # At full load, Java's compiler gets too little time to finish.
+                cluster.settle()
+            # In a fixed order, periodic work such as a snapshot could always meet the same one.
+            for store in order.sample(sorted(stores), len(stores)):
                 with kubeload(cluster, [*flags, "-objects", objects, "-certs", stores[store]], seconds) as (line, _):
                     rates[store].append(line()["perSecond"])
         add(cluster, name, rates["tenant"][warm:], rates["default"][warm:])
