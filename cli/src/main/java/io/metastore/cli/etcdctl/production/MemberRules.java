@@ -59,6 +59,13 @@ record MemberRules(MemberFacts facts, Findings findings) {
                     "The alarm NOSPACE stops writes.",
                     "Make room, and run \"metastore alarm disarm\".");
         }
+        if (facts.byLabel("metastore_tenant_alarms", "tenant").values().stream()
+                .anyMatch(raised -> raised > 0)) {
+            add(
+                    QUOTA,
+                    "An alarm stops the writes of a tenant.",
+                    "Find it with \"metastore tenant list\", and raise its quota.");
+        }
     }
 
     private boolean hasAlarm(String type) {

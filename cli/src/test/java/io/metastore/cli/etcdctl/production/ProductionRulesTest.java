@@ -95,6 +95,7 @@ etcd_debugging_server_alarms{alarm_type="CORRUPT",server_id="2"} 1 | members | C
 etcd_server_quota_backend_bytes -1 | quota | until the disk is full
 etcd_mvcc_db_total_size_in_use_in_bytes 3.3E9 | quota | four fifths of 4.0 GB
 etcd_debugging_server_alarms{alarm_type="NOSPACE",server_id="0"} 1 | quota | alarm disarm
+metastore_tenant_alarms{tenant="acme"} 1 | quota | tenant list
 metastore_disk_free_bytes 7E9 | quota | of 3.5 GB, not 4.0 GB
 "storage": "" | quota | of 2.5 GB, not 4.0 GB
 "storage": ""; "quota-backend-bytes": "8000000000"; metastore_disk_free_bytes 1E11 | quota | heap

@@ -42,7 +42,8 @@ record SettingsTexts(ClusterPlan plan) {
 
                 initial-cluster: %7$s
                 initial-cluster-token: metastore-%8$s
-                # install.sh sets "existing" after the first start, so that lost disks never lead to an empty cluster.
+                # install.sh sets "existing" after the first start, so that an emptied disk starts no empty cluster.
+                # On a machine that replaces a lost one, run it with --files-only.
                 initial-cluster-state: new
 
                 client-transport-security:

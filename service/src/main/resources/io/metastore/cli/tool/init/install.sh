@@ -82,7 +82,7 @@ fi
 if [ -f metastore.yaml ]; then
     if $start; then
         { systemctl enable --now metastore && systemctl is-active --quiet metastore; } ||
-            fail "the member has not started; see: journalctl -u metastore"
+            fail "the member has not started; see journalctl -u metastore, and then repeat this script"
         echo "The member runs."
     fi
     forbid_new_cluster
