@@ -49,6 +49,9 @@ class RestoreKeysTest {
             var response =
                     RangeResponse.newBuilder()
                             .setHeader(ResponseHeader.newBuilder().setRevision(now));
+            if (changes.contains("put /a")) {
+                response.addKvs(KeyValue.newBuilder().setKey(ByteString.copyFromUtf8("/a")));
+            }
             for (String key : KEYS.get(request.getRevision() == 0 ? now : request.getRevision())) {
                 response.addKvs(KeyValue.newBuilder().setKey(ByteString.copyFromUtf8(key)));
             }
