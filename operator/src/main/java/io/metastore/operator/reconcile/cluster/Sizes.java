@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.metastore.operator.api.MetaStoreCluster;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -32,7 +33,8 @@ record Sizes(Optional<String> memoryObstacle, Optional<String> largestClaim) {
 
     /** The request of a claim, or the size of its volume while that has not grown to it. */
     static Quantity granted(PersistentVolumeClaim claim) {
-        Quantity asked = claim.getSpec().getResources().getRequests().get("storage");
+        Quantity asked =
+                Objects.requireNonNull(claim.getSpec().getResources().getRequests().get("storage"));
         return Optional.ofNullable(claim.getStatus())
                 .map(status -> status.getCapacity().get("storage"))
                 .filter(capacity -> capacity.compareTo(asked) < 0)
