@@ -32,7 +32,7 @@ public final class Connection implements AutoCloseable {
             "Run metastore compaction REVISION (endpoint status -w json shows the newest), defrag"
                     + " --cluster and alarm disarm, and start the members with"
                     + " --auto-compaction-retention to limit the history. If that frees too"
-                    + " little, delete keys, or check the free space on the disk. A tenant has its own quota: see metastore tenant set --help.";
+                    + " little, delete keys, or check the free space on the disk. In a tenant, give these commands its --tenant, or raise its own quota with metastore tenant set NAME --quota.";
 
     private static final long CLOSE_MILLIS_MAX = 1000;
     private static final long SIGN_IN_SECONDS_MAX = 60;

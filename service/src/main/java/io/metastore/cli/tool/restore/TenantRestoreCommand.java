@@ -320,7 +320,7 @@ public final class TenantRestoreCommand {
                     e.getCause() instanceof StatusRuntimeException sent
                             && noSpace.equals(sent.getStatus().getDescription());
             String cause =
-                    "the backup does not fit into the quota of the tenant, or beside it into that of the cluster";
+                    "the backup does not fit into the quota of the tenant, or beside it into that of the cluster. If the backup is well below the tenant's quota, raise the members' quota-backend-bytes";
             return afterFailure(copy, full ? new ExplainedFailure(cause, e) : e);
         }
     }
