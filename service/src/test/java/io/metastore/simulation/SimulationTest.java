@@ -76,7 +76,7 @@ class SimulationTest {
     @Test
     @Tag("seeded")
     void each_tenant_has_a_history_of_its_own_while_others_come_and_go(TestInfo test) {
-        Seeds seeds = Seeds.of(test, 8);
+        Seeds seeds = Seeds.of(test, 12);
 
         List<Result> results = seeds.map(Simulation::runWithTenants);
 
