@@ -17,6 +17,7 @@ import io.metastore.tracing.Phase;
 import io.metastore.tracing.RequestTrace;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -54,7 +55,9 @@ public final class Proposals implements Proposer {
 
     private boolean gathering;
     private boolean stopped;
-    private boolean givingUp;
+
+    /** When the commands that waited were given up, until the next tick has failed them. */
+    private OptionalLong givenUpNanos = OptionalLong.empty();
 
     /** Responses of the entries that are being applied. Apply thread only. */
     private final Deliveries deliveries = new Deliveries();
@@ -213,8 +216,8 @@ public final class Proposals implements Proposer {
         List<PendingCommand> expired = new ArrayList<>();
         synchronized (lock) {
             long oldest =
-                    nanoTime.getAsLong() - (givingUp ? 0 : limits.timeoutMillis() * 1_000_000);
-            givingUp = false;
+                    givenUpNanos.orElse(nanoTime.getAsLong() - limits.timeoutMillis() * 1_000_000);
+            givenUpNanos = OptionalLong.empty();
             inFlight.expire(oldest, expired);
             queue.expire(oldest, expired);
         }
@@ -231,7 +234,7 @@ public final class Proposals implements Proposer {
     /** Lets the commands that wait time out at the next tick, because no response will come. */
     public void giveUp() {
         synchronized (lock) {
-            givingUp = true;
+            givenUpNanos = OptionalLong.of(nanoTime.getAsLong());
         }
     }
 

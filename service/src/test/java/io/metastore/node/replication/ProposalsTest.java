@@ -211,8 +211,9 @@ final class ProposalsTest {
         CompletableFuture<Message> waiting = put("a");
         nowNanos += 1;
         proposals.giveUp();
-        proposals.tick();
         CompletableFuture<Message> later = put("b");
+        nowNanos += 1;
+        proposals.tick();
         nowNanos += 1;
         proposals.tick();
 
