@@ -2,10 +2,13 @@
 
 import contextlib
 import dataclasses
+import http.client
 import json
 import os
 import shutil
 import signal
+import ssl
+import statistics
 import subprocess
 import tempfile
 import time
@@ -133,8 +136,35 @@ class Cluster:
             member.await_ready()
         return time.monotonic() - begun
 
+    def await_readyz(self, member: Member, seconds: float) -> None:
+        """Asks on one connection, because a handshake for each attempt would slow the member down."""
+        connection = http.client.HTTPConnection(member.client, timeout=seconds)
+        if files := self.certificates:
+            context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+            context.load_verify_locations(files / "ca.crt")
+            context.load_cert_chain(files / "client.crt", files / "client.key")
+            connection = http.client.HTTPSConnection(member.client, timeout=seconds, context=context)
+        deadline, answer = time.monotonic() + seconds, ""
+        with contextlib.closing(connection):
+            while time.monotonic() < deadline:
+                member.pid()
+                try:
+                    connection.request("GET", "/readyz")
+                    response = connection.getresponse()
+                    answer = response.read().decode()
+                    if response.status == http.client.OK:
+                        return
+                except (OSError, http.client.HTTPException) as error:
+                    answer = repr(error)
+                    connection.close()
+                time.sleep(0.1)
+        raise Failure(f"/readyz of {member.name} has not passed within {seconds:.0f} s: {answer}")
+
     def add(self, key: str, value: float) -> None:
         self.report.add(self.product, key, value)
+
+    def note(self, text: str) -> None:
+        self.report.note(f"{self.product}: {text}")
 
     def fail(self, text: str) -> None:
         self.failed = True
@@ -180,6 +210,9 @@ class Cluster:
 
     def cpu_seconds(self) -> float:
         return sum(cpu_seconds(member.pid()) for member in self.members)
+
+    def mean_memory_bytes(self, field: str) -> float:
+        return statistics.mean(member.memory_bytes(field) for member in self.members)
 
     def etcdctl_command(self, *arguments: object, at: str = "") -> list[object]:
         files = self.certificates

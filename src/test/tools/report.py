@@ -11,6 +11,7 @@ from pathlib import Path
 Interval = tuple[float, float]
 # Student's t for 95 %, by the number of turns. Beyond these, the last one errs on the safe side.
 T_VALUES = {3: 4.30, 4: 3.18, 5: 2.78, 6: 2.57, 7: 2.45, 8: 2.36, 9: 2.31}
+TITLES = {"etcd": "etcd", "memory": "Memory engine", "rocksdb": "RocksDB"}
 
 
 @dataclasses.dataclass(frozen=True)
@@ -21,6 +22,8 @@ class Row:
     label: str
     memory: str = ""
     rocksdb: str = ""
+    # Whether the manual's table leaves it out.
+    detail: bool = False
 
 
 def number(value: float) -> str:
@@ -56,6 +59,16 @@ def cell(values: list[float], etcd: list[float], goal: str, interval: Interval |
     return f"{text}; goal {goal} {'met' if met else 'MISSED'}"
 
 
+def short_cell(values: list[float], etcd: list[float], goal: str) -> str:
+    """The median and its ratio to etcd's. A figure with an absolute goal has no ratio."""
+    if not values:
+        return ""
+    median, base = statistics.median(values), statistics.median(etcd or [0])
+    if base <= 0 or (goal and not goal.endswith("×")):
+        return number(median)
+    return f"{number(median)} ({median / base:.2f} ×)"
+
+
 class Report:
     """Its files are up to date after each figure, so an interrupted run leaves what it has measured."""
 
@@ -66,6 +79,7 @@ class Report:
         self.figures: dict[str, dict[str, list[float]]] = {}
         self.intervals: dict[str, dict[str, Interval]] = {}
         self.failures: list[str] = []
+        self.notes: list[str] = []
         self.begun = time.monotonic()
         path.parent.mkdir(parents=True, exist_ok=True)
 
@@ -81,6 +95,11 @@ class Report:
         self.figures.setdefault(key, {}).setdefault(product, []).append(value)
         self.write()
 
+    def note(self, text: str) -> None:
+        self.say(text)
+        self.notes.append(text)
+        self.write()
+
     def fail(self, text: str) -> None:
         self.say(f"FAILED: {text}")
         self.failures.append(text)
@@ -89,7 +108,7 @@ class Report:
     def write(self) -> None:
         rows = [dataclasses.asdict(row) | {"figures": self.figures[key], "intervals": self.intervals.get(key, {})}
                 for key, row in self.rows.items() if key in self.figures]
-        everything = {"facts": self.facts, "rows": rows, "failures": self.failures}
+        everything = {"facts": self.facts, "rows": rows, "notes": self.notes, "failures": self.failures}
         Path(f"{self.path}.json").write_text(json.dumps(everything, indent=1, ensure_ascii=False), encoding="utf-8")
         Path(f"{self.path}.md").write_text(self.markdown(), encoding="utf-8")
 
@@ -102,4 +121,15 @@ class Report:
                 cells = [cell(figures.get(product, []), [] if product == "etcd" else figures.get("etcd", []),
                               getattr(row, product, ""), self.intervals.get(key, {}).get(product)) for product in products]
                 lines.append(f"| {row.label} | {' | '.join(cells)} |")
-        return "\n".join([*lines, "", *(f"- FAILED: {' '.join(failure.split())}" for failure in self.failures)])
+        remarks = [*self.notes, *(f"FAILED: {failure}" for failure in self.failures)]
+        return "\n".join([*lines, "", *(f"- {' '.join(remark.split())}" for remark in remarks)])
+
+    def manual_table(self) -> str:
+        products = [product for product in TITLES if any(product in figures for figures in self.figures.values())]
+        lines = [f"| | {' | '.join(TITLES[product] for product in products)} |", "|---" * (len(products) + 1) + "|"]
+        for key, row in self.rows.items():
+            if not row.detail and (figures := self.figures.get(key)):
+                cells = [short_cell(figures.get(product, []), [] if product == "etcd" else figures.get("etcd", []), getattr(row, product, ""))
+                         for product in products]
+                lines.append(f"| {row.label} | {' | '.join(cells)} |")
+        return "\n".join(lines)

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math/rand"
@@ -24,6 +25,48 @@ func timeLists(ctx context.Context, c *clientv3.Client) {
 		asked := time.Now()
 		listFolder(ctx, c, folder, revision)
 		times.add(time.Since(asked))
+	}
+	times.since(0, time.Since(begin)).showAs("lists", "")
+}
+
+// listTogether fills a folder with running pods, and lets all clients list it again and again. Each page counts as a request.
+func listTogether(ctx context.Context, clients []*clientv3.Client) {
+	const folder, runningAge = "/registry/running/", 6
+	putRecorded(ctx, clients[0], folder, runningAge)
+	r := start(ctx)
+	r.work(len(clients), func(number int) {
+		for from, revision := folder, int64(0); r.Err() == nil; {
+			asked := time.Now()
+			page := must(clients[number].Get(context.Background(), from,
+				clientv3.WithRange(clientv3.GetPrefixRangeEnd(folder)), clientv3.WithLimit(pageObjects), clientv3.WithRev(revision)))
+			r.requests.add(time.Since(asked))
+			if page.More {
+				from, revision = string(page.Kvs[len(page.Kvs)-1].Key)+"\x00", cmp.Or(revision, page.Header.Revision)
+			} else {
+				from, revision = folder, 0
+			}
+		}
+	}).showAs("pages", "")
+}
+
+// timeOldLists lists the pods of timeCatchUps as they were created, and checks their values.
+func timeOldLists(ctx context.Context, c *clientv3.Client) {
+	var created int64
+	for _, kv := range must(c.Get(ctx, missedFolder, clientv3.WithPrefix(), clientv3.WithKeysOnly())).Kvs {
+		created = max(created, kv.CreateRevision)
+	}
+	lives()
+	var times samples
+	begin := time.Now()
+	for time.Since(begin) < *duration {
+		asked := time.Now()
+		listed := must(c.Get(ctx, missedFolder, clientv3.WithPrefix(), clientv3.WithRev(created))).Kvs
+		times.add(time.Since(asked))
+		for number := range *objects {
+			if number >= len(listed) || string(listed[number].Value) != recordedLife(number)[0] {
+				fatal(fmt.Errorf("the list at revision %d lacks the first version of pod %d", created, number))
+			}
+		}
 	}
 	times.since(0, time.Since(begin)).showAs("lists", "")
 }

@@ -12,6 +12,7 @@ import (
 	"os"
 	"os/signal"
 	"strings"
+	"sync"
 	"time"
 
 	"go.etcd.io/etcd/client/pkg/v3/transport"
@@ -28,9 +29,10 @@ var (
 	size        = flag.Int("size", 2048, "bytes of a value")
 	duration    = flag.Duration("duration", 20*time.Second, "how long to run")
 	compact     = flag.Duration("compact", 15*time.Second, "compact what is older than this, this often")
-	rate        = flag.Int("rate", 0, "writes per second; 0 is as fast as possible")
+	rate        = flag.Int("rate", 0, "requests per second; 0 is as fast as possible")
 	lists       = flag.Int("lists", 0, "beside the writes, read this many pages of 500 objects per second")
 	mix         = flag.Bool("mix", false, "pods of 10 to 20 KB whose updates change a few fields, with small leases and events; instead of -size")
+	recorded    = flag.Bool("recorded", false, "the successive versions of real pods, from their creation to their deletion; instead of -size")
 	probes      = flag.Bool("probes", false, "beside the writes, time single reads and locks")
 	coldReaders = flag.Int("cold-readers", 0, "beside the writes, this many clients read objects at random")
 	watchers    = flag.Int("watchers", 0, "beside the writes, watch this many keys that do not change")
@@ -49,9 +51,13 @@ var (
 	listCall   = flag.String("list", "", "only list a folder of -objects again and again, with `range or stream`")
 	pageKeys   = flag.Int64("page", 0, "with -list, the keys of a page; 0 is all")
 	keysOnly   = flag.Bool("keys-only", false, "with -list, leave out the values")
-	catchUp    = flag.Bool("catch-up", false, "only let one watcher after the other read two versions of -objects from the history")
-	versions   = flag.Int("versions", 0, "only write -objects, and then this many small versions of other keys")
-	resume     = flag.String("resume", "", "after -versions, only let -watchers clients resume in this way: `same, own, large, ranges or connect`")
+	catchUp    = flag.Bool("catch-up", false, "only let one watcher after the other read two versions of -objects from the history, or ten with -recorded")
+	oldList    = flag.Bool("old-list", false, "after -catch-up -recorded, only list the first versions of these -objects again and again")
+	listers    = flag.Int("listers", 0, "only let this many clients list a folder of -objects recorded pods, in pages of 500")
+	resume     = flag.Int("resume", 0, "only let -watchers clients resume at once, this many `revisions` behind")
+	fanout     = flag.Bool("fanout", false, "only send changes at -rate to -watchers clients")
+	steady     = flag.Bool("steady", false, "only write and read at -rate from one client of all endpoints, and count its errors")
+	exhaust    = flag.Bool("exhaust", false, "only write recorded pods until the store has no space")
 
 	turns        = flag.Bool("turns", false, "write at -rate for -duration after each line of input, and print every latency")
 	apiServerURL = flag.String("apiserver", "", "take the turns at this `URL` of a real API server, with admin.crt in -certs")
@@ -73,8 +79,10 @@ func main() {
 	defer stop()
 	addresses := strings.Split(*endpoints, ",")
 	switch {
-	case *turns && *rate < 1:
-		fatal(fmt.Errorf("-turns needs a -rate"))
+	case (*turns || *fanout || *steady) && *rate < 1:
+		fatal(fmt.Errorf("-turns, -fanout and -steady need a -rate"))
+	case (*fanout || *resume > 0) && *watchers < 1:
+		fatal(fmt.Errorf("-fanout and -resume need -watchers"))
 	case *turns && *apiServerURL != "":
 		writeThroughAPIServer(ctx)
 	case *turns && *stores:
@@ -91,9 +99,17 @@ func main() {
 		timeLists(ctx, connect(addresses)[0])
 	case *catchUp:
 		timeCatchUps(ctx, connect(addresses)[0])
-	case *versions > 0:
-		writeVersions(ctx, connect(addresses)[0])
-	case *resume != "":
+	case *oldList:
+		timeOldLists(ctx, connect(addresses)[0])
+	case *listers > 0:
+		listTogether(ctx, connectMany(ctx, addresses, *listers))
+	case *fanout:
+		fanOut(ctx, addresses)
+	case *steady:
+		callSteadily(ctx, addresses)
+	case *exhaust:
+		exhaustQuota(ctx, connect(addresses)[0])
+	case *resume > 0:
 		resumeWatchers(ctx, addresses)
 	case *first:
 		timeFirstCalls(ctx, connect(addresses)[0])
@@ -111,15 +127,32 @@ func main() {
 	}
 }
 
-func connect(addresses []string) (clients []*clientv3.Client) {
-	var secure *tls.Config
-	if *certs != "" {
-		files := transport.TLSInfo{CertFile: *certs + "/client.crt", KeyFile: *certs + "/client.key", TrustedCAFile: *certs + "/ca.crt"}
-		secure = must(files.ClientConfig())
+var secure = sync.OnceValue(func() *tls.Config {
+	if *certs == "" {
+		return nil
 	}
+	files := transport.TLSInfo{CertFile: *certs + "/client.crt", KeyFile: *certs + "/client.key", TrustedCAFile: *certs + "/ca.crt"}
+	return must(files.ClientConfig())
+})
+
+func configFor(addresses ...string) clientv3.Config {
+	return clientv3.Config{Endpoints: addresses, TLS: secure(), Logger: zap.NewNop()}
+}
+
+// connectMany spreads clients over the addresses. Each has its own connection, and has had a response on it.
+func connectMany(ctx context.Context, addresses []string, count int) []*clientv3.Client {
+	clients := make([]*clientv3.Client, count)
+	inParallel(count, func(i int) {
+		clients[i] = connect([]string{addresses[i%len(addresses)]})[0]
+		must(clients[i].Get(ctx, registry, clientv3.WithSerializable()))
+	})
+	return clients
+}
+
+func connect(addresses []string) (clients []*clientv3.Client) {
 	for _, address := range addresses {
 		address, tenant, _ := strings.Cut(address, "/")
-		config := clientv3.Config{Endpoints: []string{address}, TLS: secure, Logger: zap.NewNop()}
+		config := configFor(address)
 		if tenant != "" {
 			config.DialOptions = []grpc.DialOption{grpc.WithAuthority(tenant)}
 		}

@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"go.etcd.io/etcd/api/v3/mvccpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
 )
@@ -40,18 +41,25 @@ func value(r *rand.Rand) string {
 }
 
 func update(ctx context.Context, c *clientv3.Client, key, value string, revision int64, options ...clientv3.OpOption) (*clientv3.TxnResponse, error) {
+	return ifUnchanged(ctx, c, key, revision, clientv3.OpPut(key, value, options...))
+}
+
+func ifUnchanged(ctx context.Context, c *clientv3.Client, key string, revision int64, write clientv3.Op) (*clientv3.TxnResponse, error) {
 	unchanged := clientv3.Compare(clientv3.ModRevision(key), "=", revision)
-	return c.Txn(ctx).If(unchanged).Then(clientv3.OpPut(key, value, options...)).Else(clientv3.OpGet(key)).Commit()
+	return c.Txn(ctx).If(unchanged).Then(write).Else(clientv3.OpGet(key)).Commit()
 }
 
 type apiServer struct {
 	*run
 	// The revisions of the objects that existed at the start.
-	known                    map[string]int64
-	newest                   atomic.Int64
-	lag, pages, reads, locks samples
+	known               map[string]int64
+	newest              atomic.Int64
+	pages, reads, locks samples
 	// Of the events in the mix, and of the locks.
 	lease clientv3.LeaseID
+	// With -recorded: the pods, and the time at which each change was sent.
+	replicas []replica
+	sent     sync.Map
 }
 
 func updateObjects(ctx context.Context, clients []*clientv3.Client) {
@@ -66,21 +74,31 @@ func updateObjects(ctx context.Context, clients []*clientv3.Client) {
 	if *mix || *probes {
 		s.lease = must(clients[0].Grant(listing, hourSeconds)).ID
 	}
+	var existing []*mvccpb.KeyValue
 	for _, kind := range []string{"pods/", "leases/", "events/"} {
-		for _, kv := range must(clients[0].Get(listing, registry+kind, clientv3.WithPrefix(), clientv3.WithKeysOnly())).Kvs {
-			s.known[string(kv.Key)] = kv.ModRevision
-		}
+		existing = append(existing, must(clients[0].Get(listing, registry+kind, clientv3.WithPrefix(), clientv3.WithKeysOnly())).Kvs...)
+	}
+	for _, kv := range existing {
+		s.known[string(kv.Key)] = kv.ModRevision
+	}
+	write := s.write
+	if *recorded {
+		s.replicas, write = newReplicas(existing), s.replay
 	}
 	// Watches outlast the run, to receive its last events.
 	for i := range *watchers {
 		clients[i%len(clients)].Watch(context.Background(), fmt.Sprintf("/registry/secrets/secret-%d", i))
 	}
-	received := make([]atomic.Int64, len(clients))
+	watches := make([]clientv3.WatchChan, len(clients))
 	for i, c := range clients {
-		go s.follow(c.Watch(context.Background(), watched, clientv3.WithPrefix(), clientv3.WithPrevKV()), &received[i])
+		watches[i] = c.Watch(context.Background(), watched, clientv3.WithPrefix(), clientv3.WithPrevKV())
 	}
 
 	s.run = start(ctx)
+	received := make([]atomic.Int64, len(clients))
+	for i, watch := range watches {
+		go s.follow(watch, &received[i], &s.events)
+	}
 	go s.compactRegularly(clients[0])
 	var lister sync.WaitGroup
 	if *lists > 0 {
@@ -93,11 +111,11 @@ func updateObjects(ctx context.Context, clients []*clientv3.Client) {
 	for i := range *coldReaders {
 		go s.readAtRandom(clients[i%len(clients)])
 	}
-	total := s.work(*workers, func(number int) { s.write(number, clients[number%len(clients)]) })
+	total := s.work(*workers, func(number int) { write(number, clients[number%len(clients)]) })
 	awaitEvents(received, total.Count)
 	lister.Wait()
 
-	events := s.lag.since(0, time.Since(s.begin))
+	events := s.events.since(0, time.Since(s.begin))
 	total.Events = &events
 	more := "; events " + events.String()
 	if *lists > 0 {
@@ -121,11 +139,7 @@ func (s *apiServer) write(worker int, c *clientv3.Client) {
 		own[n].revision = s.known[own[n].key]
 	}
 	for i := 0; s.Err() == nil; i++ {
-		due := time.Now()
-		if *rate > 0 {
-			due = s.begin.Add(time.Duration(i**workers+worker) * time.Second / time.Duration(*rate))
-			time.Sleep(time.Until(due))
-		}
+		due := s.awaitTurn(worker, i)
 		o := &own[i%len(own)]
 		response, err := update(s.Context, c, o.key, o.next(random), o.revision, clientv3.WithLease(o.lease))
 		if err != nil {
@@ -140,7 +154,7 @@ func (s *apiServer) write(worker int, c *clientv3.Client) {
 	}
 }
 
-func (s *apiServer) follow(watch clientv3.WatchChan, received *atomic.Int64) {
+func (s *apiServer) follow(watch clientv3.WatchChan, received *atomic.Int64, delays *samples) {
 	var revision int64
 	for response := range watch {
 		if err := response.Err(); err != nil {
@@ -151,8 +165,10 @@ func (s *apiServer) follow(watch clientv3.WatchChan, received *atomic.Int64) {
 				fail(fmt.Errorf("watch: revision %d after %d", event.Kv.ModRevision, revision))
 			}
 			revision = event.Kv.ModRevision
-			if sent, err := strconv.ParseInt(string(event.Kv.Value[:min(stampBytes, len(event.Kv.Value))]), 10, 64); err == nil {
-				s.lag.add(time.Since(time.Unix(0, sent)))
+			if sent, found := s.sent.Load(change{string(event.Kv.Key), event.Kv.Version}); found {
+				delays.add(time.Since(sent.(time.Time)))
+			} else if sent, err := strconv.ParseInt(string(event.Kv.Value[:min(stampBytes, len(event.Kv.Value))]), 10, 64); err == nil {
+				delays.add(time.Since(time.Unix(0, sent)))
 			}
 		}
 		received.Add(int64(len(response.Events)))

@@ -91,22 +91,20 @@ func renewLeases(ctx context.Context, clients []*clientv3.Client) {
 	granting, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	granted := make([]clientv3.LeaseID, *workers)
-	for i := range granted {
-		granted[i] = must(clients[0].Grant(granting, ttlSeconds)).ID
-	}
+	inParallel(len(granted), func(i int) { granted[i] = must(clients[0].Grant(granting, ttlSeconds)).ID })
 	r := start(ctx)
 	r.work(*workers, func(number int) {
-		r.failed(renew(r, clients[number%len(clients)], granted[number]))
+		r.failed(renew(r, number, clients[number%len(clients)], granted[number]))
 	}).showAs("keepalives", "")
 }
 
-func renew(r *run, c *clientv3.Client, lease clientv3.LeaseID) error {
+func renew(r *run, worker int, c *clientv3.Client, lease clientv3.LeaseID) error {
 	stream, err := pb.NewLeaseClient(c.ActiveConnection()).LeaseKeepAlive(r.Context)
 	if err != nil {
 		return err
 	}
-	for {
-		sent := time.Now()
+	for i := 0; ; i++ {
+		due := r.awaitTurn(worker, i)
 		// When sending fails, so does receiving, which says why.
 		_ = stream.Send(&pb.LeaseKeepAliveRequest{ID: int64(lease)})
 		response, err := stream.Recv()
@@ -116,6 +114,6 @@ func renew(r *run, c *clientv3.Client, lease clientv3.LeaseID) error {
 		if response.TTL <= 0 {
 			return fmt.Errorf("lease %x has expired", lease)
 		}
-		r.requests.add(time.Since(sent))
+		r.requests.add(time.Since(due))
 	}
 }

@@ -28,6 +28,8 @@ type run struct {
 	stop     context.CancelFunc
 	begin    time.Time
 	requests samples
+	// The delays of the events that the requests cause, if the load watches them.
+	events samples
 }
 
 func start(ctx context.Context) *run {
@@ -53,6 +55,42 @@ func (r *run) reach(offset time.Duration) bool {
 	}
 }
 
+// awaitTurn waits until a worker's request with this number is due at -rate, and returns that time.
+func (r *run) awaitTurn(worker, number int) time.Time {
+	if *rate == 0 {
+		return time.Now()
+	}
+	due := r.begin.Add(time.Duration(number**workers+worker) * time.Second / time.Duration(*rate))
+	time.Sleep(time.Until(due))
+	return due
+}
+
+// pace begins -rate calls per second until the run ends, and then waits for them. No call waits for another.
+func (r *run) pace(call func(number int, due time.Time)) {
+	var calls sync.WaitGroup
+	defer calls.Wait()
+	for number := 0; ; number++ {
+		offset := time.Duration(number) * time.Second / time.Duration(*rate)
+		if !r.reach(offset) {
+			return
+		}
+		calls.Go(func() { call(number, r.begin.Add(offset)) })
+	}
+}
+
+// inParallel shares the numbers below count among -workers.
+func inParallel(count int, each func(number int)) {
+	var done sync.WaitGroup
+	for worker := range *workers {
+		done.Go(func() {
+			for number := worker; number < count; number += *workers {
+				each(number)
+			}
+		})
+	}
+	done.Wait()
+}
+
 // work runs the workers and prints the intervals. It returns the summary of the whole run.
 func (r *run) work(count int, worker func(number int)) summary {
 	defer r.stop()
@@ -64,12 +102,15 @@ func (r *run) work(count int, worker func(number int)) summary {
 		marks = append(marks, mark)
 	}
 	slices.Sort(marks)
-	seen, from := 0, time.Duration(0)
+	seen, seenEvents, from := 0, 0, time.Duration(0)
 	for _, mark := range slices.Compact(marks) {
 		goesOn := r.reach(mark)
 		until := time.Since(r.begin)
 		part := r.requests.since(seen, until-from)
 		part.At = mark.Seconds()
+		if events := r.events.since(seenEvents, until-from); events.Count > 0 {
+			part.Events, seenEvents = &events, seenEvents+events.Count
+		}
 		show(part, "  at %3.0f s: %6.0f/s %s", until.Seconds(), part.PerSecond, part)
 		seen, from = seen+part.Count, until
 		if !goesOn {
@@ -120,6 +161,8 @@ type summary struct {
 	Lists     *summary `json:"lists,omitempty"`
 	Reads     *summary `json:"reads,omitempty"`
 	Locks     *summary `json:"locks,omitempty"`
+	// How many calls have failed with each message.
+	Errors map[string]int `json:"errors,omitempty"`
 }
 
 func (s summary) String() string {

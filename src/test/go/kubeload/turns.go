@@ -66,7 +66,7 @@ func newStore(clients []*clientv3.Client, rate int) *store {
 func (s *store) watch(ctx context.Context) {
 	var server apiServer
 	for i, c := range s.clients {
-		go server.follow(c.Watch(ctx, pods, clientv3.WithPrefix(), clientv3.WithPrevKV()), &s.received[i])
+		go server.follow(c.Watch(ctx, pods, clientv3.WithPrefix(), clientv3.WithPrevKV()), &s.received[i], new(samples))
 	}
 }
 

@@ -26,6 +26,8 @@ class Window:
     p99_millis: float
     cpu_micros: float
     resident_bytes: float
+    median_millis: float
+    event_p99_millis: float
     list_p99_millis: float = 0
 
 
@@ -71,12 +73,14 @@ def windows(cluster: Cluster, ends: Sequence[float], *flags: object, at: Sequenc
     marks = [word for end in ends for word in ("-at", f"{end}s")]
     with kubeload(cluster, [*flags, *marks], ends[-1], at) as (line, _):
         for end in ends:
-            with sampling(lambda: statistics.mean(member.resident_bytes() for member in cluster.members)) as resident:
+            with sampling(lambda: cluster.mean_memory_bytes("VmRSS")) as resident:
                 part = line()
             used = cluster.cpu_seconds() - cpu
             # Without a response, the requests have taken at least the whole window.
-            p99 = part["p99Millis"] if part["count"] else 1000 * (end - begin)
-            found[end] = Window(part["perSecond"], p99, 1e6 * used / max(1, part["count"]), statistics.mean(resident))
+            whole = 1000 * (end - begin)
+            median, p99 = (part["p50Millis"], part["p99Millis"]) if part["count"] else (whole, whole)
+            found[end] = Window(part["perSecond"], p99, 1e6 * used / max(1, part["count"]), statistics.mean(resident),
+                                median, part.get("events", {}).get("p99Millis", whole))
             begin, cpu = end, cpu + used
         total = line()
     if not total["count"]:

@@ -1,17 +1,16 @@
 """Measures MetaStore beside real etcd, and shows each goal beside its figure. Nothing else should use the machine.
 
-By default: three members with pods of 10 to 20 KB, on three disks. In each round, the products take three turns in each part.
-A round takes half an hour and 8 GiB of memory. The load is that of a Kubernetes API server.
-With --small: the same members with objects of 2 KiB and other requests, on the plain disk. A round takes an hour.
+By default: three members with TLS and real pods, under the load of a Kubernetes API server and others. A round takes about 18 minutes.
+With --history: how many versions of pods fit into the quota, and the memory for ten minutes of them; by default without RocksDB.
+With --small: three members without TLS, with objects of 2 KiB and other requests. A round takes up to an hour.
 With --ordinary: few writes from the start on, also through a real API server. A round takes half an hour.
 With --size: one member with that much data, by default on RocksDB, in turn with an empty one.
 With --tenants: many tenants on one member, beside as many etcd processes, and beside each other. It takes 20 minutes.
 With --pools: a move of a tenant, and two clusters beside one. It needs HAProxy.
 With --recovery: the agent and the follower beside many tenants, their restore, and their promotion.
-With --resume: the quiet watchers of one member arrive at the two others, 300,000 revisions behind. It takes a few minutes.
 With --growth: lists of that many keys and of ten times as many, with Range and RangeStream. It takes a few minutes.
 With --indexes: one member of MetaStore with an index of that many pods.
-The exit code is 1 if a request has failed. A missed goal does not change it.
+The exit code is 1 if a request has failed, except in the rolling restart, which counts them. A missed goal does not change it.
 """
 
 import argparse
@@ -25,14 +24,16 @@ import sys
 import tempfile
 import time
 from pathlib import Path
+from types import ModuleType
 
 import disks
 import growth
+import history
 import indexes
 import ordinary
 import pools
+import production
 import recovery
-import resume
 import size
 import speed
 import tenants
@@ -49,28 +50,29 @@ DISK_FACTOR = 3
 def parser() -> argparse.ArgumentParser:
     parts = "\n".join(
         f"\n{title}:\n" + "\n".join(f"  {name:14}{text}" for name, text in described.items())
-        for title, described in [("parts", disks.PARTS), ("parts with --small", speed.PARTS), ("with --small and --more", speed.MORE),
+        for title, described in [("parts", production.PARTS), ("only if named alone", disks.PARTS), ("parts with --history", history.PARTS),
+                                 ("parts with --small", speed.PARTS), ("with --small and --more", speed.MORE),
                                  ("parts with --ordinary", ordinary.PARTS),
                                  ("parts with --size", size.PARTS), ("with --size and --more", size.MORE),
                                  ("parts with --tenants", tenants.PARTS), ("parts with --pools", pools.PARTS),
                                  ("parts with --recovery", recovery.PARTS), ("parts with --indexes", indexes.PARTS),
-                                 ("parts with --resume", resume.PARTS), ("parts with --growth", growth.PARTS)])
+                                 ("parts with --growth", growth.PARTS)])
     made = argparse.ArgumentParser("performance.sh", description=__doc__, epilog=parts,
                                    formatter_class=argparse.RawDescriptionHelpFormatter)
     add = made.add_argument
     add("--only", default="", metavar="LIST", help="products (etcd,memory,rocksdb) and parts, separated by commas")
     add("--more", action="store_true", help="also the parts that are listed below under --more")
-    add("--rounds", type=positive, default=3, metavar="N", help="measurements of which the median counts (3)")
-    add("--turns", type=positive, default=Timing.repeats, metavar="N", help="by default, with --small, --resume and --growth: turns in each part (3)")
+    add("--rounds", type=positive, metavar="N", help="measurements of which the median counts (1 by default and with --history, else 3)")
+    add("--turns", type=positive, default=Timing.repeats, metavar="N", help="with --small, --growth and beyond-cache: turns in each part (3)")
     add("--small", action="store_true", dest="speed", help="measure objects of 2 KiB, and other requests")
     add("--warm-up", type=positive, metavar="SECONDS",
-        help="load before the warm figures (110); with --size, each store gets half of it (60)")
+        help="load before the warm figures (70; with --small, 110); with --size, each store gets half of it (60)")
     add("--server", type=Path, default=REPOSITORY / "metastore", metavar="LAUNCHER", help="another build of MetaStore")
     add("--ordinary", type=positive, nargs="?", const=ordinary.Day.rate, metavar="RATE", help="writes per second (150)")
     add("--tenants", action="store_true", help="measure tenants")
     add("--pools", action="store_true", help="measure pools")
     add("--recovery", type=positive, nargs="?", const=recovery.Scale.tenants, metavar="TENANTS", help="tenants of 1 MB (1000)")
-    add("--resume", type=positive, nargs="?", const=resume.Scale.watchers, metavar="WATCHERS", help="watchers that resume at once (500)")
+    add("--history", action="store_true", help="measure what the history of pods takes")
     add("--growth", type=positive, nargs="?", const=growth.KEYS, metavar="KEYS", help="keys of the short list (10000)")
     add("--size", type=byte_count, help="bytes of all values, such as 4GB")
     add("--value", type=byte_count, default="4KiB", metavar="SIZE", help="with --size: bytes of a value (4KiB); from 10000 on, the load has pods")
@@ -79,7 +81,7 @@ def parser() -> argparse.ArgumentParser:
     add("--indexes", type=pod_count, metavar="PODS", help="pods in the index; 100000 and 1000000 have goals")
     add("--out", type=Path, default=REPOSITORY / "target/performance", metavar="DIRECTORY",
         help="for the tables, their JSON and the logs of failures (target/performance); the data goes to TMPDIR")
-    add("--smoke", action="store_true", help="every part of all tables for a moment; says nothing about speed")
+    add("--smoke", action="store_true", help="every part of all tables for a moment, or with --only or --history just those; says nothing about speed")
     for supplied in "--etcd", "--load":
         add(supplied, type=Path, required=True, help=argparse.SUPPRESS)
     return made
@@ -105,16 +107,25 @@ def byte_count(text: str) -> int:
     return positive(number) * units[text[len(number):]]
 
 
-def choose(options: argparse.Namespace) -> tuple[list[str], set[str]]:
-    """The products and the parts to measure."""
+def choose(options: argparse.Namespace) -> tuple[ModuleType, list[str], set[str]]:
+    """The table, the products and the parts to measure."""
     words = set(options.only.split(",")) - {""}
-    chosen = [table for table in (size, ordinary, tenants, pools, recovery, resume, growth, indexes, speed) if getattr(options, table.__name__)]
-    table = chosen[0] if chosen else speed if options.more or words & {*speed.PARTS, *speed.MORE} else disks
+    chosen = [table for table in (size, ordinary, tenants, pools, recovery, history, growth, indexes, speed) if getattr(options, table.__name__)]
+    table = chosen[0] if chosen else speed if options.more else disks if words & set(disks.PARTS) else production
     if unknown := words - {*PRODUCTS, *table.PARTS, *table.MORE}:
         parser().error(f"--only does not know {', '.join(sorted(unknown))}; see --help")
-    products = [name for name in PRODUCTS if name in words] or (["rocksdb"] if options.size else PRODUCTS)
+    if options.smoke and words and table not in (production, history):
+        parser().error("with --smoke, --only selects from the default table and from --history")
+    if table is production and options.warm_up and options.warm_up < production.Scale.cold:
+        parser().error(f"--warm-up includes the first {production.Scale.cold} s, and cannot be shorter")
+    usual = {size: ["rocksdb"], history: ["etcd", "memory"]}.get(table, PRODUCTS)
+    products = [name for name in PRODUCTS if name in words] or usual
     parts = words - set(PRODUCTS) or set(table.PARTS)
-    return products, parts | set(table.MORE) if options.more else parts
+    return table, products, parts | set(table.MORE) if options.more else parts
+
+
+def production_scale(options: argparse.Namespace) -> production.Scale:
+    return production.SMOKE if options.smoke else production.Scale(warm_up=options.warm_up or production.Scale.warm_up)
 
 
 def describe(setup: Setup) -> dict[str, str]:
@@ -137,16 +148,16 @@ def describe(setup: Setup) -> dict[str, str]:
 
 def smoke(setup: Setup, report: Report) -> None:
     """Each part runs on MetaStore at least once, and each engine under both kinds of load."""
-    plain = {*speed.PARTS, *speed.MORE} - {"tls"}
-    for product, parts in ("etcd", {"warm", "keepalives", "repeated"}), ("memory", plain), ("rocksdb", {"tls"}):
+    production.measure(setup, report, ["rocksdb"], set(production.PARTS), production.SMOKE)
+    history.measure(setup, report, ["etcd", "memory"], set(history.PARTS), history.SMOKE)
+    for product, parts in ("etcd", {"warm", "repeated"}), ("memory", {*speed.PARTS, *speed.MORE}):
         speed.measure(setup, report, [product], parts)
-    disks.measure(setup, report, ["rocksdb"], set(disks.PARTS), large_store=2000)
+    disks.measure(setup, report, objects=2000)
     ordinary.measure(setup, report, ["etcd", "memory"], set(ordinary.PARTS), ordinary.Day(60, 1, first_turns=3, later_turns=5))
     tenants.measure(setup, report, ["etcd", "memory"], set(tenants.PARTS), tenants.Scale(3, 20, 200, 1000, 1, 4, 2, 2))
     pools.measure(dataclasses.replace(setup, scratch=Path(tempfile.mkdtemp(dir=setup.scratch))), report, ["memory"], set(pools.PARTS),
                   pools.Scale(1, 1, 1, 2, 1))
     recovery.measure(setup, report, ["memory"], recovery.Scale(10, 2))
-    resume.measure(setup, report, ["rocksdb"], set(resume.PARTS), resume.Scale(20, 3000, 1000))
     growth.measure(setup, report, ["memory"], set(growth.PARTS), 200)
     # A new member must need a snapshot, although the log is short.
     store = size.Store(50_000, 256, budget=2**29, heap=2**29, rounds=1, watchers=200, leases=100, pods=400, lease_seconds=5,
@@ -157,7 +168,7 @@ def smoke(setup: Setup, report: Report) -> None:
 
 
 def measure(setup: Setup, report: Report, options: argparse.Namespace) -> None:
-    products, parts = choose(options)
+    table, products, parts = choose(options)
     factor = DISK_FACTOR if "backup" in parts and products != ["rocksdb"] else DISK_FACTOR - 1
     if options.size and shutil.disk_usage(setup.scratch).free < factor * options.size:
         raise Failure(f"{setup.scratch.parent} needs room for {factor} times --size; TMPDIR chooses another place")
@@ -190,34 +201,38 @@ def measure(setup: Setup, report: Report, options: argparse.Namespace) -> None:
     if options.growth:
         growth.measure(setup, report, products, parts, options.growth)
         return
-    if options.resume:
-        resume.measure(setup, report, products, parts, resume.Scale(options.resume))
-        return
     for number in range(options.rounds):
         first = number % len(products)
         report.say(f"round {number + 1} of {options.rounds}")
-        table = disks if parts <= set(disks.PARTS) else speed
-        table.measure(setup, report, products[first:] + products[:first], parts)
+        order = products[first:] + products[:first]
+        if table is production:
+            production.measure(setup, report, order, parts, production_scale(options))
+        elif table is history:
+            history.measure(setup, report, order, parts, history.SMOKE if options.smoke else history.Scale())
+        elif table is disks:
+            disks.measure(setup, report)
+        else:
+            speed.measure(setup, report, order, parts)
 
 
 def main() -> None:
     options = parser().parse_args()
-    choose(options)
+    table, _, _ = choose(options)
+    for_manual = table in (production, history)
+    options.rounds = options.rounds or (1 if for_manual else 3)
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     timing = Timing(1, 1, 0.5, 1, 0.5, 0, repeats=1) if options.smoke else size.TIMING if options.size else Timing(repeats=options.turns)
     if options.warm_up and not options.smoke:
         timing = dataclasses.replace(timing, warm_up=options.warm_up)
-    tables = "smoke", "ordinary", "tenants", "pools", "recovery", "resume", "growth", "indexes"
-    table = next((name for name in tables if getattr(options, name)), "speed")
-    name = f"size-{options.size / 1e9:g}GB" if options.size and not options.smoke else table
-    rows = [*disks.ROWS, *speed.ROWS, *ordinary.ROWS, *size.ROWS, *tenants.ROWS, *pools.ROWS, *recovery.ROWS, *resume.ROWS,
-            *growth.ROWS, *indexes.rows(options.indexes or indexes.SMOKE.pods)]
+    name = "smoke" if options.smoke else f"size-{options.size / 1e9:g}GB" if options.size else table.__name__
+    rows = [*production.rows(production_scale(options)), *history.ROWS, *disks.ROWS, *speed.ROWS, *ordinary.ROWS, *size.ROWS,
+            *tenants.ROWS, *pools.ROWS, *recovery.ROWS, *growth.ROWS, *indexes.rows(options.indexes or indexes.SMOKE.pods)]
     report = Report(options.out / f"{name}-{time.strftime('%Y%m%d-%H%M%S')}", rows)
     with tempfile.TemporaryDirectory(prefix="metastore-performance.") as scratch:
         setup = Setup(options.server.resolve(), options.etcd, options.load, Path(scratch), timing)
         try:
             report.facts = describe(setup)
-            if options.smoke:
+            if options.smoke and not (options.only or options.history):
                 smoke(setup, report)
             else:
                 measure(setup, report, options)
@@ -226,6 +241,9 @@ def main() -> None:
         except KeyboardInterrupt:
             report.fail("the run was interrupted")
     print(report.markdown())
+    if for_manual:
+        print(f"\n{report.manual_table()}")
+        Path(f"{report.path}.manual.md").write_text(f"{report.manual_table()}\n", encoding="utf-8")
     report.say(f"written to {report.path}.md and .json")
     sys.exit(1 if report.failures else 0)
 

@@ -17,9 +17,7 @@ PARTS = {
     "p99": "1,000 writes per second",
     "lists": "warm beside ten lists of 500 objects per second",
     "single": "one writer",
-    "keepalives": "100 leases, each renewed on its own stream",
     "repeated": "one small put or read, repeated by a client that needs little CPU time",
-    "tls": "cold and warm on another cluster, with certificates for clients and members",
 }
 MORE = {
     "paced-lists": "p99 beside the same lists",
@@ -52,10 +50,8 @@ ROWS = [
     Row("single", "Writes per second, one writer at the leader", "≥ 1.2 ×", "≥ 1.1 ×"),
     Row("put", "Repeated put at the leader, per second", "≥ 2.5 ×", "≥ 2 ×"),
     Row("range", "Repeated read at a follower, per second", "≥ 1.9 ×", "≥ 1.4 ×"),
-    Row("keepalives", "Lease keepalives per second", "≥ 1 ×", "≥ 1 ×"),
     *headline("lists-", "Beside lists: ", ("≥ 1.7 ×", "≥ 1.2 ×")),
     Row("list", "p99 of a list of 500 objects, beside 1,000 writes per second, ms"),
-    *headline("tls-", "TLS: "),
     Row("start", "Until three new members serve, s"),
     Row("idle", "Resident memory of a new member, MB"),
     *(Row(f"first-{key}", f"The very first {call}, ms", "≤ 50", "≤ 50")
@@ -69,23 +65,18 @@ Step = tuple[str, Callable[[Cluster], None]]
 
 
 def measure(setup: Setup, report: Report, products: Sequence[str], parts: set[str]) -> None:
-    if plain := parts - {"tls"}:
-        others = {"lists": lists, "paced-lists": paced_lists, "single": single, "keepalives": keepalives, "repeated": repeated,
-                  "requests": requests}
-        steps = [(name, step) for name, step in others.items() if name in plain for _ in range(setup.timing.repeats)]
-        in_turn(setup, report, products, [("start", partial(start, parts=plain)), *writes(setup, "", plain), *steps])
+    others = {"lists": lists, "paced-lists": paced_lists, "single": single, "repeated": repeated, "requests": requests}
+    steps = [(name, step) for name, step in others.items() if name in parts for _ in range(setup.timing.repeats)]
+    in_turn(setup, report, products, [("start", partial(start, parts=parts)), *writes(setup, parts), *steps])
     if new := parts & {"start", "cold"}:
         for _ in range(setup.timing.repeats - 1):
-            in_turn(setup, report, products, [("start", partial(start, parts=new)), *writes(setup, "", new)])
-    if "tls" in parts:
-        steps = writes(setup, "tls-", {"warm", "p99"})
-        in_turn(setup, report, products, [("start", partial(start, parts=set())), *steps], tls=True)
+            in_turn(setup, report, products, [("start", partial(start, parts=new)), *writes(setup, new)])
 
 
-def in_turn(setup: Setup, report: Report, products: Sequence[str], steps: list[Step], tls: bool = False) -> None:
+def in_turn(setup: Setup, report: Report, products: Sequence[str], steps: list[Step]) -> None:
     """A machine's speed changes within minutes, so all products take a step before any takes the next."""
     with contextlib.ExitStack() as stack:
-        clusters = [stack.enter_context(Cluster(setup, report, product, FLAGS, tls)) for product in products]
+        clusters = [stack.enter_context(Cluster(setup, report, product, FLAGS)) for product in products]
         for name, step in steps:
             for cluster in clusters:
                 with cluster.part(name), cluster.turn() if len(clusters) > 1 else contextlib.nullcontext():
@@ -104,26 +95,26 @@ def start(cluster: Cluster, parts: set[str]) -> None:
             cluster.add(f"first-{call}", first[f"{call}Millis"])
 
 
-def writes(setup: Setup, prefix: str, parts: set[str]) -> list[Step]:
+def writes(setup: Setup, parts: set[str]) -> list[Step]:
     """The first seconds of load also begin the warm-up for all later parts, and the lead of "warm" ends it."""
     timing = setup.timing
     rest_of_warm_up = timing.warm_up - timing.cold - (timing.lead if "warm" in parts else 0)
 
     def cold(cluster: Cluster) -> None:
-        cluster.add(f"{prefix}cold", load.windows(cluster, [timing.cold])[timing.cold].per_second)
+        cluster.add("cold", load.windows(cluster, [timing.cold])[timing.cold].per_second)
 
     def warm_up(cluster: Cluster) -> None:
         load.windows(cluster, [rest_of_warm_up])
 
     def warm(cluster: Cluster) -> None:
-        add_warm(cluster, prefix, load.steady(cluster))
+        add_warm(cluster, "", load.steady(cluster))
 
     def p99(cluster: Cluster) -> None:
-        cluster.add(f"{prefix}p99", load.steady(cluster, "-rate", 1000).p99_millis)
+        cluster.add("p99", load.steady(cluster, "-rate", 1000).p99_millis)
 
     steps = [("cold", cold, parts - {"start"}), ("warm-up", warm_up, rest_of_warm_up > 0 and parts - {"start", "cold"}),
              *[("warm", warm, "warm" in parts), ("p99", p99, "p99" in parts)] * timing.repeats]
-    return [(prefix + name, step) for name, step, wanted in steps if wanted]
+    return [(name, step) for name, step, wanted in steps if wanted]
 
 
 def add_warm(cluster: Cluster, prefix: str, window: load.Window) -> None:
@@ -144,10 +135,6 @@ def paced_lists(cluster: Cluster) -> None:
 
 def single(cluster: Cluster) -> None:
     cluster.add("single", load.brief(cluster, "-workers", 1, at=cluster.leader_first()).per_second)
-
-
-def keepalives(cluster: Cluster) -> None:
-    cluster.add("keepalives", load.brief(cluster, "-keepalives").per_second)
 
 
 def repeated(cluster: Cluster) -> None:

@@ -14,7 +14,7 @@ import speed
 from cluster import Cluster, Setup, Timing
 from members import Failure
 from relay import Relay
-from report import Report, cell
+from report import Report, Row, cell
 
 
 class CellTest(unittest.TestCase):
@@ -36,6 +36,20 @@ class CellTest(unittest.TestCase):
     def test_a_goal_inside_the_interval_has_no_verdict(self) -> None:
         self.assertEqual(cell([9], [10], "≤ 1 ×", (0.7, 1.2)), "**0.90 ×** [0.70 to 1.20] 9; goal ≤ 1 × within the noise")
         self.assertEqual(cell([9], [10], "≤ 1 ×", (0.85, 0.95)), "**0.90 ×** [0.85 to 0.95] 9; goal ≤ 1 × met")
+
+
+class ManualTest(unittest.TestCase):
+    def test_its_table_has_medians_and_ratios_and_leaves_the_rest_to_the_report(self) -> None:
+        with tempfile.TemporaryDirectory() as scratch, mock.patch.object(Report, "say"):
+            report = Report(Path(scratch, "report"), [Row("rate", "Rate", "≥ 2 ×"), Row("failed", "Failed", "≤ 0"), Row("cpu", "CPU", detail=True)])
+            for key in report.rows:
+                for product, value in ("memory", 1400), ("memory", 1600), ("etcd", 1000):
+                    report.add(product, key, value)
+            report.note("leader changed")
+        self.assertEqual(report.manual_table().splitlines(),
+                         ["| | etcd | Memory engine |", "|---|---|---|", "| Rate | 1,000 | 1,500 (1.50 ×) |", "| Failed | 1,000 | 1,500 |"])
+        self.assertIn("| CPU |", report.markdown())
+        self.assertIn("- leader changed", report.markdown())
 
 
 class IntervalTest(unittest.TestCase):

@@ -1,0 +1,252 @@
+"""Three members as production runs them: default settings, TLS with client certificates everywhere, and real pods."""
+
+import dataclasses
+import signal
+import statistics
+import time
+from collections.abc import Sequence
+
+import load
+from cluster import Cluster, Setup
+from members import POLL_SECONDS, Failure, Member
+from report import Report, Row
+
+PARTS = {
+    "full": "pods at full load from the start on; it also runs as the warm-up of all other parts but the last",
+    "random": "full load with unrelated values",
+    "paced": "300 writes per second",
+    "lists": "six clients list pods in pages of 500",
+    "fanout": "20 changes per second for 300 clients",
+    "keepalives": "1,000 keepalives per second",
+    "past": "a watcher that catches up, and a list at an old revision",
+    "resume": "1,500 watchers resume at once",
+    "restart": "a rolling restart under a steady client",
+    "slow-disk": "full load on a new cluster, with 3 ms more for each sync",
+}
+MORE: dict[str, str] = {}
+# At most 14 s of history are kept: at 4,000 writes per second, less than half of the default quota.
+COMPACT = ["-compact", "7s"]
+SYNC_MILLIS = 3
+SECONDS_MAX = 120
+
+
+@dataclasses.dataclass(frozen=True)
+class Scale:
+    """Times are in seconds. A pair is the beginning and the end of what is measured, from the start of its load."""
+
+    cold: float = 15
+    warm_up: float = 70
+    warm: float = 20
+    slow_disk: float = 15
+    # This has two compactions.
+    writes: tuple[float, float] = (8, 23)
+    paced: tuple[float, float] = (2, 16)
+    others: tuple[float, float] = (4, 9)
+    past: float = 3
+    between_restarts: float = 3
+    # A p99 depends on the number of undisturbed calls, so the client goes on if the restarts take less than this.
+    steady: float = 45
+    steady_rate: int = 200
+    pods: int = 3000
+    listed_pods: int = 1500
+    past_pods: int = 500
+    clients: int = 300
+    resuming: int = 1500
+    missed: int = 20_000
+
+
+SMOKE = Scale(cold=1, warm_up=2, warm=2, slow_disk=2, writes=(0.5, 2), paced=(0.5, 2), others=(0.5, 2), past=0.2, between_restarts=0.5,
+              steady=1, steady_rate=20, pods=100, listed_pods=100, past_pods=20, clients=10, resuming=20, missed=200)
+
+
+def rows(scale: Scale) -> list[Row]:
+    full, slow = f"Pods at full load, after {scale.warm_up:g} s", f"Pods at full load, {SYNC_MILLIS} ms more for a sync"
+    random, paced = "Unrelated values of 12 kB at full load", "300 pod writes per second"
+    fanout, keepalives = f"20 changes per second to {scale.clients} clients", "1,000 keepalives per second"
+    resume = f"{scale.resuming:,} watchers resume, {scale.missed:,} revisions behind"
+    restart = f"Rolling restart at {scale.steady_rate} calls per second"
+    return [
+        Row("pods-start", "Three new members: until all are ready, s", detail=True),
+        Row("pods-cold", f"Pods at full load, first {scale.cold:g} s: writes per second", "≥ 0.7 ×", "≥ 0.7 ×"),
+        Row("pods-rate", f"{full}: writes per second", "≥ 1.5 ×", "≥ 1.1 ×"),
+        Row("pods-cpu", f"{full}: CPU time for a write, ms"),
+        Row("pods-events", f"{full}: p99 from a write to its event, ms"),
+        Row("pods-resident", f"{full}: resident memory of a member, MB"),
+        Row("pods-own", f"{full}: resident memory without mapped files, at the end, MB", detail=True),
+        *(row for key, label in [("slow-disk", slow), ("random", random)] for row in [
+            Row(f"{key}-rate", f"{label}: writes per second"),
+            Row(f"{key}-cpu", f"{label}: CPU time for a write, ms", detail=True),
+            Row(f"{key}-events", f"{label}: p99 from a write to its event, ms", detail=True)]),
+        Row("slow-disk-syncs", f"{slow}: syncs of all members for a write, with the warm-up", detail=True),
+        Row("paced-median", f"{paced}: median latency, ms"),
+        Row("paced-p99", f"{paced}: p99 latency, ms"),
+        Row("paced-cpu", f"{paced}: CPU time for a write, ms", detail=True),
+        Row("page-cpu", "Six clients list pods: CPU time for a page of 500, ms", "≤ 1 ×", "≤ 1.5 ×"),
+        Row("page-rate", "Six clients list pods: pages per second", detail=True),
+        Row("fanout-cpu", f"{fanout}: CPU time for an event, µs", "≤ 1 ×", "≤ 1 ×"),
+        Row("fanout-p99", f"{fanout}: p99 from a write to its event, ms", detail=True),
+        Row("keepalive-cpu", f"{keepalives}: CPU time for one, ms"),
+        Row("keepalive-median", f"{keepalives}: median latency, ms"),
+        Row("keepalive-p99", f"{keepalives}: p99 latency, ms", detail=True),
+        Row("past-catch-up", f"A watcher catches up on ten versions of {scale.past_pods} pods, ms"),
+        Row("past-old-list", f"A list of {scale.past_pods} pods, nine versions ago, ms"),
+        Row("resume-time", f"{resume}: until all have the next change, s", "≤ 1 ×", "≤ 1 ×"),
+        Row("resume-cpu", f"{resume}: CPU time, s", "≤ 1 ×", "≤ 1 ×", detail=True),
+        Row("rolling-p99", f"{restart}: p99 latency, ms", "≤ 2 ×", "≤ 2 ×"),
+        Row("rolling-max", f"{restart}: the slowest call, ms", detail=True),
+        Row("rolling-failed", f"{restart}: failed calls", "≤ 0", "≤ 0"),
+        Row("rolling-calls", f"{restart}: all calls", detail=True),
+        Row("rolling-away", f"{restart}: mean time from SIGTERM until a member is ready, s", "≤ 1.5 ×", "≤ 1.5 ×"),
+        Row("rolling-stop", f"{restart}: mean time from SIGTERM until it has ended, s", detail=True),
+    ]
+
+
+def measure(setup: Setup, report: Report, products: Sequence[str], parts: set[str], scale: Scale) -> None:
+    steps = {"random": random, "paced": paced, "lists": lists, "fanout": fanout, "keepalives": keepalives, "past": past,
+             "resume": resume, "restart": rolling_restart}
+    for product in products if parts - {"slow-disk"} else []:
+        with Cluster(setup, report, product, [], tls=True) as cluster:
+            cluster.add("pods-start", start(cluster))
+            with cluster.part("full"):
+                full(cluster, scale)
+            for name, step in steps.items():
+                if name in parts:
+                    with cluster.part(name):
+                        cluster.compact()
+                        step(cluster, scale)
+    # Delaying syncs costs CPU time even at a delay of 0, and cannot begin in a running process.
+    for product in products if "slow-disk" in parts else []:
+        with Cluster(setup, report, product, [], tls=True) as cluster, cluster.part("slow-disk"):
+            slow_disk(cluster, scale)
+
+
+def start(cluster: Cluster) -> float:
+    begun = time.monotonic()
+    cluster.start(3)
+    for member in cluster.members:
+        cluster.await_readyz(member, SECONDS_MAX)
+    return time.monotonic() - begun
+
+
+def pods(scale: Scale) -> list[object]:
+    return ["-recorded", "-objects", scale.pods, *COMPACT]
+
+
+def between(cluster: Cluster, seconds: tuple[float, float], *flags: object) -> load.Window:
+    window = load.windows(cluster, seconds, *flags)[seconds[1]]
+    if not window.per_second:
+        cluster.note(f"kubeload {' '.join(map(str, flags))} had no response while it was measured, so its times are lower bounds")
+    return window
+
+
+def add_writes(cluster: Cluster, part: str, window: load.Window) -> None:
+    cluster.add(f"{part}-rate", window.per_second)
+    cluster.add(f"{part}-cpu", window.cpu_micros / 1000)
+    cluster.add(f"{part}-events", window.event_p99_millis)
+
+
+def full(cluster: Cluster, scale: Scale) -> None:
+    end = scale.warm_up + scale.warm
+    windows = load.windows(cluster, [scale.cold, scale.warm_up, end], *pods(scale))
+    cluster.add("pods-cold", windows[scale.cold].per_second)
+    add_writes(cluster, "pods", windows[end])
+    cluster.add("pods-resident", windows[end].resident_bytes / 1e6)
+    cluster.add("pods-own", cluster.mean_memory_bytes("RssAnon") / 1e6)
+
+
+def slow_disk(cluster: Cluster, scale: Scale) -> None:
+    cluster.slow_down(SYNC_MILLIS)
+    start(cluster)
+    before = cluster.syncs()
+    _, warm = load.windows(cluster, [scale.warm_up, scale.warm_up + scale.slow_disk], *pods(scale)).values()
+    add_writes(cluster, "slow-disk", warm)
+    # Each write has made one revision.
+    cluster.add("slow-disk-syncs", (cluster.syncs() - before) / cluster.status()["header"]["revision"])
+
+
+def random(cluster: Cluster, scale: Scale) -> None:
+    add_writes(cluster, "random", between(cluster, scale.writes, "-size", 12_000, "-objects", scale.pods, *COMPACT))
+
+
+def paced(cluster: Cluster, scale: Scale) -> None:
+    window = between(cluster, scale.paced, *pods(scale), "-rate", 300)
+    cluster.add("paced-median", window.median_millis)
+    cluster.add("paced-p99", window.p99_millis)
+    cluster.add("paced-cpu", window.cpu_micros / 1000)
+
+
+def lists(cluster: Cluster, scale: Scale) -> None:
+    window = between(cluster, scale.others, "-listers", 6, "-objects", scale.listed_pods)
+    cluster.add("page-cpu", window.cpu_micros / 1000)
+    cluster.add("page-rate", window.per_second)
+
+
+def fanout(cluster: Cluster, scale: Scale) -> None:
+    window = between(cluster, scale.others, "-fanout", "-watchers", scale.clients, "-rate", 20, "-size", 500)
+    cluster.add("fanout-cpu", window.cpu_micros)
+    cluster.add("fanout-p99", window.p99_millis)
+
+
+def keepalives(cluster: Cluster, scale: Scale) -> None:
+    window = between(cluster, scale.others, "-keepalives", "-workers", scale.clients, "-rate", 1000)
+    cluster.add("keepalive-cpu", window.cpu_micros / 1000)
+    cluster.add("keepalive-median", window.median_millis)
+    cluster.add("keepalive-p99", window.p99_millis)
+
+
+def past(cluster: Cluster, scale: Scale) -> None:
+    flags = ["-recorded", "-objects", scale.past_pods, "-workers", min(100, scale.past_pods)]
+    for read in "catch-up", "old-list":
+        cluster.add(f"past-{read}", load.once(cluster, f"-{read}", *flags, seconds=scale.past)["p50Millis"])
+
+
+def resume(cluster: Cluster, scale: Scale) -> None:
+    """The watchers arrive at two members, as after the loss of the third."""
+    flags = ["-resume", scale.missed, "-watchers", scale.resuming, "-workers", 200]
+    with load.kubeload(cluster, flags, SECONDS_MAX, cluster.leader_first()[:2]) as (line, _):
+        line()
+        before = cluster.cpu_seconds()
+        result = line()
+        used = cluster.cpu_seconds() - before
+    cluster.add("resume-time", result["maxMillis"] / 1000)
+    cluster.add("resume-cpu", used)
+
+
+def rolling_restart(cluster: Cluster, scale: Scale) -> None:
+    """The leader is the last, so that each product has to change it once."""
+    leader = cluster.leader_first()[0]
+    flags = ["-steady", "-rate", scale.steady_rate, "-objects", 250, "-at", f"{scale.between_restarts}s"]
+    times = []
+    with load.kubeload(cluster, flags, load.DAY_SECONDS) as (line, end):
+        line()
+        earliest_end = time.monotonic() - scale.between_restarts + scale.steady
+        for member in sorted(cluster.members, key=lambda each: each.client == leader):
+            times.append(restart(cluster, member))
+            time.sleep(scale.between_restarts)
+        time.sleep(max(0, earliest_end - time.monotonic()))
+        end()
+        result = line()
+    errors = result.get("errors", {})
+    for key, value in [("p99", result["p99Millis"]), ("max", result["maxMillis"]), ("failed", sum(errors.values())),
+                       ("calls", result["count"]), ("away", statistics.mean(ready for _, ready in times)),
+                       ("stop", statistics.mean(ended for ended, _ in times))]:
+        cluster.add(f"rolling-{key}", value)
+    cluster.note(f"rolling restart: the members were away for {', '.join(f'{ready:.1f}' for _, ready in times)} s")
+    for message, count in errors.items():
+        cluster.note(f"rolling restart: {count} × {message}")
+        # The report then keeps the logs of the members.
+        cluster.failed = True
+
+
+def restart(cluster: Cluster, member: Member) -> tuple[float, float]:
+    """Returns the seconds from SIGTERM until the process has ended, and until the next one is ready."""
+    begun = time.monotonic()
+    member.send(signal.SIGTERM)
+    while member.running():
+        if time.monotonic() - begun > SECONDS_MAX:
+            raise Failure(f"{member.name} has not ended within {SECONDS_MAX} s of SIGTERM")
+        time.sleep(POLL_SECONDS)
+    ended = time.monotonic() - begun
+    member.restart(cluster.environment)
+    cluster.await_readyz(member, SECONDS_MAX)
+    return ended, time.monotonic() - begun
