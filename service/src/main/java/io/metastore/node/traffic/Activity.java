@@ -1,5 +1,6 @@
 package io.metastore.node.traffic;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.metastore.api.etcdserverpb.Compare;
 import io.metastore.api.etcdserverpb.DeleteRangeRequest;
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * begins, so that one which takes longer than a measurement is seen too.
  */
 public final class Activity {
+    private static final ByteString LOWEST_KEY = ByteString.copyFrom(new byte[1]);
+
     private final Map<Target, Amount> parts = new HashMap<>();
     private Amount whole;
 
@@ -131,7 +134,7 @@ public final class Activity {
             return Target.ofKey(put.getKey());
         }
         if (request instanceof RangeRequest range) {
-            return Target.of(range.getKey(), range.getRangeEnd());
+            return isRevisionProbe(range) ? null : Target.of(range.getKey(), range.getRangeEnd());
         }
         if (request instanceof Compare compare) {
             return Target.of(compare.getKey(), compare.getRangeEnd());
@@ -142,5 +145,16 @@ public final class Activity {
         return request instanceof WatchCreateRequest watch
                 ? Target.of(watch.getKey(), watch.getRangeEnd())
                 : null;
+    }
+
+    /**
+     * Backup agents and followers learn the revision of each tenant by counting the lowest key.
+     * Such a read counts for its client, but a row for that key in each tenant would displace real
+     * keys.
+     */
+    private static boolean isRevisionProbe(RangeRequest range) {
+        return range.getCountOnly()
+                && range.getRangeEnd().isEmpty()
+                && range.getKey().equals(LOWEST_KEY);
     }
 }

@@ -17,6 +17,7 @@ import io.metastore.api.etcdserverpb.ResponseOp;
 import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.etcdserverpb.TxnResponse;
 import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.copy.ClusterClient;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -185,5 +186,39 @@ final class TrafficTest {
                 .extracting(TrafficTest::key, TopRow::getRange)
                 .containsExactly(tuple("k".repeat(256), true));
         assertThat(top.getPrefixes(0).getKey().size()).isEqualTo(256);
+    }
+
+    @Test
+    void the_agents_probe_of_the_revision_counts_for_its_client_but_for_no_key() {
+        Measurement measurement = begin("", "");
+        var response = RangeResponse.getDefaultInstance();
+
+        traffic.count(BOB, Activity.ofRequest(ClusterClient.CURRENT, false), false);
+        traffic.count(BOB, Activity.ofResponse(ClusterClient.CURRENT, response), false);
+
+        TopResponse top = measurement.result(1);
+        assertThat(top.getKeysList()).isEmpty();
+        assertThat(top.getPrefixesList()).isEmpty();
+        assertThat(top.getClientsList())
+                .extracting(TopRow::getUser, row -> row.getLoad().getRequests())
+                .containsExactly(tuple("bob", 1.0));
+    }
+
+    @Test
+    void reads_that_only_resemble_that_probe_keep_their_rows() {
+        Measurement measurement = begin("", "");
+        RangeRequest probe = ClusterClient.CURRENT;
+
+        for (var read :
+                List.of(
+                        probe.toBuilder().setCountOnly(false),
+                        probe.toBuilder().setRangeEnd(ClusterClient.ALL),
+                        probe.toBuilder().setKey(copyFromUtf8("k")))) {
+            traffic.count(BOB, Activity.ofRequest(read.build(), false), false);
+        }
+
+        assertThat(measurement.result(1).getKeysList())
+                .map(TrafficTest::key)
+                .containsExactlyInAnyOrder("\0", "", "k");
     }
 }
