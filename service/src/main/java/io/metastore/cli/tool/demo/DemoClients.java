@@ -1,114 +1,83 @@
 package io.metastore.cli.tool.demo;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.metastore.jdk.Threads;
 import java.io.IOException;
-import java.net.HttpURLConnection;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Random;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 
-/** The clients of a demo: two small control planes, and a job that writes far too often. */
+/**
+ * The load of a demo: workers in each tenant, readers of feature flags, pods that change, and a job
+ * that writes far too often. Each client has a thread, which runs until the demo ends.
+ */
 final class DemoClients {
-    private static final int PODS = 24;
-    private static final String TENANT =
-            """
-            {"name":"%s","overcommit":true,"limits":{"quotaBytes":67108864,"retentionSeconds":600}}""";
+    private static final int PODS = 12;
+    private static final List<String> APPS = List.of("web", "api", "worker");
     private static final String POD =
             """
             {"apiVersion":"v1","kind":"Pod","metadata":{"name":"%s","labels":{"app":"%s"}},\
             "spec":{"nodeName":"node-%d"},"status":{"phase":"%s"}}""";
 
-    private final HttpClient http =
-            HttpClient.newBuilder()
-                    .version(HttpClient.Version.HTTP_1_1)
-                    .proxy(HttpClient.Builder.NO_PROXY)
-                    .build();
-    private final Random random = new Random();
-
-    /** Adds the tenants, and a folder of settings that is then deleted. Returns that revision. */
-    String prepare(int port) throws IOException, InterruptedException {
-        for (String tenant : List.of("shop", "billing", "ci")) {
-            send(port, "default", "POST /api/v1/tenants", TENANT.formatted(tenant));
-        }
-        for (String setting : List.of("color blue", "mode live", "size 40")) {
-            String[] words = setting.split(" ", -1);
-            send(port, "default", "PUT /kv//config/" + words[0], words[1]);
-        }
-        var deleted = send(port, "default", "DELETE /api/v1/keys?prefix=/config/&expected=3", "");
-        for (int number = 0; number < PODS; number++) {
-            putPod(port, number);
-        }
-        return deleted.replaceFirst("(?s).*?\"revision\":\"?(\\d+).*", "$1");
+    private interface Step {
+        void run(DemoHttp member) throws IOException, InterruptedException;
     }
 
-    /** Goes on until it is interrupted, and takes the next member when one fails. */
-    void run(int... ports) {
-        for (int member = 0; ; LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(40))) {
+    private DemoClients() {}
+
+    /**
+     * @param shown the member whose console the user opens
+     */
+    static void start(List<DemoHttp> members, DemoHttp shown) {
+        for (String tenant : DemoData.TENANTS) {
+            for (String name : List.of("worker-1", "worker-2")) {
+                repeat(members, tenant, Duration.ofSeconds(3), new DemoWorker(name)::heartbeat);
+            }
+        }
+        repeat(
+                members,
+                "default",
+                Duration.ofMillis(200),
+                member -> member.get("/kv?prefix=features/"));
+        repeat(members, "shop", Duration.ofMillis(300), member -> member.get("/kv?prefix=prices/"));
+        repeat(members, "shop", Duration.ofSeconds(1), DemoClients::updatePod);
+        repeat(members, "billing", Duration.ofSeconds(1), DemoClients::updatePod);
+        // Each member applies the rate limit by itself. At one member, the job's rate equals it.
+        repeat(List.of(shown), "ci", Duration.ofMillis(10), DemoClients::reportJob);
+    }
+
+    private static void repeat(List<DemoHttp> members, String tenant, Duration pause, Step step) {
+        List<DemoHttp> inTenant = members.stream().map(member -> member.in(tenant)).toList();
+        Threads.start("demo-client", () -> runRoundRobin(inTenant, pause, step));
+    }
+
+    private static void runRoundRobin(List<DemoHttp> members, Duration pause, Step step) {
+        for (int next = 0; ; next = (next + 1) % members.size()) {
             try {
-                step(ports[member]);
-            } catch (IOException stoppedByTheUser) {
-                member = (member + 1) % ports.length;
+                step.run(members.get(next));
+            } catch (IOException expected) {
+                // The user is invited to stop members and to change tenants.
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return;
             }
+            LockSupport.parkNanos(pause.toNanos());
         }
     }
 
-    private void step(int port) throws IOException, InterruptedException {
-        send(
-                port,
-                "ci",
-                "PUT /kv//jobs/nightly/status",
-                "waiting for a runner at " + Instant.now());
-        int choice = random.nextInt(10);
-        if (choice == 0) {
-            putPod(port, random.nextInt(PODS));
-        } else if (choice == 1) {
-            String node = "PUT /kv//registry/leases/kube-node-lease/node-%d?ttl=40";
-            send(
-                    port,
-                    random.nextBoolean() ? "shop" : "billing",
-                    node.formatted(random.nextInt(3)),
-                    Instant.now().toString());
-        }
+    private static void reportJob(DemoHttp member) throws IOException, InterruptedException {
+        member.put("jobs/nightly/status", "waiting for a runner at " + Instant.now());
     }
 
-    private void putPod(int port, int number) throws IOException, InterruptedException {
-        String app = List.of("web", "api", "worker").get(number % 3);
+    private static void updatePod(DemoHttp member) throws IOException, InterruptedException {
+        var random = ThreadLocalRandom.current();
+        int number = random.nextInt(PODS);
+        String app = APPS.get(number % APPS.size());
         String name = app + "-" + number;
         String phase = random.nextInt(8) == 0 ? "Pending" : "Running";
-        String pod = POD.formatted(name, app, random.nextInt(3), phase);
-        send(
-                port,
-                number % 2 == 0 ? "shop" : "billing",
-                "PUT /kv//registry/pods/default/" + name,
-                pod);
-    }
-
-    /**
-     * @param request a method, a space and a path
-     */
-    @CanIgnoreReturnValue
-    String send(int port, String tenant, String request, String body)
-            throws IOException, InterruptedException {
-        String[] words = request.split(" ", -1);
-        var call =
-                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + words[1]))
-                        .method(words[0], HttpRequest.BodyPublishers.ofString(body))
-                        .headers("Metastore-Tenant", tenant, "Content-Type", "application/json")
-                        .timeout(Duration.ofSeconds(30));
-        var response = http.send(call.build(), HttpResponse.BodyHandlers.ofString());
-        if (response.statusCode() >= HttpURLConnection.HTTP_MULT_CHOICE) {
-            throw new IOException(request + ": " + response.body());
-        }
-        return response.body();
+        member.put(
+                "/registry/pods/default/" + name,
+                POD.formatted(name, app, random.nextInt(3), phase));
     }
 }

@@ -7,11 +7,13 @@ import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ExitHook;
 import io.metastore.cli.tool.FreePorts;
 import io.metastore.cli.tool.ToolFailure;
-import io.metastore.jdk.Threads;
 import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
@@ -21,39 +23,50 @@ import java.util.stream.IntStream;
 /** Runs a cluster to try things on, until the user ends it. */
 public final class DemoCommand {
     private static final int MEMBERS = 3;
+    private static final int DAMAGE_ATTEMPTS_MAX = 10;
+    private static final int BACKUP_INTERVAL_SECONDS = 2;
     private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(2);
     private static final String MEMBER =
             "server --name m%d --data-dir @/m%1$d --initial-cluster %s --listen-client-urls %s"
-                    + " --advertise-client-urls %3$s --listen-peer-urls %s --initial-advertise-peer-urls %4$s";
+                    + " --advertise-client-urls %3$s --listen-peer-urls %s --initial-advertise-peer-urls %4$s"
+                    + " --auto-compaction-retention 24h";
     private static final String SUGGESTIONS =
             """
             The console: http://127.0.0.1:%2$d/console/
 
             Try these in another terminal. Ctrl-C here ends the demo and deletes its data.
 
-            Somebody has deleted /config/. See what happened, and take it back:
-              %1$s undo /config/ --endpoints 127.0.0.1:%2$d
-              %1$s undo /config/ --before %3$s --endpoints 127.0.0.1:%2$d
+            Somebody has deleted config/. See what happened, and take it back:
+              %1$s undo config/ --endpoints 127.0.0.1:%2$d
+              %1$s undo config/ --before %3$s --endpoints 127.0.0.1:%2$d
 
-            One of the tenants shop, billing and ci is noisy. Find it, and its busiest key:
+            The clients of etcd work unchanged. If you have etcdctl, read the keys that are back:
+              etcdctl get config/ --prefix --endpoints 127.0.0.1:%2$d
+
+            One tenant writes as fast as its rate limit allows. Find it, and its busiest key:
               %1$s tenant list --endpoints 127.0.0.1:%2$d
               %1$s top --once --endpoints 127.0.0.1:%2$d
 
-            Stop the leader. The table then shows the next one, and an error for the stopped member:
+            Lower its limit, and run top again. Only that tenant slows down:
+              %1$s tenant set ci --writes-per-second 2 --endpoints 127.0.0.1:%2$d
+
+            Stop the leader, %5$s. Another member takes over, and the writes go on:
               kill %4$d
-              %1$s endpoint status --cluster -w table --endpoints 127.0.0.1:%2$d
+              %1$s top --once --limit 1 --endpoints 127.0.0.1:%2$d
 
             """;
     private static final String RESTORE =
             """
-            The continuous backup is ready. Restore one tenant from it, while the others go on:
-              %s tenant restore shop '%s' --endpoints 127.0.0.1:%d
+            A faulty job has just set all prices of the tenant shop to zero:
+              %1$s get prices/ --prefix --tenant shop --endpoints 127.0.0.1:%2$d
+
+            The continuous backup keeps the last hour. Restore only shop, and read its prices again:
+              %1$s tenant restore shop '%3$s' --before %4$s --endpoints 127.0.0.1:%2$d
 
             """;
 
     private final Console console;
     private final DemoProcesses processes;
-    private final DemoClients clients = new DemoClients();
 
     /** For the clients of each member, for its peers, and for the agent. */
     private final int[] ports = FreePorts.find(2 * MEMBERS + 1);
@@ -67,7 +80,7 @@ public final class DemoCommand {
         String summary = "Runs a small cluster to try things on, until Ctrl-C.";
         return Command.of("demo", "", summary, DemoCommand::run)
                 .explained(
-                        "It has three members, three busy tenants, a continuous backup, and a folder that somebody has deleted. It listens only on 127.0.0.1, without TLS or users, and leaves no file behind.")
+                        "It has three members, three busy tenants, a continuous backup, and two mistakes for you to repair. It listens only on 127.0.0.1, without TLS or authentication, and leaves no file behind.")
                 .examples("demo");
     }
 
@@ -84,6 +97,30 @@ public final class DemoCommand {
     }
 
     private void serve() throws IOException, InterruptedException {
+        startMembers();
+        List<DemoHttp> members = Arrays.stream(ports, 0, MEMBERS).mapToObj(DemoHttp::new).toList();
+        int leader = leaderAmong(members);
+        String leaderName = "m" + (leader + 1);
+        // The console must stay when the user stops the leader.
+        DemoHttp shown = members.get((leader + 1) % MEMBERS);
+
+        DemoData.create(members.get(leader));
+        String deletion = DemoData.deleteConfig(members.get(leader));
+        DemoClients.start(members, shown);
+        console.print(
+                SUGGESTIONS.formatted(
+                        DemoProcesses.PROGRAM,
+                        shown.port(),
+                        deletion,
+                        processes.pid(leaderName),
+                        leaderName));
+
+        startAgent();
+        suggestRestore(shown);
+        restartStoppedProcesses();
+    }
+
+    private void startMembers() throws IOException, InterruptedException {
         console.print("Starting three members in %s\n".formatted(processes.directory));
         String cluster = joined(member -> "m%d=%s".formatted(member + 1, url(MEMBERS + member)));
         for (int member = 0; member < MEMBERS; member++) {
@@ -91,30 +128,57 @@ public final class DemoCommand {
                     "m" + (member + 1),
                     MEMBER.formatted(member + 1, cluster, url(member), url(MEMBERS + member)));
         }
-        int leader = 0;
         for (int member = 0; member < MEMBERS; member++) {
             awaitReady(member);
-            String status =
-                    clients.send(ports[member], "default", "POST /v3/maintenance/status", "{}");
-            leader =
-                    status.matches("(?s).*\"member_id\":(\"\\d+\").*\"leader\":\\1.*")
-                            ? member
-                            : leader;
         }
-        int shown = ports[(leader + 1) % MEMBERS];
-        String deletion = clients.prepare(ports[leader]);
-        console.print(
-                SUGGESTIONS.formatted(
-                        DemoProcesses.PROGRAM, shown, deletion, processes.pid("m" + (leader + 1))));
+    }
+
+    private static int leaderAmong(List<DemoHttp> members)
+            throws IOException, InterruptedException {
+        for (int member = 0; member < MEMBERS; member++) {
+            String status = members.get(member).post("/v3/maintenance/status", "{}");
+            if (status.contains("\"leader\":\"" + DemoHttp.field(status, "member_id") + "\"")) {
+                return member;
+            }
+        }
+        return 0; // An election is under way.
+    }
+
+    private void startAgent() throws IOException, InterruptedException {
         processes.start(
                 "agent",
-                "backup run @/backup --base-every 30m --keep 1h --endpoints %s --listen-metrics-url %s"
-                        .formatted(joined(this::url), url(2 * MEMBERS)));
-        Threads.start("clients", () -> clients.run(Arrays.copyOf(ports, MEMBERS)));
+                "backup run @/backup --interval %ds --base-every 30m --keep 1h --endpoints %s --listen-metrics-url %s"
+                        .formatted(BACKUP_INTERVAL_SECONDS, joined(this::url), url(2 * MEMBERS)));
         awaitReady(2 * MEMBERS);
+    }
+
+    /** Damages a tenant. The pauses let the backup cover the time before and after that. */
+    private void suggestRestore(DemoHttp shown) throws InterruptedException {
+        TimeUnit.SECONDS.sleep(BACKUP_INTERVAL_SECONDS);
+        Instant damaged = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        for (int attempt = 1; ; attempt++) {
+            try {
+                DemoData.zeroPrices(shown);
+                break;
+            } catch (IOException e) {
+                // The user may have stopped the leader already, or removed the tenant.
+                if (attempt == DAMAGE_ATTEMPTS_MAX) {
+                    console.error("the demo leaves out the restore of a tenant: " + Reasons.of(e));
+                    return;
+                }
+                TimeUnit.SECONDS.sleep(1);
+            }
+        }
+        TimeUnit.SECONDS.sleep(2L * BACKUP_INTERVAL_SECONDS);
         console.print(
                 RESTORE.formatted(
-                        DemoProcesses.PROGRAM, processes.directory.resolve("backup"), shown));
+                        DemoProcesses.PROGRAM,
+                        shown.port(),
+                        processes.directory.resolve("backup"),
+                        damaged));
+    }
+
+    private void restartStoppedProcesses() throws IOException, InterruptedException {
         for (; ; Thread.sleep(200)) {
             Optional<String> ended = processes.anyEnded();
             if (ended.isPresent()) {
@@ -139,7 +203,7 @@ public final class DemoCommand {
     private void awaitReady(int port) throws IOException, InterruptedException {
         for (long begun = System.nanoTime(); ; Thread.sleep(100)) {
             try {
-                clients.send(ports[port], "default", "GET /readyz", "");
+                new DemoHttp(ports[port]).get("/readyz");
                 return;
             } catch (IOException notYet) {
                 boolean failed = port < MEMBERS && processes.anyEnded().isPresent();

@@ -1,0 +1,75 @@
+package io.metastore.cli.tool.demo;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** The tenants, users and keys that a demo starts with, and the mistakes for the user to repair. */
+final class DemoData {
+    static final List<String> TENANTS = List.of("default", "shop", "billing", "ci");
+
+    /** Low enough that the job in the tenant ci reaches it on a slow machine, too. */
+    private static final int CI_WRITES_PER_SECOND = 10;
+
+    private static final int WRITES_PER_SECOND = 1000;
+
+    private static final String TENANT =
+            """
+            {"name":"%s","overcommit":true,\
+            "limits":{"quotaBytes":67108864,"retentionSeconds":600,"writesPerSecond":%d}}""";
+    private static final Map<String, String> CONFIG =
+            Map.of("color", "blue", "mode", "live", "size", "40");
+    private static final Map<String, String> FEATURES =
+            Map.of("dark-mode", "on", "new-checkout", "off");
+    private static final Map<String, String> PRICES =
+            Map.of("coffee", "8.50", "mug", "12.00", "tea", "4.20");
+
+    private DemoData() {}
+
+    static void create(DemoHttp member) throws IOException, InterruptedException {
+        addTenant(member, "shop", WRITES_PER_SECOND);
+        addTenant(member, "billing", WRITES_PER_SECOND);
+        addTenant(member, "ci", CI_WRITES_PER_SECOND);
+        for (String tenant : TENANTS) {
+            addUser(member.in(tenant));
+        }
+        putAll(member, "config/", CONFIG);
+        putAll(member, "features/", FEATURES);
+        putAll(member.in("shop"), "prices/", PRICES);
+    }
+
+    /** Deletes the folder config/, and returns the revision of that deletion. */
+    static String deleteConfig(DemoHttp member) throws IOException, InterruptedException {
+        String path = "/api/v1/keys?prefix=config/&expected=" + CONFIG.size();
+        return DemoHttp.field(member.send("DELETE", path, ""), "revision");
+    }
+
+    static void zeroPrices(DemoHttp member) throws IOException, InterruptedException {
+        for (String product : PRICES.keySet()) {
+            member.in("shop").put("prices/" + product, "0.00");
+        }
+    }
+
+    private static void addTenant(DemoHttp member, String name, int writesPerSecond)
+            throws IOException, InterruptedException {
+        member.post("/api/v1/tenants", String.format(Locale.ROOT, TENANT, name, writesPerSecond));
+    }
+
+    /** Authentication stays off, so the user needs no password. */
+    private static void addUser(DemoHttp tenant) throws IOException, InterruptedException {
+        tenant.post("/api/v1/roles", "{\"name\":\"deployer\"}");
+        tenant.post(
+                "/api/v1/roles/deployer/permissions",
+                "{\"type\":\"readwrite\",\"prefix\":\"services/\"}");
+        tenant.post("/api/v1/users", "{\"name\":\"alice\"}");
+        tenant.post("/api/v1/users/alice/roles", "{\"role\":\"deployer\"}");
+    }
+
+    private static void putAll(DemoHttp tenant, String prefix, Map<String, String> values)
+            throws IOException, InterruptedException {
+        for (Map.Entry<String, String> entry : values.entrySet()) {
+            tenant.put(prefix + entry.getKey(), entry.getValue());
+        }
+    }
+}
