@@ -40,6 +40,11 @@ test('among a thousand tenants, alarms come first, and any other is found', asyn
   assert.equal(await page.getByRole('dialog').locator('tbody tr').count(), Object.keys(json.limits).length);
   await page.keyboard.press('Escape');
   await checkAccessibility(page);
+
+  await page.getByRole('button', {name: 'Tenant default'}).click();
+  await page.getByRole('dialog').getByText('and 991 more').waitFor();
+  await page.getByLabel('Find a tenant').fill('t999');
+  assert.equal(await page.getByRole('dialog').getByRole('link', {name: 't999'}).getAttribute('href'), './?tenant=t999#/overview');
 });
 
 test('the administrator works in the tenant that was entered, and in no other', async t => {
@@ -80,6 +85,35 @@ test('the administrator works in the tenant that was entered, and in no other', 
   assert.equal(await page.locator('.current-tenant').count(), 0);
 });
 
+test('the header and an empty page name the tenant, and switch to the same page of another', async t => {
+  const {page, open} = await openConsole(t);
+  await (await addTenant(t, 'north')).store.put('of-north', 'x');
+  await (await addTenant(t, 'far-north')).store.put('of-far-north', 'x');
+  const current = name => page.getByRole('banner').getByRole('button', {name: `Tenant ${name}`});
+  const choices = page.getByRole('dialog').getByRole('link');
+  await open('keys', 'nothing-here/');
+  await page.getByText('This page shows only the tenant default.').waitFor();
+  await page.getByRole('button', {name: 'Switch tenant'}).click();
+  await choices.first().waitFor();
+  assert.deepEqual(await choices.allTextContents(), ['default', 'far-north', 'north']);
+  await checkAccessibility(page);
+  await choices.getByText('far-north').click();
+  await page.getByText('of-far-north').waitFor();
+
+  await current('far-north').click();
+  await page.getByLabel('Find a tenant').fill('south');
+  await page.getByText('No tenant matches.').waitFor();
+  await page.getByLabel('Find a tenant').fill('North');
+  await choices.first().waitFor();
+  await page.keyboard.press('Enter');
+  await page.getByText('of-north').waitFor();
+
+  await current('north').click();
+  await choices.getByText('default').click();
+  await current('default').waitFor();
+  assert.match(page.url(), /\/console\/#\/keys$/);
+});
+
 test('a page does not go on in another tenant that has taken the name', async t => {
   const {page, store, turnTo} = await openConsole(t);
   const first = await addTenant(t, 'twice');
@@ -113,8 +147,9 @@ test("a tenant's own users get nothing about the cluster, and no refusals", asyn
   for (const name of ['overview', 'top', 'keys', 'changes', 'leases', 'locks', 'access', 'maintenance']) {
     await turnTo(name);
     await page.waitForFunction(() => !document.querySelector('.skeleton, .counting'));
-    assert.doesNotMatch(await page.locator('body').innerText(), /member|defragment|\bm1\b|Leave/i, name);
+    assert.doesNotMatch(await page.locator('body').innerText(), /member|defragment|\bm1\b|Leave|Switch tenant/i, name);
   }
+  assert.equal(await page.locator('.current-tenant button').count(), 0);
   assert.deepEqual(refused, []);
 });
 

@@ -9,6 +9,7 @@ import {looksLikeFlag} from '../parts/operands.js';
 import {ProblemNotice} from '../parts/problem-notice.js';
 import {useShortcuts} from '../parts/shortcuts.js';
 import {Empty, State, useResource} from '../parts/state.js';
+import {OtherTenantsHint} from '../parts/tenant-switcher.js';
 import {link} from '../routes.js';
 import {argument} from './keys/place.js';
 import {Filters} from './changes/filters.js';
@@ -74,6 +75,7 @@ function Nothing({range, from, filtered, cut}) {
   const [name] = Object.values(range);
   const title = from > 0 ? 'changes.noneSince' : 'changes.waiting';
   return html`<${Empty} title=${t(cut ? 'changes.noneLeft' : title)}>
+    <${OtherTenantsHint} />
     <p class="quiet">${name.length ? t('changes.hint', {name: nameText(name)}) : t('changes.hintAll')}</p>
   <//>`;
 }

@@ -8,6 +8,7 @@ import {Pages} from '../parts/facts.js';
 import {Lookup} from '../parts/lookup.js';
 import {useNow, useRefresh} from '../parts/refresh.js';
 import {Empty, State, useResource} from '../parts/state.js';
+import {OtherTenantsHint} from '../parts/tenant-switcher.js';
 import {go, link} from '../routes.js';
 import {GrantLease} from './leases/grant.js';
 import {LeaseDetails} from './leases/details.js';
@@ -45,6 +46,7 @@ export default function Page({params}) {
 
 function NoLeases() {
   return html`<${Empty} title=${t('leases.none')}>
+    <${OtherTenantsHint} />
     <p class="quiet">${t('leases.noneHint')}</p>
     <${AsCommand} commands=${bothTools('lease', 'grant', 60)} />
   <//>`;

@@ -8,6 +8,7 @@ import {Pages} from '../parts/facts.js';
 import {Lookup} from '../parts/lookup.js';
 import {useRefresh} from '../parts/refresh.js';
 import {Empty, State, useResource} from '../parts/state.js';
+import {OtherTenantsHint} from '../parts/tenant-switcher.js';
 import {go, link} from '../routes.js';
 import {LockDetails} from './locks/details.js';
 import {LockTable} from './locks/table.js';
@@ -49,6 +50,7 @@ export default function Page({params}) {
 
 function NoLocks() {
   return html`<${Empty} title=${t('locks.none')}>
+    <${OtherTenantsHint} />
     <p class="quiet">${t('locks.noneHint')}</p>
     <${AsCommand} commands=${bothTools('lock', 'deploy')} />
   <//>`;

@@ -15,7 +15,7 @@ import {Preferences} from './preferences.js';
 import {ShortcutHelp, useShortcuts} from './shortcuts.js';
 import {SignIn} from './sign-in.js';
 import {StandbyBar} from './standby-bar.js';
-import {CurrentTenant} from './tenant.js';
+import {CurrentTenant, TenantSwitcher} from './tenant-switcher.js';
 
 /** What surrounds every page. @param {{page: object, bare?: boolean, children?: any}} props `bare` says nothing of the state */
 export function Frame({page, bare, children}) {
@@ -43,6 +43,7 @@ export function Frame({page, bare, children}) {
     <main id="content">
       ${!bare && html`<${HealthBar} /><${StandbyBar} />`}
       ${children}
+      <${TenantSwitcher} page=${page} />
     </main>
     ${help && html`<${ShortcutHelp} onClose=${() => setHelp(false)} />`}
     <${SignIn} />`;

@@ -11,19 +11,8 @@ import {Name, nameText} from './key-name.js';
 import {rich} from './rich-text.js';
 import {escaped} from './unseen.js';
 
-const outside = () => inTenant('', link('tenants'));
-
-/** In the header of every page. */
-export function CurrentTenant() {
-  const name = useTenant();
-  if (!name) return null;
-  return html`<div class="current-tenant">
-    <span title=${t('tenant.named', {name: nameText(name)})}>
-      <span class="kind">${t('tenant.title')} </span><strong><${Name} text=${name} /></strong></span>
-    ${entered && html`<a href=${outside()} aria-label=${t('tenant.leave')} title=${t('tenant.leave')}>
-      <span class="kind">${t('tenant.leaveShort')}</span><${Icon} name="close" /></a>`}
-  </div>`;
-}
+/** Where the administrator gets on leaving a tenant. */
+export const outside = () => inTenant('', link('tenants'));
 
 /** In a dialog, which covers the header. */
 export function WhichTenant() {

@@ -10,6 +10,7 @@ import {KeyName} from '../../parts/key-name.js';
 import {operands} from '../../parts/operands.js';
 import {ProblemNotice} from '../../parts/problem-notice.js';
 import {Empty, State} from '../../parts/state.js';
+import {OtherTenantsHint} from '../../parts/tenant-switcher.js';
 import {VirtualList} from '../../parts/virtual-list.js';
 import {link} from '../../routes.js';
 import {Bar} from './bar.js';
@@ -76,6 +77,7 @@ function NoKeys({place}) {
   const {prefix, revision} = place;
   const name = argument(Uint8Array.of(...prefix, ...utf8('key')));
   return html`<${Empty} title=${prefix.length ? t('keys.noneHere') : t('keys.none')}>
+    <${OtherTenantsHint} />
     ${revision > 0 && html`<p><${Badge}>${t('keys.atRevision', {revision})}<//></p>`}
     ${!revision && canWrite() && html`<p class="quiet">${t('keys.noneHint')}</p>
       <${AsCommand} commands=${bothTools('put', ...operands(name, 'value'))} />`}
