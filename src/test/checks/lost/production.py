@@ -58,19 +58,39 @@ def check_complete(cluster: Example) -> None:
         raise Failure(said)
 
 
+def install_unchanged(name: str, command: str, code: int, words: str) -> None:
+    before = machines.run(name, "sha256sum /etc/metastore/*")
+    said = machines.run(name, f"sh {command}", [code])
+    if words not in said or machines.run(name, "sha256sum /etc/metastore/*") != before:
+        raise Failure(f"{command} has changed {name}, or does not say why not: {said}")
+
+
 def check_installer() -> None:
-    """It changes no machine that is in use, and starts nothing on a replacement."""
+    """It changes no machine that is in use."""
     at_desk("metastore init other --members m1,m2,m3 --agent backup --backup s3://other")
     for name, folder, code, words in [("m1", "m1", 0, "stay as they are"), ("backup", "backup", 0, "stay as they are"),
                                       ("m1", "m2", 1, "another machine"), ("m1", "other/m1", 1, "another cluster"),
                                       ("backup", "other/backup", 1, "another cluster")]:
-        before = machines.run(name, "sha256sum /etc/metastore/*")
-        said = machines.run(name, f"sh {folder}/install.sh", [code])
-        if words not in said or machines.run(name, "sha256sum /etc/metastore/*") != before:
-            raise Failure(f"{folder}/install.sh has changed {name}, or does not say why not: {said}")
-    machines.run("s1", "mkdir -p /var/lib/metastore/data/member; sh m1/install.sh --files-only", [1])
-    machines.run("s1", "rm -r /var/lib/metastore/data; sh m1/install.sh --files-only; ! systemctl is-active metastore")
-    machines.run_together([*MEMBERS, "s1"], f"grep -x 'initial-cluster-state: existing' {CONFIG}")
+        install_unchanged(name, f"{folder}/install.sh", code, words)
+    machines.run_together(MEMBERS, f"grep -x 'initial-cluster-state: existing' {CONFIG}")
+
+
+def check_replacement() -> None:
+    """s1 stands for a new machine, which has the CA's certificate already."""
+    machines.run("s1", "cp m1/ca.crt /etc/metastore; cp -r m1 edited")
+    install_unchanged("s1", "m1/install.sh", 1, "add --new-cluster")
+    machines.run("s1", "mkdir -p '/var/lib/metastore/my disk/member'")
+    for file in [CONFIG, "edited/metastore.yaml"]:
+        machines.run("s1", f"""sed -i.usual 's|^data-dir.*|data-dir: "/var/lib/metastore/my disk" # moved|' {file}""")
+        install_unchanged("s1", "edited/install.sh --files-only", 1, "my disk has a member's data")
+        machines.run("s1", f"mv {file}.usual {file}")
+    machines.run("s1", "sh m1/install.sh --files-only; cmp m1/m1.key /etc/metastore/m1.key; ! systemctl is-active metastore")
+    machines.run("s1", f"grep -x 'initial-cluster-state: existing' {CONFIG}; echo 'max-txn-ops: 64' >>edited/metastore.yaml")
+    install_unchanged("s1", "edited/install.sh --files-only", 0, "metastore.yaml differs")
+
+    machines.run("s1", "cp backup/*.key backup/*.crt /etc/metastore; sh backup/install.sh --files-only")
+    machines.run("s1", "cmp backup/backup.env /etc/metastore/backup.env; cp -r backup corrected; echo AWS_REGION=a >>corrected/backup.env")
+    install_unchanged("s1", "corrected/install.sh", 1, "backup.env differs")
 
 
 def take_safeguards_away(cluster: Example) -> None:
@@ -113,6 +133,7 @@ def main() -> None:
     (rehearsal,) = cluster.page.below("Backups")
     machines.run_together(rehearsal.machines(), rehearsal.text)
     check_installer()
+    check_replacement()
     take_safeguards_away(cluster)
     check_complete(cluster)
     print(f"passed in {time.monotonic() - start:.0f} s")

@@ -54,7 +54,8 @@ start() {
 }
 
 case $action in
-start | enable) start ;;
+start) start ;;
+enable) [[ $2 != --now ]] || start ;;
 stop | disable) end TERM ;;
 restart) end TERM && start ;;
 reload) kill -HUP "$(<"$pid_file")" ;;

@@ -114,6 +114,13 @@ final class InitTest {
     }
 
     @Test
+    void agent_that_is_no_member_is_pointed_out() {
+        assertThat(init(MIXED + " --agent m22")).isZero();
+
+        assertThat(tool.err()).contains("--agent m22 is none of the members");
+    }
+
+    @Test
     void backup_on_the_disk_of_a_member_gets_a_warning() {
         assertThat(init("prod --members a,b,c --backup /var/lib/metastore-backup")).isZero();
 

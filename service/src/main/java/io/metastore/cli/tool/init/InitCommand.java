@@ -62,7 +62,12 @@ public final class InitCommand {
             throw new ToolFailure("cannot create " + Reasons.of(directory, e), e);
         }
         call.console().print(remainingSteps(plan, directory));
-        if (!plan.usesS3() && plan.members().contains(plan.agent())) {
+        if (!plan.members().contains(plan.agent())) {
+            call.console()
+                    .error(
+                            "note: --agent %s is none of the members, so it needs a machine of its own. If you meant a member, delete %s and repeat this"
+                                    .formatted(plan.agent().host(), directory));
+        } else if (!plan.usesS3()) {
             call.console()
                     .error(
                             "warning: the backup would be lost together with the member %s; mount another machine's disk at %s there"
@@ -93,7 +98,7 @@ public final class InitCommand {
                 plan.machines().stream()
                         .map(
                                 machine ->
-                                        "     sh %s/install.sh    # on %s"
+                                        "     sh %s/install.sh --new-cluster    # on %s"
                                                 .formatted(machine.name(), machine.host()))
                         .collect(Collectors.joining("\n"));
         return """

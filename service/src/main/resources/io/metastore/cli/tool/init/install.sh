@@ -2,9 +2,12 @@
 # Installs the files of this folder in /etc/metastore, and starts the services of the Debian package that they are for.
 # On the machine of the backup agent, it also turns on authentication. You can repeat it: installed files then stay as they are.
 #
-# usage: sh install.sh [--files-only]
+# usage: sh install.sh [--new-cluster | --files-only]
 #
-#   --files-only   starts nothing; for a machine that replaces a lost one
+# A member without data needs one of these, because two empty members can start an empty cluster in the place of a lost one:
+#
+#   --new-cluster   the cluster has never run
+#   --files-only    starts nothing; for a machine that replaces a lost one
 set -eu
 cd "$(dirname "$0")"
 etc=/etc/metastore
@@ -14,36 +17,79 @@ fail() {
     exit 1
 }
 
-refuse_other_cluster() {
+# setting FILE NAME: its last value in a member's file, without quotes or a comment.
+setting() {
+    [ ! -f "$1" ] || sed -n "s/^$2 *: *//p" "$1" | tail -n 1 | sed 's/[[:space:]]#.*//; s/[[:space:]]*$//' | tr -d "\"'"
+}
+
+is_installed_setting() { [ "$(setting metastore.yaml "$1")" = "$(setting $etc/metastore.yaml "$1")" ]; }
+
+# Certificates alone prove nothing, because they may have been copied here for a client.
+member_is_installed() {
+    cmp -s ca.crt $etc/ca.crt && is_installed_setting name && is_installed_setting initial-advertise-peer-urls
+}
+
+agent_is_installed() { grep -qs '^LOCATION=.' $etc/backup.env; }
+
+refuse_other_keys() {
     for file in *.crt *.key; do
+        # With the same CA, a certificate that differs has been renewed.
+        if [ "$file" != backup.key ] && cmp -s ca.crt $etc/ca.crt; then continue; fi
         [ ! -e "$etc/$file" ] || cmp -s "$file" "$etc/$file" ||
             fail "$etc/$file belongs to another cluster; nothing was changed"
     done
+}
+
+refuse_other_member() {
+    if is_installed_setting initial-cluster && ! is_installed_setting name; then
+        fail "the folder of another machine is installed here; nothing was changed"
+    fi
+    ! systemctl is-active --quiet metastore || fail "another member runs here; nothing was changed"
+    for data in /var/lib/metastore/data "$(setting metastore.yaml data-dir)" "$(setting $etc/metastore.yaml data-dir)"; do
+        [ ! -e "$data/member" ] || fail "$data has a member's data; nothing was changed"
+    done
+}
+
+check_machine() {
+    refuse_other_keys
     if [ -f metastore.yaml ]; then
-        ! systemctl is-active --quiet metastore || fail "a member of another cluster runs here; nothing was changed"
-        [ ! -e /var/lib/metastore/data/member ] || fail "/var/lib/metastore/data has a member's data; nothing was changed"
+        member_is_installed || refuse_other_member
+        [ -n "$mode" ] || [ -e "$(setting $etc/metastore.yaml data-dir)/member" ] ||
+            fail "this member has no data; nothing was changed. If its cluster has never run, add --new-cluster." \
+                "If it replaces a lost member, add --files-only, and see docs/running/lost.md"
     fi
-    if [ -f backup.env ] && grep -qs '^LOCATION=.' $etc/backup.env && ! cmp -s backup.env $etc/backup.env; then
-        fail "$etc/backup.env belongs to another backup; nothing was changed"
+    if [ -f backup.env ] && agent_is_installed && ! cmp -s backup.env $etc/backup.env; then
+        fail "$PWD/backup.env differs from $etc/backup.env; nothing was changed. Copy the right one over the other, and repeat this"
     fi
 }
 
-install_files() {
-    [ ! -f metastore.yaml ] || install --backup=numbered -m 644 metastore.yaml $etc
-    [ ! -f backup.env ] || install --backup=numbered -m 600 backup.env $etc
+without_state() { sed '/^initial-cluster-state:/d' "$1"; }
+
+install_missing_files() {
+    if [ -f metastore.yaml ]; then
+        if ! member_is_installed; then
+            install --backup=numbered -m 644 metastore.yaml $etc
+        elif [ "$(without_state metastore.yaml)" != "$(without_state $etc/metastore.yaml)" ]; then
+            echo "install.sh: warning: $etc/metastore.yaml differs from the one in this folder. To change a setting, edit it there." >&2
+        fi
+    fi
+    [ ! -f backup.env ] || agent_is_installed || install --backup=numbered -m 600 backup.env $etc
     for file in *.key *.crt; do
-        [ "$file" = ca.crt ] || install -m 640 -g metastore "$file" $etc
+        [ -e "$etc/$file" ] || install -m 600 "$file" $etc
+        chgrp metastore "$etc/$file"
+        chmod 640 "$etc/$file"
     done
-    # This comes last, because it shows that the installation is complete.
-    install -m 644 ca.crt $etc
-    echo "Installed the files in $etc."
+    chmod 644 $etc/ca.crt
+    echo "The files are in $etc. Those that were installed already stay as they are."
 }
 
-keep_files() {
-    for file in *.crt *.key; do
-        [ -e "$etc/$file" ] || fail "the folder of another machine is installed here; nothing was changed"
-    done
-    echo "The files in $etc stay as they are. To change a setting, edit it there."
+start_member() {
+    if ! { systemctl enable --now metastore && systemctl is-active --quiet metastore; }; then
+        # A member with data may have refused it. systemd would try again, and succeed as soon as that one stops.
+        [ "$(setting $etc/metastore.yaml initial-cluster-state)" = existing ] || systemctl disable --now metastore
+        fail "the member has not started; see journalctl -u metastore, and then repeat this script"
+    fi
+    echo "The member runs."
 }
 
 # Otherwise, members that have lost their disks would start an empty cluster.
@@ -66,29 +112,22 @@ enable_authentication() {
 }
 
 case $* in
-    '') start=true ;;
-    --files-only) start=false ;;
-    *) fail "usage: sh install.sh [--files-only]" ;;
+    '' | --new-cluster | --files-only) mode=$* ;;
+    *) fail "usage: sh install.sh [--new-cluster | --files-only]" ;;
 esac
 [ "$(id -u)" = 0 ] || fail "run this as root"
 { [ -d $etc ] && id metastore >/dev/null 2>&1; } || fail "install MetaStore's Debian package first"
 
-if cmp -s ca.crt $etc/ca.crt; then
-    keep_files
-else
-    refuse_other_cluster
-    install_files
-fi
+check_machine
+install_missing_files
 if [ -f metastore.yaml ]; then
-    if $start; then
-        { systemctl enable --now metastore && systemctl is-active --quiet metastore; } ||
-            fail "the member has not started; see journalctl -u metastore, and then repeat this script"
-        echo "The member runs."
-    fi
+    [ "$mode" = --files-only ] || start_member
     forbid_new_cluster
 fi
-if [ -f backup.env ] && $start; then
+if [ -f backup.env ] && [ "$mode" != --files-only ]; then
     enable_authentication
-    systemctl enable --now metastore-backup
+    systemctl enable metastore-backup
+    # An agent that runs already would not read a corrected backup.env.
+    systemctl restart metastore-backup
     echo "The agent is starting. Its log: journalctl -u metastore-backup"
 fi
