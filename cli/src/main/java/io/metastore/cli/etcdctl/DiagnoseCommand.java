@@ -61,6 +61,9 @@ final class DiagnoseCommand {
 
     private static int run(Invocation call, String program) {
         List<Safeguard> skipped = call.arguments().list(SKIP, Safeguard::named);
+        if (skipped.containsAll(List.of(Safeguard.values()))) {
+            throw CommandFailure.arguments("--skip leaves nothing to check");
+        }
         return call.arguments().isOn(PRODUCTION)
                 ? check(call, skipped)
                 : collect(call, program, skipped);

@@ -185,7 +185,11 @@ class MoreCommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"--skip=backups, --skip: expected some of", "report.zip, writes no report"})
+    @CsvSource({
+        "--skip=backups, --skip: expected some of",
+        "'--skip=members,tls,users,compaction,quota,backup,certificates,settings', nothing to check",
+        "report.zip, writes no report"
+    })
     void a_check_for_production_refuses_what_it_would_ignore(String argument, String error) {
         assertThat(script.run("diagnose", "--production", argument)).isEqualTo(128);
         assertThat(script.err()).contains(error);
