@@ -3,11 +3,11 @@ import {PAGES} from '../../../service/src/main/resources/console/routes.js';
 import {keyPath, openConsole, test} from './harness.js';
 import {startCluster} from './members.js';
 import {share} from './shared.js';
-import {Store} from './store.js';
+import {Store, base64 as base64url} from './store.js';
 
 const PASSWORD = 'correct horse';
 
-/** A member on which alice may read and write below /app/ alone. */
+/** A member on which alice may read and write below /app/ alone. Carol may also do so below /web/. */
 const cluster = share(async () => {
   const started = await startCluster();
   const store = new Store(started.members[0].url);
@@ -17,7 +17,11 @@ const cluster = share(async () => {
   await auth('role/add', {name: 'deploy'});
   const range = {permType: 'READWRITE', key: base64('/app/'), range_end: base64('/app0')};
   await auth('role/grant', {name: 'deploy', perm: range});
-  for (const [name, role] of [['root', 'root'], ['alice', 'deploy']]) {
+  await auth('role/add', {name: 'web'});
+  for (const perm of [range, {...range, key: base64('/web/'), range_end: base64('/web0')}, {permType: 'READ', key: base64('/shared')}]) {
+    await auth('role/grant', {name: 'web', perm});
+  }
+  for (const [name, role] of [['root', 'root'], ['alice', 'deploy'], ['carol', 'web']]) {
     await auth('user/add', {name, password: PASSWORD});
     await auth('user/grant', {user: name, role});
   }
@@ -103,4 +107,27 @@ test('a user with few permissions finds what they allow, and can use every page'
     await page.waitForFunction(() => document.querySelector('main h1') && !document.querySelector('.skeleton'));
     assert.equal(await page.locator('.notice.bad').count(), 0, name);
   }
+});
+
+test('a user undoes the part of a deletion that the roles allow, and a compaction hides no lost object', async t => {
+  const url = await guarded();
+  const {page} = await openConsole(t, {url});
+  const root = new Store(url, {Authorization: `Basic ${btoa(`root:${PASSWORD}`)}`});
+  const keys = ['/app/gone', '/secret', '/shared', '/web/gone'];
+  const object = metadata => JSON.stringify({apiVersion: 'v1', metadata: {uid: 'a', ...metadata}});
+  await root.putAll(keys, object());
+  await root.post('/api/v1/batch', {operations: keys.map(key => ({op: 'delete', key}))});
+  await page.goto(`${url}/console/#/changes?prefix64=${base64url('/app/')}&from=${(await root.status()).revision}`);
+  await signIn(page, 'carol');
+  await page.locator('.change', {hasText: '/app/gone'}).click();
+  await page.getByRole('button', {name: 'Undo', exact: true}).click();
+  await page.getByText('only keys that you can read and write').waitFor();
+  await page.route('**/api/v1/restore', async route => {
+    const response = await route.fetch();
+    await root.compact(await root.put('/web/gone', object({deletionTimestamp: '2020-01-05T09:41:03Z'})));
+    await route.fulfill({response});
+  }, {times: 1});
+  await page.getByRole('button', {name: 'Put back 2 keys'}).click();
+  await page.getByText('/web/gone was put back, and then deleted again').waitFor();
+  assert.deepEqual(await Promise.all(keys.slice(0, 3).map(key => root.get(key))), [object(), null, null]);
 });

@@ -440,6 +440,7 @@ paths:
                 revision: { type: integer, minimum: 1 }
                 seen: { type: integer, minimum: 0, description: From the step before. }
                 deletedBy: { type: integer, minimum: 0, description: As for GET. }
+                partial: { type: boolean, description: Leaves out the keys that have a conflict instead of failing with 409. }
                 override: { type: string, pattern: "^((recreated|volume|address|encryption|owner)(,|$))*$" }
                 continue: { type: string }
             example: { prefix: team/, revision: 2 }

@@ -387,6 +387,8 @@ export default {
   'undo.override.address': 'Put services back, even if two then have the same address or port',
   'undo.override.encryption': 'The API server can still decrypt these values. If it cannot, it will not become ready',
   'undo.override.owner': 'Put objects back without their owners. Kubernetes may delete them again',
+  'undo.restricted': 'This includes only keys that you can read and write.',
+  'undo.unchecked': 'The keys were put back, but could not be read again. Check that they have stayed.',
   'undo.newConflict': 'Not everything was put back. See the conflicts above.',
   'undo.lost.one': '{key} was put back, and then deleted again. Kubernetes does this while an owner is missing. Try again when that is back.',
   'undo.lost.other': '{count} objects were put back, and then deleted again, such as {key}. Kubernetes does this while an owner is missing. Try again when that is back.',

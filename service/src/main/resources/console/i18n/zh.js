@@ -366,6 +366,8 @@ export default {
   'undo.override.address': '恢复服务，即使两个服务会使用相同的地址或端口',
   'undo.override.encryption': 'API 服务器仍能解密这些值。否则它将无法就绪',
   'undo.override.owner': '恢复缺少属主的对象。Kubernetes 可能再次删除它们',
+  'undo.restricted': '仅包含您可以读写的键。',
+  'undo.unchecked': '键已恢复，但无法再次读取。请检查它们是否仍然存在。',
   'undo.newConflict': '部分内容未恢复。请查看上面的冲突。',
   'undo.lost.other': '{count} 个对象恢复后又被删除，例如 {key}。属主缺失时 Kubernetes 会这样做。请在属主恢复后重试。',
   'undo.nodePort': 'Kubernetes 在最多三分钟内仍将恢复的节点端口视为空闲。在此之前请勿创建带节点端口的服务。',

@@ -246,6 +246,7 @@ final class ArchitectureTest {
                             "io.metastore.migration..",
                             "io.metastore.events..",
                             "io.metastore.kubernetes..",
+                            "io.metastore.undo..",
                             "io.metastore.query..",
                             "io.metastore.log..",
                             "io.metastore.tls..",

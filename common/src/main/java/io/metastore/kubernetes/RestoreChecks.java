@@ -1,6 +1,7 @@
 package io.metastore.kubernetes;
 
 import io.metastore.kubernetes.Conflict.Kind;
+import io.metastore.kubernetes.KeyLayout.Place;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -31,12 +32,13 @@ public final class RestoreChecks {
     private final Set<Kind> overridden;
     private final ServiceAddresses addresses;
     private final EncryptionKeys encryption;
+    private final KeyLayout layout;
 
-    /** By folder, whether its namespace was created again. */
-    private final Map<String, Boolean> inNewNamespace = new HashMap<>();
+    /** By the key of a namespace, why nothing in it is deleted. */
+    private final Map<String, Optional<String>> keptNamespaces = new HashMap<>();
 
-    /** By folder, the UIDs of the owners of the present claims in its namespace. */
-    private final Map<String, Set<String>> claimOwners = new HashMap<>();
+    /** By prefix and namespace. */
+    private final Map<String, ClaimOwners> claimOwners = new HashMap<>();
 
     /** The UIDs of the objects that stay deleted because of a conflict. */
     private final Set<String> absent = new HashSet<>();
@@ -47,6 +49,7 @@ public final class RestoreChecks {
         this.overridden = overridden;
         this.addresses = new ServiceAddresses(present);
         this.encryption = new EncryptionKeys(present);
+        this.layout = new KeyLayout(past, present);
     }
 
     /**
@@ -59,16 +62,16 @@ public final class RestoreChecks {
             String key, @Nullable StoredObject then, @Nullable StoredObject now) {
         Optional<Conflict> conflict =
                 now == null ? Optional.empty() : ofLiving(key, then, now).filter(this::counts);
-        if (now != null && (then == null || !then.isSameAs(now))) {
+        if (now != null && mayEnd(then, now)) {
             conflict = conflict.or(() -> ofOwnedClaim(key, now).filter(this::counts));
         }
         if (then == null) {
             return conflict;
         }
-        String resource = parent(parent(key));
+        String resource = layout.placeOf(key).resource();
         conflict =
                 conflict.or(() -> encryption.check(resource, then, now).filter(this::counts))
-                        .or(() -> addresses.check(resource, then, now).filter(this::counts));
+                        .or(() -> addresses.check(resource, key, then, now).filter(this::counts));
         if (conflict.isPresent() && (now == null || !then.isSameAs(now))) {
             absent.add(then.uid);
         }
@@ -99,6 +102,11 @@ public final class RestoreChecks {
         return orphans;
     }
 
+    /** The folders of services on which the checks so far have relied to find addresses free. */
+    public Set<String> serviceFolders() {
+        return overridden.contains(Kind.ADDRESS) ? Set.of() : addresses.completeFolders();
+    }
+
     private boolean counts(Conflict conflict) {
         return !overridden.contains(conflict.kind());
     }
@@ -110,33 +118,31 @@ public final class RestoreChecks {
         if (then != null) {
             return then.isSameAs(now) ? Optional.empty() : Optional.of(RECREATED);
         }
-        return inNewNamespace.computeIfAbsent(parent(key), this::isInNewNamespace)
-                ? Optional.of(
-                        new Conflict(
-                                Kind.RECREATED, "it belongs to a namespace that was created again"))
-                : Optional.empty();
-    }
-
-    /** Kubernetes deletes a claim when its owner is gone. */
-    private Optional<Conflict> ofOwnedClaim(String key, StoredObject ending) {
-        return claimOwners.computeIfAbsent(parent(key), this::readClaimOwners).contains(ending.uid)
-                ? Optional.of(new Conflict(Kind.VOLUME, "a living claim would lose its owner"))
-                : Optional.empty();
-    }
-
-    private Set<String> readClaimOwners(String folder) {
-        String resource = parent(folder);
-        String namespace = folder.substring(resource.length());
-        Set<String> owners = new HashSet<>();
-        for (String prefix : List.of(parent(resource), parent(parent(resource)))) {
-            present.visit(
-                    prefix + "persistentvolumeclaims/" + namespace,
-                    (key, claim) -> {
-                        owners.addAll(claim.owners);
-                        return true;
-                    });
+        Place place = layout.placeOf(key);
+        if (place.prefix().isEmpty() || place.namespace().isEmpty()) {
+            return Optional.empty();
         }
-        return owners;
+        return keptNamespaces
+                .computeIfAbsent(
+                        place.prefix() + "namespaces/" + place.namespace(), this::reasonToKeep)
+                .map(reason -> new Conflict(Kind.RECREATED, reason));
+    }
+
+    /** Whether an object is deleted, replaced, or given an earlier owner, which may be gone. */
+    private static boolean mayEnd(@Nullable StoredObject then, StoredObject now) {
+        return then == null || !then.isSameAs(now) || !now.owners.containsAll(then.owners);
+    }
+
+    private Optional<Conflict> ofOwnedClaim(String key, StoredObject ending) {
+        Place place = layout.placeOf(key);
+        if (place.prefix().isEmpty()) {
+            return Optional.empty();
+        }
+        return claimOwners
+                .computeIfAbsent(
+                        place.prefix() + place.namespace(),
+                        unused -> new ClaimOwners(present, place.prefix(), place.namespace()))
+                .check(ending);
     }
 
     private static Optional<String> harmToVolume(@Nullable StoredObject then, StoredObject now) {
@@ -160,25 +166,14 @@ public final class RestoreChecks {
                 : Optional.empty();
     }
 
-    /**
-     * The folder is prefix/[group/]resource/namespace/, and the length of the prefix is unknown.
-     */
-    private boolean isInNewNamespace(String folder) {
-        String resource = parent(folder);
-        String name = folder.substring(resource.length()).replace("/", "");
-        for (String prefix : List.of(parent(resource), parent(parent(resource)))) {
-            String key = prefix + "namespaces/" + name;
-            StoredObject now = present.get(key);
-            if (now != null) {
-                StoredObject then = past.get(key);
-                return then != null && !then.isSameAs(now);
-            }
+    private Optional<String> reasonToKeep(String namespaceKey) {
+        if (!present.mayRead(namespaceKey)) {
+            return Optional.of("its namespace cannot be read, and may have been created again");
         }
-        return false;
-    }
-
-    /** The folder that contains a key or a folder, with its last slash. */
-    private static String parent(String path) {
-        return path.substring(0, path.lastIndexOf('/', path.length() - 2) + 1);
+        StoredObject now = present.get(namespaceKey);
+        StoredObject then = past.get(namespaceKey);
+        return (now != null && then != null && !then.isSameAs(now))
+                ? Optional.of("it belongs to a namespace that was created again")
+                : Optional.empty();
     }
 }

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +24,8 @@ final class ServiceAddresses {
     }
 
     /** Checks an object in the folder of a resource, such as {@code /registry/services/specs/}. */
-    Optional<Conflict> check(String resource, StoredObject then, @Nullable StoredObject now) {
+    Optional<Conflict> check(
+            String resource, String key, StoredObject then, @Nullable StoredObject now) {
         if (!resource.endsWith("/services/specs/")) {
             return Optional.empty();
         }
@@ -38,9 +40,15 @@ final class ServiceAddresses {
             return Optional.empty();
         }
         Services services = byResource.computeIfAbsent(resource, this::read);
+        // If the check is repeated, this service may have been written already.
+        String name = key.substring(resource.length());
         String taken =
                 wanted.stream()
-                        .filter(services.byAddress::containsKey)
+                        .filter(
+                                address ->
+                                        !services.byAddress
+                                                .getOrDefault(address, name)
+                                                .equals(name))
                         .map(
                                 address ->
                                         "%s has its %s"
@@ -53,6 +61,14 @@ final class ServiceAddresses {
         return services.complete
                 ? Optional.empty()
                 : conflict("not all services can be read, so its addresses may be in use");
+    }
+
+    /** The folders all of whose services have been read. */
+    Set<String> completeFolders() {
+        return byResource.entrySet().stream()
+                .filter(folder -> folder.getValue().complete)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     private Services read(String resource) {

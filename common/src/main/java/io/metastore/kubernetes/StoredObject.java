@@ -19,7 +19,7 @@ public final class StoredObject {
                             List.of("apiVersion"),
                             List.of("metadata", "uid"),
                             List.of("metadata", "deletionTimestamp"),
-                            List.of("metadata", "ownerReferences", "uid"),
+                            List.of("metadata", "ownerReferences"),
                             List.of("spec", "clusterIP"),
                             List.of("spec", "clusterIPs"),
                             List.of("spec", "ports", "nodePort"),
@@ -41,6 +41,8 @@ public final class StoredObject {
 
     /** As in {@code aescbc:v1:key1}; empty if the value is not encrypted. */
     final String encryptionKey;
+
+    final List<OwnerReference> ownerReferences;
 
     /**
      * The UIDs of its owners. A volume's claim counts as one, because it is released without it.
@@ -69,10 +71,10 @@ public final class StoredObject {
                         : MissingNode.getInstance();
         claim = spec.at("/claimRef/uid").asText("");
         retained = spec.path("persistentVolumeReclaimPolicy").asText().equals("Retain");
+        ownerReferences =
+                metadata.path("ownerReferences").valueStream().map(OwnerReference::of).toList();
         owners =
-                Stream.concat(
-                                metadata.path("ownerReferences").findValuesAsText("uid").stream(),
-                                Stream.of(claim))
+                Stream.concat(ownerReferences.stream().map(OwnerReference::uid), Stream.of(claim))
                         .filter(owner -> !owner.isEmpty())
                         .toList();
         addresses = addresses(spec);

@@ -8,6 +8,8 @@ public interface StoredObjects {
     /** Returns null if there is none, or if the user may not read it. */
     @Nullable StoredObject get(String key);
 
+    boolean mayRead(String key);
+
     /**
      * Passes each key with a prefix and its object to the visitor, until that returns false.
      *

@@ -34,6 +34,11 @@ final class RestoreChecksTest {
         }
 
         @Override
+        public boolean mayRead(String key) {
+            return permitted;
+        }
+
+        @Override
         public boolean visit(String prefix, BiPredicate<String, StoredObject> visitor) {
             for (String key : objects.keySet()) {
                 if (permitted && key.startsWith(prefix) && !visitor.test(key, get(key))) {
@@ -113,6 +118,54 @@ final class RestoreChecksTest {
         assertThat(conflict(owner, "")).startsWith("volume");
         assertThat(conflict(owner, object("old"), Kind.RECREATED)).startsWith("volume");
         assertThat(conflict(owner, object("db"))).isEmpty();
+    }
+
+    private static String ownedBy(String uid, String apiVersion, String kind, String owner) {
+        String fields =
+                "[{'apiVersion':'%s','kind':'%s','name':'%s',".formatted(apiVersion, kind, owner);
+        return object(uid, owner).replace("[{", fields.replace('\'', '"'));
+    }
+
+    @Test
+    void the_owners_of_that_owner_stay_too() {
+        present.put(
+                "/r/persistentvolumeclaims/shop/data",
+                ownedBy("claim", "apps/v1", "StatefulSet", "set"));
+        present.put("/r/statefulsets/shop/set", ownedBy("set", "a.io/v1", "Redis", "cache"));
+        present.put("/r/a.io/redis/shop/cache", ownedBy("cache", "b.io/v1", "Policy", "all"));
+        present.put("/r/b.io/policies/all", ownedBy("all", "b.io/v1", "Policy", "all"));
+        present.put("/r/b.io/policies/other", object("other"));
+
+        assertThat(conflict("/r/a.io/redis/shop/cache", "")).startsWith("volume");
+        assertThat(conflict("/r/a.io/redis/shop/cache", object("cache", "gone")))
+                .startsWith("volume");
+        assertThat(conflict("/r/b.io/policies/all", "")).startsWith("volume");
+        assertThat(conflict("/r/b.io/policies/other", "")).isEmpty();
+    }
+
+    @Test
+    void nothing_is_deleted_if_its_namespace_or_the_claims_cannot_be_read() {
+        present.put("/r/pods/shop/a", object("a"));
+        present.put("/app/a", object("a"));
+        present.permitted = false;
+
+        assertThat(conflict("/r/pods/shop/a", "")).startsWith("recreated: its namespace cannot");
+        assertThat(conflict("/r/pods/shop/a", "", Kind.RECREATED)).startsWith("volume: not all");
+        assertThat(conflict("/app/a", "")).isEmpty();
+    }
+
+    @Test
+    void the_encryption_key_of_a_cluster_scoped_object_must_be_in_use_for_its_own_resource() {
+        for (String prefix : List.of("/r/", "/two/levels/", "/kubernetes.io/")) {
+            present.put(prefix + "namespaces/kube-system", object("system"));
+            present.put(prefix + "a.io/others/a", encrypted("one"));
+            for (String resource : List.of(prefix + "clusterroles/", prefix + "a.io/widgets/")) {
+                assertThat(conflict(resource + "a", encrypted("one")))
+                        .contains("in " + resource + " has");
+                present.put(resource + "b", encrypted("one"));
+                assertThat(conflict(resource + "a", encrypted("one"))).isEmpty();
+            }
+        }
     }
 
     @Test

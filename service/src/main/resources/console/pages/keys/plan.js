@@ -7,7 +7,7 @@ import {restore} from './restore-steps.js';
 /**
  * @typedef {import('./restore-steps.js').Item} Item
  * @typedef {import('./restore-steps.js').Request} Request
- * @typedef {Request & {count: number, deleted: number, ended: number, nodePort: boolean, items: Item[],
+ * @typedef {Request & {count: number, deleted: number, ended: number, nodePort: boolean, restricted: boolean, items: Item[],
  *   leftOut: import('./restore-steps.js').LeftOut[]}} Found
  */
 
@@ -25,8 +25,9 @@ const rank = item => (item.type === 'delete' ? 0 : item.leaseEnded ? 1 : 2);
  */
 export async function planOf(request, signal) {
   /** @type {Found} */
-  const found = {...request, count: 0, deleted: 0, ended: 0, nodePort: false, items: [], leftOut: []};
-  const {seen} = await restore({...request, dryRun: true}, (items, leftOut) => {
+  const found = {...request, count: 0, deleted: 0, ended: 0, nodePort: false, restricted: false, items: [], leftOut: []};
+  const {seen} = await restore({...request, dryRun: true}, ({items, leftOut, restricted}) => {
+    found.restricted ||= restricted;
     found.leftOut.push(...leftOut);
     found.nodePort ||= items.some(({kubernetes}) => kubernetes?.nodePort);
     found.count += items.length;
@@ -52,6 +53,7 @@ export function Plan({plan}) {
     ${plan.deleted > 0 && html`<p class="bad" role="alert"><strong>${t('undo.deletes', {count: plan.deleted})}</strong></p>`}
     <p role="status">${t('keys.restorePlan', {count: plan.count})}</p>
     ${plan.ended > 0 && html`<p>${t('undo.ended', {count: plan.ended})}</p>`}
+    ${plan.restricted && html`<p>${t('undo.restricted')}</p>`}
     ${plan.nodePort && html`<p>${t('undo.nodePort')}</p>`}
     <ul tabindex="0" aria-label=${t('keys.restoreKeys')}>${plan.items.map(item => html`<li>
       <span class=${item.type === 'delete' ? 'bad' : 'good'}>${t(item.type === 'delete' ? 'keys.removed' : 'keys.restored')}</span>

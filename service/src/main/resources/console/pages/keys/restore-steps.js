@@ -2,6 +2,7 @@ import {get, post, Problem} from '../../api/client.js';
 import {t} from '../../i18n/text.js';
 import {fromEntry, toEntry} from '../../parts/bytes.js';
 import {nameText} from '../../parts/key-name.js';
+import {lostAmong} from './read-back.js';
 
 /**
  * @typedef {{prefix: Uint8Array}|{key: Uint8Array}|{start: Uint8Array, end: Uint8Array}} Range
@@ -9,7 +10,9 @@ import {nameText} from '../../parts/key-name.js';
  *   the revision that the user has looked at: keys that have changed since are conflicts
  * @typedef {{type: string, key?: string, key64?: string, leaseEnded?: boolean, kubernetes?: {lost: boolean, nodePort: boolean}}} Item
  * @typedef {Item & {conflict: string, reason: string}} LeftOut
- * @typedef {{count: number, leftOut: LeftOut[], lost: Item[], conflict?: Uint8Array}} Outcome
+ * @typedef {{items: Item[], leftOut: LeftOut[], restricted: boolean, revision: number}} Step what one request has put
+ *   back, and what not
+ * @typedef {{count: number, leftOut: LeftOut[], lost: Item[], unchecked?: boolean, conflict?: Uint8Array}} Outcome
  */
 
 /** The time that Kubernetes' controllers get to react. */
@@ -20,13 +23,13 @@ const optionsOf = ({revision, deletedBy, override}) => ({revision, deletedBy, ov
 
 /** The JSON of a request's first step. @param {Request} request */
 export const bodyOf = request =>
-  Object.assign({}, ...Object.entries(request.range).map(([name, bytes]) => toEntry(bytes, name)), optionsOf(request));
+  Object.assign({}, ...Object.entries(request.range).map(([name, bytes]) => toEntry(bytes, name)), optionsOf(request), {partial: true});
 
 /**
  * Puts keys back to a revision, step by step, until all is done or somebody else has changed a key.
  *
  * @param {Request & {dryRun?: boolean}} request
- * @param {(items: Item[], leftOut: LeftOut[]) => void} onStep what a step has put back, and what not
+ * @param {(step: Step) => void} onStep
  * @param {AbortSignal} [signal]
  * @returns {Promise<{seen: number, conflict?: Uint8Array}>}
  */
@@ -34,10 +37,10 @@ export async function restore(request, onStep, signal) {
   let seen = request.seen ?? 0;
   let next;
   do {
-    const {data} = request.dryRun
+    const {data, revision} = request.dryRun
       ? await get('api/v1/restore', {...request.range, ...optionsOf(request), seen, continue: next}, {signal})
       : await post('api/v1/restore', {...bodyOf(request), seen, continue: next}, {signal});
-    onStep(data.items, data.leftOut ?? []);
+    onStep({items: data.items, leftOut: data.leftOut ?? [], restricted: data.restricted ?? false, revision});
     seen = data.seen;
     next = data.continue;
     if ('conflict' in data || 'conflict64' in data) return {seen, conflict: fromEntry(data, 'conflict')};
@@ -53,17 +56,21 @@ export async function restore(request, onStep, signal) {
  */
 export async function carryOut(request) {
   const outcome = {count: 0, leftOut: [], lost: []};
-  const objects = new Set();
-  const {conflict} = await restore(request, (items, leftOut) => {
+  const written = [];
+  const {conflict} = await restore(request, ({items, leftOut, revision}) => {
     outcome.count += items.length;
     outcome.leftOut.push(...leftOut);
-    items.filter(item => item.kubernetes).forEach(item => objects.add(item.key));
+    const objects = items.filter(item => item.kubernetes);
+    if (objects.length > 0) written.push({objects, revision});
   });
-  if (objects.size > 0 && conflict === undefined) {
+  if (written.length > 0 && conflict === undefined) {
     await new Promise(resolve => setTimeout(resolve, SETTLE_MILLIS));
-    await restore({...request, seen: 0, dryRun: true}, (items, leftOut) => {
-      outcome.lost.push(...[...items, ...leftOut].filter(item => item.kubernetes?.lost && objects.has(item.key)));
-    });
+    try {
+      for (const {objects, revision} of written) outcome.lost.push(...await lostAmong(objects, revision));
+    } catch {
+      // Shown as it is, the failure would seem to be that of the write.
+      return {...outcome, unchecked: true};
+    }
   }
   return {...outcome, conflict};
 }
@@ -74,10 +81,11 @@ export async function carryOut(request) {
  * @param {Outcome} outcome
  * @param {LeftOut[]} shown what the plan has left out
  */
-export function shortfall({count, leftOut, lost, conflict}, shown) {
+export function shortfall({count, leftOut, lost, unchecked, conflict}, shown) {
   const problem = detail => new Problem({code: 'CONFLICT', detail});
   if (conflict !== undefined) return problem(t('keys.restoreConflict', {count, key: nameText(conflict)}));
   if (lost.length > 0) return problem(t('undo.lost', {count: lost.length, key: nameText(fromEntry(lost[0]))}));
+  if (unchecked) return problem(t('undo.unchecked'));
   const known = new Set(shown.map(item => item.key));
   return leftOut.every(item => known.has(item.key)) ? null : problem(t('undo.newConflict'));
 }

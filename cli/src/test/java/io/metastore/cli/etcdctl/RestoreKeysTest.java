@@ -36,6 +36,7 @@ class RestoreKeysTest {
 
     private final List<String> changes = new CopyOnWriteArrayList<>();
     private volatile boolean losesResponse;
+    private volatile boolean consumesKeys;
     private final CannedServer server = new CannedServer(new Keys());
     private final EtcdctlRun etcdctl = new EtcdctlRun(server.endpoint()).forPeople();
 
@@ -49,7 +50,7 @@ class RestoreKeysTest {
             var response =
                     RangeResponse.newBuilder()
                             .setHeader(ResponseHeader.newBuilder().setRevision(now));
-            if (changes.contains("put /a")) {
+            if (changes.contains("put /a") && !consumesKeys) {
                 response.addKvs(KeyValue.newBuilder().setKey(ByteString.copyFromUtf8("/a")));
             }
             for (String key : KEYS.get(request.getRevision() == 0 ? now : request.getRevision())) {
@@ -79,6 +80,16 @@ class RestoreKeysTest {
     @BeforeEach
     void haveNoQuota() {
         server.reply("Maintenance/Status", StatusResponse.getDefaultInstance());
+    }
+
+    @Test
+    void a_plain_key_that_is_consumed_at_once_is_named_but_no_failure() {
+        consumesKeys = true;
+
+        assertThat(restore("", "--rev 3")).isZero();
+
+        assertThat(etcdctl.err())
+                .isEqualTo("\"/a\" was written, and then deleted again\n1 key restored\n");
     }
 
     @Test

@@ -171,13 +171,7 @@ public final class BrowseService {
                         Target.of(request.key(), request.rangeEnd()),
                         false,
                         caller,
-                        (txn, room) -> {
-                            ReadAccess.requireAll(
-                                    KeyRange.of(request.key(), request.rangeEnd()), caller);
-                            return new DifferenceReader(txn, request, caller, room).read();
-                        });
-        return request.dryRun()
-                ? differences.thenApply(Restorer::planned)
-                : differences.thenCompose(found -> restorer.write(found, caller));
+                        (txn, room) -> new DifferenceReader(txn, request, caller, room).read());
+        return differences.thenCompose(found -> restorer.carryOut(found, request.mode(), caller));
     }
 }

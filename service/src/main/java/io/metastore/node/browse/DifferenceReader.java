@@ -1,6 +1,7 @@
 package io.metastore.node.browse;
 
 import com.google.protobuf.ByteString;
+import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.kubernetes.Conflict;
 import io.metastore.kubernetes.RestoreChecks;
@@ -10,6 +11,7 @@ import io.metastore.mvcc.KeyWalk;
 import io.metastore.mvcc.ReadTxn;
 import io.metastore.mvcc.row.KeyRange;
 import io.metastore.node.access.Caller;
+import io.metastore.undo.AddressGuard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,10 +35,13 @@ final class DifferenceReader {
     private final List<Difference> differences = new ArrayList<>();
     private final List<Restored.LeftOut> leftOut = new ArrayList<>();
     private final RestoreChecks checks;
+    private final Caller caller;
+    private boolean restricted;
 
     DifferenceReader(ReadTxn txn, RestoreRequest request, Caller caller, AnswerRoom room) {
         this.txn = txn;
         this.request = request;
+        this.caller = caller;
         this.budget = new PageBudget(room);
         this.checks =
                 new RestoreChecks(
@@ -46,9 +51,13 @@ final class DifferenceReader {
     }
 
     Differences read() {
-        long seen = txn.resolve(request.seen());
         KeyRange range = KeyRange.of(request.key(), request.rangeEnd());
-        ReadableKeys keys = new ReadableKeys(List.of(range), false);
+        if (!request.skipsForbiddenKeys()) {
+            ReadAccess.requireAll(range, caller);
+        }
+        ReadableKeys keys = ReadAccess.within(range, caller);
+        restricted = keys.restricted();
+        long seen = txn.resolve(request.seen());
         try (ReadableWalk present = new ReadableWalk(txn, keys, seen, ROWS_MAX);
                 ReadableWalk past = new ReadableWalk(txn, keys, request.revision(), ROWS_MAX)) {
             byte[] from = request.from().toByteArray();
@@ -56,7 +65,8 @@ final class DifferenceReader {
             Set<Difference> orphans = checks.orphans(differences, Difference::then);
             orphans.forEach(orphan -> leaveOut(orphan, RestoreChecks.ORPHAN));
             differences.removeAll(orphans);
-            return new Differences(seen, differences, leftOut, next);
+            var guard = new AddressGuard(checks.serviceFolders(), txn.revision());
+            return new Differences(seen, differences, leftOut, restricted, guard, next);
         }
     }
 
@@ -115,6 +125,10 @@ final class DifferenceReader {
     }
 
     private void add(Difference difference) {
+        if (request.skipsForbiddenKeys() && !mayWrite(difference.key())) {
+            restricted = true;
+            return;
+        }
         budget.show(difference.bytes());
         Optional<Conflict> conflict =
                 checks.check(difference.key().toStringUtf8(), difference.then(), difference.now());
@@ -126,6 +140,11 @@ final class DifferenceReader {
         } else {
             differences.add(difference);
         }
+    }
+
+    private boolean mayWrite(ByteString key) {
+        return caller.refusal(check -> check.put(PutRequest.newBuilder().setKey(key).build()))
+                == null;
     }
 
     private void leaveOut(Difference difference, Conflict conflict) {

@@ -46,6 +46,11 @@ final class ReadableObjects implements StoredObjects {
     }
 
     @Override
+    public boolean mayRead(String key) {
+        return caller.mayRead(ByteString.copyFromUtf8(key));
+    }
+
+    @Override
     public boolean visit(String prefix, BiPredicate<String, StoredObject> visitor) {
         KeyRange range = KeyRange.ofPrefix(ByteString.copyFromUtf8(prefix));
         if (!caller.mayRead(range)) {

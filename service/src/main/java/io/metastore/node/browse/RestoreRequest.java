@@ -14,7 +14,6 @@ import java.util.Set;
  * @param seen the revision that the caller has seen, from {@link Restored#seen}; 0 for the current
  *     one. Keys that were changed after it are conflicts
  * @param from where to continue, from {@link Restored#next}; empty for the beginning
- * @param dryRun whether to show the differences and change nothing
  * @param deletedBy if not 0, only the keys that were deleted after {@code revision} and missing at
  *     this revision come back
  * @param overridden the conflicts that leave no key out
@@ -25,13 +24,31 @@ public record RestoreRequest(
         long revision,
         long seen,
         ByteString from,
-        boolean dryRun,
+        Mode mode,
         long deletedBy,
         Set<Conflict.Kind> overridden) {
+    /** What a step writes. */
+    public enum Mode {
+        /** Nothing; it only shows the differences. */
+        DRY_RUN,
+        /** All its keys, or none if one would be left out. */
+        COMPLETE,
+        /** The keys that are not left out. */
+        PARTIAL
+    }
+
     /** Rejects revisions that never exist. */
     public RestoreRequest {
         if (revision < 1 || seen < 0) {
             throw new IllegalArgumentException("revision=" + revision + " seen=" + seen);
         }
+    }
+
+    /**
+     * Whether it passes over keys that the caller may not read or write. The range of a deletion
+     * reaches from its first key to its last, so other users' keys may lie in between.
+     */
+    boolean skipsForbiddenKeys() {
+        return deletedBy != 0 && mode != Mode.COMPLETE;
     }
 }

@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  *     change by another client is a conflict
  * @param keys the keys that were changed, in order. For a dry run, those that would be
  * @param leftOut the keys that stay as they are, because putting them back would do harm
- * @param conflict a key that was changed after {@code seen}, or null. Neither it nor any later key
- *     was put back
+ * @param restricted whether keys were passed over that the caller may not read or write
+ * @param conflict a key that was changed after {@code seen}, a service that was written after the
+ *     check of addresses, or null. The step has ended there
  * @param next where the next step begins, or null if nothing is left. After a conflict, this is the
  *     first key that was not put back
  */
@@ -22,6 +23,7 @@ public record Restored(
         long seen,
         List<Key> keys,
         List<LeftOut> leftOut,
+        boolean restricted,
         @Nullable ByteString conflict,
         @Nullable ByteString next) {
     /** Copies the lists. */

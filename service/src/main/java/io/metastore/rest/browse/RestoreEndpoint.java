@@ -5,6 +5,7 @@ import io.metastore.input.Range;
 import io.metastore.kubernetes.Conflict;
 import io.metastore.node.browse.BrowseService;
 import io.metastore.node.browse.RestoreRequest;
+import io.metastore.node.browse.RestoreRequest.Mode;
 import io.metastore.node.browse.Restored;
 import io.metastore.rest.exchange.Call;
 import io.metastore.rest.exchange.ContinueToken;
@@ -39,7 +40,7 @@ public final class RestoreEndpoint {
                         Range.required(parameters::bytes),
                         name -> parameters.number(name, 0),
                         parameters::text,
-                        true));
+                        Mode.DRY_RUN));
     }
 
     public CompletionStage<Reply> post(Call call) {
@@ -51,7 +52,7 @@ public final class RestoreEndpoint {
                                             Range.required(input::bytes),
                                             name -> input.number(name, 0),
                                             input::text,
-                                            false);
+                                            input.flag("partial") ? Mode.PARTIAL : Mode.COMPLETE);
                             input.end();
                             return request;
                         })
@@ -59,14 +60,37 @@ public final class RestoreEndpoint {
     }
 
     private CompletionStage<Reply> restore(Call call, RestoreRequest request) {
-        return browse.restore(request, call.caller()).thenApply(restored -> reply(call, restored));
+        return browse.restore(request, call.caller())
+                .thenApply(
+                        restored -> {
+                            if (request.mode() == Mode.COMPLETE) {
+                                requireNoneLeftOut(restored);
+                            }
+                            return reply(call, restored);
+                        });
+    }
+
+    /**
+     * A client that has not asked for a partial result would take status 200 for a complete one.
+     */
+    private static void requireNoneLeftOut(Restored restored) {
+        if (!restored.leftOut().isEmpty()) {
+            Restored.LeftOut first = restored.leftOut().get(0);
+            throw ProblemCode.FAILED_PRECONDITION.exception(
+                    ("this request has changed nothing, because %s has the conflict %s: %s. A GET lists all conflicts."
+                                    + " Name them in \"override\", or set \"partial\" to write only the other keys")
+                            .formatted(
+                                    first.change().key().toStringUtf8(),
+                                    first.conflict().kind(),
+                                    first.conflict().reason()));
+        }
     }
 
     private static RestoreRequest request(
             Range range,
             ToLongFunction<String> numbers,
             Function<String, @Nullable String> texts,
-            boolean onlyShow) {
+            Mode mode) {
         long revision = numbers.applyAsLong("revision");
         if (revision == 0) {
             throw ProblemCode.INVALID_ARGUMENT.exception(
@@ -83,7 +107,7 @@ public final class RestoreEndpoint {
                 revision,
                 numbers.applyAsLong("seen"),
                 ContinueToken.parse(texts.apply("continue")),
-                onlyShow,
+                mode,
                 deletedBy,
                 overridden(texts.apply("override")));
     }
@@ -116,6 +140,9 @@ public final class RestoreEndpoint {
                         json.writeEndObject();
                     }
                     json.writeEndArray();
+                    if (restored.restricted()) {
+                        json.writeBooleanField("restricted", true);
+                    }
                     if (restored.conflict() != null) {
                         BytesFormat.TEXT.write(json, "conflict", restored.conflict());
                     }

@@ -392,6 +392,29 @@ final class UndoTest {
     }
 
     @Test
+    @Tag("real-time")
+    void a_service_whose_port_is_taken_between_two_writes_is_left_out() throws Exception {
+        String owned = "\"metadata\":{\"ownerReferences\":[{\"uid\":\"app\"}],";
+        ok("put /r/a.io/apps/shop/app " + Samples.object("app"));
+        for (int port : List.of(30001, 30002)) {
+            String service =
+                    Samples.service("s" + port, "None", port).replace("\"metadata\":{", owned);
+            ok("put /r/services/specs/shop/%d %s".formatted(port, service));
+        }
+        ok("del --prefix /r/");
+        var person = new EtcdctlRun(server.endpoint()).asMetastore();
+
+        var undo =
+                CompletableFuture.supplyAsync(() -> person.run("undo", "/r/", "--before=7", "-y"));
+        Eventually.until("the owner is back", () -> !ok("get /r/a.io/apps/shop/app").isEmpty());
+        ok("put /r/services/specs/b/c " + Samples.service("b", "None", 30001));
+
+        assertThat(undo.get()).isOne();
+        assertThat(person.err()).contains("has a new conflict: b/c has its node port 30001");
+        assertThat(ok("ls /r/services/specs/shop/")).isEqualTo("30002\n");
+    }
+
+    @Test
     void the_hint_and_the_plan_lead_to_the_beginning_of_a_deletion() {
         deleteNamespace();
 

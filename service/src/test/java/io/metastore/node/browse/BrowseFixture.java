@@ -48,6 +48,7 @@ final class BrowseFixture {
 
     final ReplicaFixture member = new ReplicaFixture(1);
     final BrowseService service;
+    final Restorer restorer;
     final Indexes indexes;
 
     /**
@@ -67,12 +68,13 @@ final class BrowseFixture {
                         new Budget(() -> Long.MAX_VALUE),
                         guard,
                         member.environment.environment());
+        restorer = new Restorer(kv(memory, guard, reads, limits));
         service =
                 new BrowseService(
                         new StateReader(
                                 member.store, reads, new ResponseBuilder(memory, browsing), guard),
                         member.store.history(),
-                        new Restorer(kv(memory, guard, reads, limits)),
+                        restorer,
                         indexes,
                         member.timer::nanoTime);
     }

@@ -9,6 +9,7 @@ import io.metastore.api.authpb.Permission;
 import io.metastore.api.etcdserverpb.AuthEnableRequest;
 import io.metastore.command.Command;
 import io.metastore.node.access.Caller;
+import io.metastore.node.browse.RestoreRequest.Mode;
 import io.metastore.query.Query;
 import java.time.Duration;
 import java.util.Set;
@@ -106,8 +107,22 @@ final class PermissionsTest {
     @Test
     void putting_back_needs_the_right_to_write() {
         RestoreRequest request =
-                new RestoreRequest(bytes("a/"), bytes("a0"), 1, 0, ALL, false, 0, Set.of());
+                new RestoreRequest(bytes("a/"), bytes("a0"), 1, 0, ALL, Mode.COMPLETE, 0, Set.of());
         assertDenied(member.service.restore(request, alice));
+    }
+
+    @Test
+    void only_a_partial_undo_of_a_deletion_passes_over_forbidden_keys() {
+        Restored partial = member.await(undoDeletion(Mode.PARTIAL));
+
+        assertThat(partial.keys()).isEmpty();
+        assertThat(partial.restricted()).isTrue();
+        assertDenied(undoDeletion(Mode.COMPLETE));
+    }
+
+    private CompletionStage<Restored> undoDeletion(Mode mode) {
+        return member.service.restore(
+                new RestoreRequest(bytes("a"), bytes("c"), 2, 0, ALL, mode, 3, Set.of()), alice);
     }
 
     @Test

@@ -12,9 +12,11 @@ import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.command.Command;
+import io.metastore.kubernetes.Samples;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.ReadTxn;
 import io.metastore.node.access.Caller;
+import io.metastore.node.browse.RestoreRequest.Mode;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -142,18 +144,79 @@ final class RestoreTest {
 
         RestoreRequest rest =
                 new RestoreRequest(
-                        bytes("k"), bytes("l"), 1, first.seen(), first.next(), false, 0, Set.of());
+                        bytes("k"),
+                        bytes("l"),
+                        1,
+                        first.seen(),
+                        first.next(),
+                        Mode.COMPLETE,
+                        0,
+                        Set.of());
         Restored second = member.await(member.service.restore(rest, ALICE));
         assertThat(second.keys()).hasSize(1);
         assertThat(second.next()).isNull();
         assertThat(state()).isEmpty();
     }
 
+    @Test
+    void services_come_back_in_several_transactions() {
+        int count = 2 * BrowseFixture.TXN_OPS_MAX;
+        long revision = deleteServices(count);
+
+        assertThat(restore(bytes("/r/"), revision, 0, false).conflict()).isNull();
+
+        assertThat(state()).hasSize(count);
+    }
+
+    @Test
+    void a_service_that_is_written_after_the_check_stops_the_step() {
+        var request =
+                new RestoreRequest(
+                        bytes("/r/"),
+                        bytes("/r0"),
+                        deleteServices(1),
+                        0,
+                        ByteString.EMPTY,
+                        Mode.COMPLETE,
+                        0,
+                        Set.of());
+        Differences checked;
+        try (ReadTxn txn = member.member.store.read()) {
+            checked = new DifferenceReader(txn, request, ALICE, AnswerRoom.UNBOUNDED).read();
+        }
+        ByteString rival = bytes("/r/services/specs/blog/web");
+        put(rival, bytes(Samples.service("rival", "None", 30000)));
+
+        Restored done = member.await(member.restorer.carryOut(checked, Mode.COMPLETE, ALICE));
+
+        assertThat(done.conflict()).isEqualTo(rival);
+        assertThat(state()).containsOnlyKeys(rival);
+    }
+
+    /** Returns the revision at which all of them existed. */
+    private long deleteServices(int count) {
+        for (int i = 0; i < count; i++) {
+            put(
+                    bytes("/r/services/specs/shop/" + i),
+                    bytes(Samples.service("s" + i, "None", 30000 + i)));
+        }
+        long revision = model.revision();
+        state().keySet().forEach(this::delete);
+        return revision;
+    }
+
     private Restored restore(ByteString prefix, long revision, long seen, boolean dryRun) {
         ByteString end = RangeEnds.ofPrefix(prefix);
         RestoreRequest request =
                 new RestoreRequest(
-                        prefix, end, revision, seen, ByteString.EMPTY, dryRun, 0, Set.of());
+                        prefix,
+                        end,
+                        revision,
+                        seen,
+                        ByteString.EMPTY,
+                        dryRun ? Mode.DRY_RUN : Mode.COMPLETE,
+                        0,
+                        Set.of());
         return member.await(member.service.restore(request, ALICE));
     }
 

@@ -185,7 +185,7 @@ final class BrowseEndpointsTest {
         REST.put("/kv/k8s/services/specs/other/web", Samples.service("b", "10.0.0.2", 30080));
         String body = "{\"prefix\":\"k8s/services/specs/shop/\",\"revision\":" + revision;
 
-        JsonNode refused = data(REST.json("POST", "/api/v1/restore", body + "}"));
+        JsonNode refused = data(REST.json("POST", "/api/v1/restore", body + ",\"partial\":true}"));
 
         assertThat(refused.get("leftOut").findValuesAsText("conflict"))
                 .containsExactly("address", "owner");
@@ -197,6 +197,24 @@ final class BrowseEndpointsTest {
                 .isEqualTo(400);
         data(REST.json("POST", "/api/v1/restore", body + ",\"override\":\"address\"}"));
         assertThat(REST.get(web).statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void a_conflict_fails_a_request_that_has_not_asked_for_a_partial_result() throws Exception {
+        REST.put("/kv/whole/plain", "old");
+        long revision = revision(REST.put("/kv/whole/pods/shop/a", Samples.object("old")));
+        REST.put("/kv/whole/plain", "new");
+        REST.put("/kv/whole/pods/shop/a", Samples.object("new"));
+
+        var refused =
+                REST.json(
+                        "POST",
+                        "/api/v1/restore",
+                        "{\"prefix\":\"whole/\",\"revision\":%d}".formatted(revision));
+
+        assertThat(refused.statusCode()).isEqualTo(409);
+        assertThat(refused.body()).contains("whole/pods/shop/a has the conflict recreated");
+        assertThat(REST.get("/kv/whole/plain").body()).isEqualTo("new");
     }
 
     @Test

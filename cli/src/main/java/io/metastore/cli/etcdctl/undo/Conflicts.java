@@ -8,8 +8,10 @@ import io.metastore.cli.output.LineAnswer;
 import io.metastore.kubernetes.Conflict;
 import io.metastore.kubernetes.RestoreChecks;
 import io.metastore.kubernetes.StoredObject;
+import io.metastore.undo.AddressGuard;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,9 +30,13 @@ final class Conflicts {
                     "override",
                     "Write Kubernetes' objects despite these conflicts: recreated,volume,address,encryption,owner.");
 
+    /** The services that have a conflict by now, and the guard for writing the others. */
+    record ServiceCheck(Map<ByteString, Conflict> conflicts, AddressGuard guard) {}
+
     private record Service(String key, StoredObject then, @Nullable StoredObject now) {}
 
     private final Invocation call;
+    private final History history;
     private final Supplier<RestoreChecks> newChecks;
     private final RestoreChecks checks;
     private final Map<ByteString, Conflict> leftOut =
@@ -38,14 +44,15 @@ final class Conflicts {
     private final List<Service> services = new ArrayList<>();
     private boolean unreadableOwners;
 
-    Conflicts(Invocation call, Past past, Past present) {
+    Conflicts(Invocation call, Past past, History history) {
         Set<Conflict.Kind> overridden = overridden(call);
         this.call = call;
+        this.history = history;
         this.newChecks =
                 () ->
                         new RestoreChecks(
                                 new KubernetesObjects(past),
-                                new KubernetesObjects(present),
+                                new KubernetesObjects(history.at(0)),
                                 overridden);
         this.checks = newChecks.get();
     }
@@ -86,16 +93,28 @@ final class Conflicts {
     }
 
     /** Another service may have taken an address while the user was reading the plan. */
-    void requireAddressesStillFree() {
-        RestoreChecks again = newChecks.get();
-        for (Service service : services) {
-            Optional<Conflict> conflict = again.check(service.key, service.then, service.now);
-            if (conflict.isPresent()) {
-                throw new CommandFailure(
-                        "nothing was changed, because %s has a new conflict: %s. Run this command again"
-                                .formatted(service.key, conflict.get().reason()));
-            }
+    ServiceCheck requireAddressesStillFree() {
+        ServiceCheck check = checkServices();
+        if (check.conflicts.isEmpty()) {
+            return check;
         }
+        Map.Entry<ByteString, Conflict> first = check.conflicts.entrySet().iterator().next();
+        throw new CommandFailure(
+                "nothing was changed, because %s has a new conflict: %s. Run this command again"
+                        .formatted(first.getKey().toStringUtf8(), first.getValue().reason()));
+    }
+
+    /** Checks the services of the plan against the present ones. */
+    ServiceCheck checkServices() {
+        long revision = services.isEmpty() ? 0 : history.currentRevision();
+        RestoreChecks again = newChecks.get();
+        Map<ByteString, Conflict> found = new LinkedHashMap<>();
+        for (Service service : services) {
+            again.check(service.key, service.then, service.now)
+                    .ifPresent(
+                            conflict -> found.put(ByteString.copyFromUtf8(service.key), conflict));
+        }
+        return new ServiceCheck(found, new AddressGuard(again.serviceFolders(), revision));
     }
 
     boolean isEmpty() {

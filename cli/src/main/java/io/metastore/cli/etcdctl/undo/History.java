@@ -43,7 +43,11 @@ final class History {
 
     /** The current revision, however long it is read. */
     Past current() {
-        return at(probe(0));
+        return at(currentRevision());
+    }
+
+    long currentRevision() {
+        return probe(0);
     }
 
     /** When Kubernetes last began to delete an object, up to a revision; 0 if that is not known. */

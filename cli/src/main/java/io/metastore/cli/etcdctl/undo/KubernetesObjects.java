@@ -27,6 +27,17 @@ record KubernetesObjects(Past source) implements StoredObjects {
     }
 
     @Override
+    public boolean mayRead(String key) {
+        try {
+            var unused = source.get(ByteString.copyFromUtf8(key));
+            return true;
+        } catch (StatusRuntimeException e) {
+            throwUnlessDenied(e);
+            return false;
+        }
+    }
+
+    @Override
     public boolean visit(String prefix, BiPredicate<String, StoredObject> visitor) {
         try {
             Iterator<KeyValue> keys = source.keys(ByteString.copyFromUtf8(prefix));

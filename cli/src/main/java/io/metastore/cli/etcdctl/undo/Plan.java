@@ -67,7 +67,7 @@ final class Plan {
         this.history = history;
         this.scope = scope;
         this.past = past;
-        this.conflicts = new Conflicts(call, past, history.at(0));
+        this.conflicts = new Conflicts(call, past, history);
     }
 
     /**
@@ -89,7 +89,6 @@ final class Plan {
             if (!call.arguments().isOn("yes") && asks.test(count)) {
                 requireConsent();
             }
-            conflicts.requireAddressesStillFree();
             return write(file);
         } catch (IOException e) {
             throw new CommandFailure(
@@ -223,7 +222,7 @@ final class Plan {
     }
 
     private int write(PlanFile file) throws IOException {
-        var writer = new PlanWriter(call);
+        var writer = new PlanWriter(call, conflicts, conflicts.requireAddressesStillFree());
         long lost = 0;
         try {
             for (List<Step> wave : Step.waves(steps)) {
@@ -243,17 +242,25 @@ final class Plan {
                 : ExitCodes.ERROR;
     }
 
-    /** Names the keys that were written and have not stayed, and returns their number. */
+    /**
+     * Names the keys that were written and have not stayed, and returns how many of them are
+     * objects of Kubernetes. Other keys may be meant to go at once, like the jobs in a queue.
+     */
     private int reportLost(PlanFile file, Set<ByteString> skipped) throws IOException {
-        List<ByteString> lost =
-                new ReadBack(call, steps, file).lost(() -> scope.keysIn(history.current()));
-        lost.removeIf(skipped::contains);
-        lost.forEach(key -> call.note(GoQuote.of(key) + " was written, and then deleted again"));
-        if (!lost.isEmpty()) {
+        int objects = 0;
+        for (Step step :
+                new ReadBack(call, steps, file).lost(() -> scope.keysIn(history.current()))) {
+            ByteString key = file.read(step.place()).key();
+            if (!skipped.contains(key)) {
+                call.note(GoQuote.of(key) + " was written, and then deleted again");
+                objects += step.object() == null ? 0 : 1;
+            }
+        }
+        if (objects > 0) {
             call.terminal()
                     .alert(
                             "Stop the program that deletes these keys, and run this command again. Kubernetes deletes an object whose owner is missing.");
         }
-        return lost.size();
+        return objects;
     }
 }

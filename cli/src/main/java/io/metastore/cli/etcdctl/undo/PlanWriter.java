@@ -13,6 +13,8 @@ import io.metastore.cli.command.RpcErrors;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.output.GoQuote;
 import io.metastore.client.grpc.Failover;
+import io.metastore.kubernetes.Conflict;
+import io.metastore.undo.AddressGuard;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -29,6 +31,7 @@ final class PlanWriter {
 
     private static final int BATCH_BYTES = 512 * 1024;
     private static final int PATIENCE_SECONDS = 60;
+    private static final int SERVICE_CHECKS_MAX = 50;
 
     private static final Set<String> TOO_LARGE =
             Set.of(EtcdError.TOO_MANY_OPS.message(), EtcdError.REQUEST_TOO_LARGE.message());
@@ -40,15 +43,22 @@ Some keys are not back yet. Do not compact: the history may have their only copy
 If the quota is full, raise it and run metastore alarm disarm.""";
 
     private final Invocation call;
+    private final Conflicts conflicts;
+    private Conflicts.ServiceCheck services;
     private final List<Difference> waiting = new ArrayList<>();
     private long waitingBytes;
     RestoreCount done = RestoreCount.NONE;
 
-    /** The keys that were not written, because somebody else had changed them. */
+    /**
+     * The keys that were not written, because somebody else had changed them or taken their
+     * address.
+     */
     final Set<ByteString> skipped = new HashSet<>();
 
-    PlanWriter(Invocation call) {
+    PlanWriter(Invocation call, Conflicts conflicts, Conflicts.ServiceCheck services) {
         this.call = call;
+        this.conflicts = conflicts;
+        this.services = services;
     }
 
     void add(Difference next) {
@@ -77,8 +87,14 @@ If the quota is full, raise it and run metastore alarm disarm.""";
             write(batch.subList(0, batch.size() / 2));
             write(batch.subList(batch.size() / 2, batch.size()));
         } else {
-            skipped.add(batch.get(0).key());
-            call.note(GoQuote.of(batch.get(0).key()) + " has just changed again");
+            ByteString key = batch.get(0).key();
+            skipped.add(key);
+            Conflict conflict = services.conflicts().get(key);
+            String why =
+                    conflict == null
+                            ? "has just changed again"
+                            : "has a new conflict: " + conflict.reason();
+            call.note(GoQuote.of(key) + " " + why);
         }
     }
 
@@ -90,12 +106,7 @@ If the quota is full, raise it and run metastore alarm disarm.""";
         Instant end = Instant.now().plusSeconds(PATIENCE_SECONDS);
         while (true) {
             try {
-                TxnResponse response = call.kv().txn(txn(batch));
-                if (response.getSucceeded() || batch.size() > 1) {
-                    return response.getSucceeded();
-                }
-                List<KeyValue> now = response.getResponses(0).getResponseRange().getKvsList();
-                return new Difference(batch.get(0).before(), now.stream().findAny()).isNone();
+                return attempt(batch);
             } catch (StatusRuntimeException e) {
                 String reason = String.valueOf(e.getStatus().getDescription());
                 if (reason.equals(EtcdError.LEASE_NOT_FOUND.message())
@@ -111,6 +122,30 @@ If the quota is full, raise it and run metastore alarm disarm.""";
                 }
             }
         }
+    }
+
+    /** Checks the addresses again whenever another client has written a service. */
+    private boolean attempt(List<Difference> batch) {
+        List<ByteString> keys = batch.stream().map(Difference::key).toList();
+        for (int checks = 0; checks < SERVICE_CHECKS_MAX; checks++) {
+            if (keys.stream().anyMatch(services.conflicts()::containsKey)) {
+                return false;
+            }
+            AddressGuard guard = services.guard();
+            TxnResponse response = call.kv().txn(guard.protect(txn(batch), keys));
+            if (response.getSucceeded()) {
+                guard.advance(response, keys);
+                return true;
+            }
+            if (guard.changedService(response, keys).isEmpty()) {
+                List<KeyValue> now = response.getResponses(0).getResponseRange().getKvsList();
+                return batch.size() == 1
+                        && new Difference(batch.get(0).before(), now.stream().findAny()).isNone();
+            }
+            services = conflicts.checkServices();
+        }
+        throw new CommandFailure(
+                "some keys are not back yet, because services change faster than their addresses can be checked. Stop the program that writes them, or add --override address, and run this command again");
     }
 
     /** The member, or the tenant's rate, asks to wait. */

@@ -1,7 +1,6 @@
 package io.metastore.cli.etcdctl.undo;
 
 import com.google.common.collect.Iterators;
-import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.command.Invocation;
@@ -26,8 +25,8 @@ record ReadBack(Invocation call, List<Step> steps, PlanFile file) {
 
     private static final int ATTEMPTS = 5;
 
-    /** The keys that should have come back, and are missing or being deleted. */
-    List<ByteString> lost(Supplier<Iterator<KeyValue>> present) throws IOException {
+    /** The steps whose keys should have come back, and are missing or being deleted. */
+    List<Step> lost(Supplier<Iterator<KeyValue>> present) throws IOException {
         if (steps.stream().anyMatch(step -> step.object() != null)) {
             call.pause(SETTLE_MILLIS);
         }
@@ -47,8 +46,8 @@ record ReadBack(Invocation call, List<Step> steps, PlanFile file) {
         }
     }
 
-    private List<ByteString> compare(Iterator<KeyValue> present) throws IOException {
-        List<ByteString> lost = new ArrayList<>();
+    private List<Step> compare(Iterator<KeyValue> present) throws IOException {
+        List<Step> lost = new ArrayList<>();
         KeyValue now = Iterators.getNext(present, null);
         for (Step step : steps) {
             KeyValue written = file.read(step.place()).before().orElse(null);
@@ -62,7 +61,7 @@ record ReadBack(Invocation call, List<Step> steps, PlanFile file) {
             if (now == null
                     || !now.getKey().equals(written.getKey())
                     || (object != null && object.isLost(KubernetesObjects.of(now)))) {
-                lost.add(written.getKey());
+                lost.add(step);
             }
         }
         return lost;

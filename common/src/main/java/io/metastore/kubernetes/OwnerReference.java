@@ -1,0 +1,39 @@
+package io.metastore.kubernetes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Locale;
+
+/**
+ * An entry of an object's {@code ownerReferences}.
+ *
+ * @param group empty for Kubernetes' core group
+ */
+record OwnerReference(String group, String kind, String name, String uid) {
+    static OwnerReference of(JsonNode json) {
+        String apiVersion = json.path("apiVersion").asText("");
+        return new OwnerReference(
+                apiVersion.substring(0, Math.max(0, apiVersion.indexOf('/'))),
+                json.path("kind").asText(""),
+                json.path("name").asText(""),
+                json.path("uid").asText(""));
+    }
+
+    /** The name of its resource in keys. A custom resource may have chosen another plural. */
+    String usualResource() {
+        return switch (group + "/" + kind) {
+            case "/Node" -> "minions";
+            case "/ReplicationController" -> "controllers";
+            case "/Service" -> "services/specs";
+            case "/Endpoints" -> "services/endpoints";
+            case "networking.k8s.io/Ingress" -> "ingress";
+            default -> plural(kind.toLowerCase(Locale.ROOT));
+        };
+    }
+
+    private static String plural(String word) {
+        if (word.matches(".*[^aeiou]y")) {
+            return word.substring(0, word.length() - 1) + "ies";
+        }
+        return word + (word.endsWith("s") ? "es" : "s");
+    }
+}
