@@ -39,8 +39,8 @@ final class DemoClients {
                 members,
                 "default",
                 Duration.ofMillis(200),
-                member -> member.get("/kv?prefix=features/"));
-        repeat(members, "shop", Duration.ofMillis(300), member -> member.get("/kv?prefix=prices/"));
+                member -> member.get("/kv/features/dark-mode"));
+        repeat(members, "shop", Duration.ofMillis(300), member -> member.get("/kv/prices/coffee"));
         repeat(members, "shop", Duration.ofSeconds(1), DemoClients::updatePod);
         repeat(members, "billing", Duration.ofSeconds(1), DemoClients::updatePod);
         // Each member applies the rate limit by itself. At one member, the job's rate equals it.

@@ -14,10 +14,6 @@ final class DemoData {
 
     private static final int WRITES_PER_SECOND = 1000;
 
-    private static final String TENANT =
-            """
-            {"name":"%s","overcommit":true,\
-            "limits":{"quotaBytes":67108864,"retentionSeconds":600,"writesPerSecond":%d}}""";
     private static final Map<String, String> CONFIG =
             Map.of("color", "blue", "mode", "live", "size", "40");
     private static final Map<String, String> FEATURES =
@@ -53,7 +49,15 @@ final class DemoData {
 
     private static void addTenant(DemoHttp member, String name, int writesPerSecond)
             throws IOException, InterruptedException {
-        member.post("/api/v1/tenants", String.format(Locale.ROOT, TENANT, name, writesPerSecond));
+        member.post(
+                "/api/v1/tenants",
+                String.format(
+                        Locale.ROOT,
+                        """
+                        {"name":"%s","overcommit":true,"limits":{"quotaBytes":67108864,\
+                        "retentionSeconds":600,"writesPerSecond":%d}}""",
+                        name,
+                        writesPerSecond));
     }
 
     /** Authentication stays off, so the user needs no password. */
