@@ -75,8 +75,8 @@ function Nothing({range, from, filtered, cut}) {
   const [name] = Object.values(range);
   const title = from > 0 ? 'changes.noneSince' : 'changes.waiting';
   return html`<${Empty} title=${t(cut ? 'changes.noneLeft' : title)}>
-    <${OtherTenantsHint} />
     <p class="quiet">${name.length ? t('changes.hint', {name: nameText(name)}) : t('changes.hintAll')}</p>
+    <${OtherTenantsHint} />
   <//>`;
 }
 

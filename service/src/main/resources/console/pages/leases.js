@@ -46,9 +46,9 @@ export default function Page({params}) {
 
 function NoLeases() {
   return html`<${Empty} title=${t('leases.none')}>
-    <${OtherTenantsHint} />
     <p class="quiet">${t('leases.noneHint')}</p>
     <${AsCommand} commands=${bothTools('lease', 'grant', 60)} />
+    <${OtherTenantsHint} />
   <//>`;
 }
 

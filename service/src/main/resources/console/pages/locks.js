@@ -50,8 +50,8 @@ export default function Page({params}) {
 
 function NoLocks() {
   return html`<${Empty} title=${t('locks.none')}>
-    <${OtherTenantsHint} />
     <p class="quiet">${t('locks.noneHint')}</p>
     <${AsCommand} commands=${bothTools('lock', 'deploy')} />
+    <${OtherTenantsHint} />
   <//>`;
 }

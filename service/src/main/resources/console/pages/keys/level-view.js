@@ -77,10 +77,10 @@ function NoKeys({place}) {
   const {prefix, revision} = place;
   const name = argument(Uint8Array.of(...prefix, ...utf8('key')));
   return html`<${Empty} title=${prefix.length ? t('keys.noneHere') : t('keys.none')}>
-    <${OtherTenantsHint} />
     ${revision > 0 && html`<p><${Badge}>${t('keys.atRevision', {revision})}<//></p>`}
     ${!revision && canWrite() && html`<p class="quiet">${t('keys.noneHint')}</p>
       <${AsCommand} commands=${bothTools('put', ...operands(name, 'value'))} />`}
+    <${OtherTenantsHint} />
   <//>`;
 }
 
