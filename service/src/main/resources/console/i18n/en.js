@@ -277,6 +277,7 @@ export default {
   'top.prefixes': 'Prefixes',
   'top.allKeys': 'all keys',
   'top.noFolder': 'in no further folder',
+  'top.agent': 'backup agent or follower',
   'top.socket': 'Unix socket',
   'top.share': 'Share',
   'top.more': 'There are more rows.',

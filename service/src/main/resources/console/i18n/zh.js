@@ -262,6 +262,7 @@ export default {
   'top.prefixes': '前缀',
   'top.allKeys': '所有键',
   'top.noFolder': '不在下级文件夹中',
+  'top.agent': '备份代理或 follow 进程',
   'top.socket': 'Unix 套接字',
   'top.share': '占比',
   'top.more': '还有更多行。',

@@ -67,7 +67,13 @@ public final class TopJson {
 
     @JsonInclude(NON_NULL)
     @Schema(description = "Only a connection has a port and an interface.")
-    public record TopClient(String user, String address, @Nullable String api, TopLoad load) {}
+    public record TopClient(
+            String user,
+            String address,
+            @Nullable String api,
+            @Schema(description = "Only present if it seems to be a backup agent or a follower.")
+                    @Nullable Boolean agent,
+            TopLoad load) {}
 
     @JsonInclude(NON_NULL)
     public record TopPrefix(
@@ -152,7 +158,12 @@ public final class TopJson {
 
     private static TopClient client(TopRow row) {
         String api = row.getApi().isEmpty() ? null : row.getApi();
-        return new TopClient(row.getUser(), row.getAddress(), api, load(row.getLoad()));
+        return new TopClient(
+                row.getUser(),
+                row.getAddress(),
+                api,
+                row.getAgent() ? true : null,
+                load(row.getLoad()));
     }
 
     private static TopPrefix prefix(TopRow row) {

@@ -16,7 +16,7 @@ import {More} from './more.js';
 /**
  * @typedef {import('../top.js').View} View
  * @typedef {{requests: number, writes: number, bytes: number, events: number}} Load
- * @typedef {{user: string, address: string, api?: string, load: Load}} Client
+ * @typedef {{user: string, address: string, api?: string, agent?: boolean, load: Load}} Client
  * @typedef {{range?: boolean, tenant?: string, load: Load}} Keys a key or a prefix
  * @typedef {{seconds: number, approximate: boolean, total: Load, members: import('./members.js').Member[],
  *   clients: Client[], connections: Client[], prefixes: Keys[], keys: Keys[], cut?: string[]}} Top
@@ -134,7 +134,8 @@ function clientRows({clients, connections}, view) {
   return clients.flatMap(({user, address, load}) => [
     {load, name: html`${user && html`${to(user)} `}${address ? to(address) : t('top.socket')}`},
     ...connections.filter(one => address && one.user === user && host(one.address) === address.replace(/^\[|\]$/g, ''))
-      .map(one => ({load: one.load, nested: true, name: html`${to(one.address)} <span class="quiet">${one.api}</span>`})),
+      .map(one => ({load: one.load, nested: true, name: html`${to(one.address)}
+        <span class="quiet"> ${one.api}${one.agent && ` (${t('top.agent')})`}</span>`})),
   ]);
 }
 

@@ -28,6 +28,7 @@ public final class Activity {
 
     private final Map<Target, Amount> parts = new HashMap<>();
     private Amount whole;
+    private boolean probesRevision;
 
     private Activity(Amount whole) {
         this.whole = whole;
@@ -39,6 +40,7 @@ public final class Activity {
         boolean writes = changes || request instanceof LeaseKeepAliveRequest;
         var activity = new Activity(Amount.ofRequest(writes, request.getSerializedSize()));
         activity.addRequest(request);
+        activity.probesRevision = request instanceof RangeRequest range && isRevisionProbe(range);
         return activity;
     }
 
@@ -77,6 +79,10 @@ public final class Activity {
         var activity = new Activity(amount);
         activity.add(target, amount);
         return activity;
+    }
+
+    boolean probesRevision() {
+        return probesRevision;
     }
 
     Amount whole() {

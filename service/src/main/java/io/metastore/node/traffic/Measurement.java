@@ -6,8 +6,10 @@ import io.metastore.api.admin.TopResponse;
 import io.metastore.api.admin.TopRow;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 
 /** The traffic of one interval on this member, in tables of fixed size. Any thread. */
@@ -23,6 +25,9 @@ public final class Measurement {
     private final HeavyHitters<Target> prefixes = new HeavyHitters<>(ROWS_MAX, Target::detached);
     private final HeavyHitters<Target> keys = new HeavyHitters<>(ROWS_MAX, Target::detached);
 
+    /** The connections that seem to be those of backup agents and followers. */
+    private final Set<Client> agents = new HashSet<>();
+
     /**
      * @param prefix only keys within it count; if it is empty, so do requests without keys
      * @param client only this user or address counts, unless it is empty
@@ -35,6 +40,9 @@ public final class Measurement {
     void add(Client sender, Activity activity, String tenant) {
         if (!client.isEmpty() && !sender.isNamed(client)) {
             return;
+        }
+        if (activity.probesRevision()) {
+            addAgent(sender);
         }
         Map<Target, Amount> byKey = new HashMap<>();
         Map<Target, Amount> byPrefix = new HashMap<>();
@@ -68,12 +76,19 @@ public final class Measurement {
         byPrefix.forEach((group, amount) -> prefixes.add(group, amount.figures()));
     }
 
+    private synchronized void addAgent(Client connection) {
+        if (agents.size() < ROWS_MAX) {
+            agents.add(connection);
+        }
+    }
+
     /** All rows, in no order, with their figures per second. */
     public synchronized TopResponse result(double seconds) {
         return TopResponse.newBuilder()
                 .setTotal(load(total, seconds))
                 .addAllClients(rows(clients, Measurement::row, seconds))
-                .addAllConnections(rows(connections, Measurement::row, seconds))
+                .addAllConnections(
+                        rows(connections, one -> row(one).setAgent(agents.contains(one)), seconds))
                 .addAllPrefixes(rows(prefixes, Measurement::row, seconds))
                 .addAllKeys(rows(keys, Measurement::row, seconds))
                 .setApproximate(

@@ -197,6 +197,7 @@ final class TrafficTest {
         traffic.count(BOB, Activity.ofResponse(ClusterClient.CURRENT, response), false);
 
         TopResponse top = measurement.result(1);
+        assertThat(top.getConnections(0).getAgent()).isTrue();
         assertThat(top.getKeysList()).isEmpty();
         assertThat(top.getPrefixesList()).isEmpty();
         assertThat(top.getClientsList())
@@ -220,5 +221,6 @@ final class TrafficTest {
         assertThat(measurement.result(1).getKeysList())
                 .map(TrafficTest::key)
                 .containsExactlyInAnyOrder("\0", "", "k");
+        assertThat(measurement.result(1).getConnections(0).getAgent()).isFalse();
     }
 }

@@ -140,7 +140,8 @@ record TopText(TopResponse message, List<String> ofTenants) implements Answer {
 
     private static String address(TopRow row) {
         String address = row.getAddress().isEmpty() ? "Unix socket" : Cells.name(row.getAddress());
-        return row.getApi().isEmpty() ? address : address + " " + Cells.name(row.getApi());
+        String api = row.getApi().isEmpty() ? "" : " " + Cells.name(row.getApi());
+        return address + api + (row.getAgent() ? " (backup agent or follower)" : "");
     }
 
     private static String key(TopRow row) {
