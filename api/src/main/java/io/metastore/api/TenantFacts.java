@@ -37,4 +37,9 @@ public final class TenantFacts {
     public static long moveBytes(long sizeBytes) {
         return 2 * sizeBytes;
     }
+
+    /** Its size if no version were a delta, as in a backup or in RocksDB. */
+    public static long expandedBytes(TenantInfo tenant) {
+        return tenant.getSizeBytes() + tenant.getDeltaSavedBytes();
+    }
 }

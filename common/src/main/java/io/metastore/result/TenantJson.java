@@ -1,6 +1,7 @@
 package io.metastore.result;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.metastore.api.TenantFacts;
 import io.metastore.api.TenantLimit;
 import io.metastore.api.tenant.ListTenantsResponse;
 import io.metastore.api.tenant.TenantInfo;
@@ -27,6 +28,7 @@ public record TenantJson(
         boolean byHostOnly,
         Limits limits,
         long sizeBytes,
+        long expandedBytes,
         long keys,
         long revision,
         long leases,
@@ -156,6 +158,7 @@ public record TenantJson(
                 settings.getByHostOnly(),
                 Limits.of(settings.getLimits()),
                 tenant.getSizeBytes(),
+                TenantFacts.expandedBytes(tenant),
                 tenant.getKeys(),
                 tenant.getRevision(),
                 tenant.getLeases(),

@@ -4,6 +4,7 @@ import io.metastore.app.config.InitialMember;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.datadir.Conversion;
 import io.metastore.datadir.DirectorySuccession;
+import io.metastore.datadir.EngineChange;
 import io.metastore.datadir.PrivateDirectories;
 import io.metastore.datadir.StartDirectory;
 import java.nio.file.Path;
@@ -38,6 +39,12 @@ public final class DirectoryGuard {
         new DirectorySuccession(member.dataDirectory(), member.walDirectory())
                 .finish()
                 .ifPresent(line -> line.to(LOG));
+        if (member.storage() == NodeConfig.Storage.ROCKSDB) {
+            EngineChange.requireRoomInRocksDb(
+                    member.walDirectory(),
+                    member.stateDirectory(),
+                    NodeSettingsMapping.quotaBytes(config));
+        }
         PrivateDirectories.prepare(
                         member.dataDirectory(), member.walDirectory(), member.stateDirectory())
                 .forEach(LOG::warn);

@@ -24,7 +24,11 @@ final class HeapMarking {
     /** Less garbage is not worth a marking. */
     private static final long GROWTH_BYTES_MIN = 64 << 20;
 
-    private static final long GIVEN_UP_BYTES_MIN = 16 << 20;
+    /**
+     * With deltas, each write gives up the room of a value. A large heap marks less often for that.
+     */
+    private static final long GIVEN_UP_BYTES_MIN =
+            Math.max(16 << 20, Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 32));
 
     private HeapMarking() {}
 

@@ -274,6 +274,11 @@ public final class BackupReader implements StateSource {
         engine.flush();
     }
 
+    /** The size of its database. */
+    public long sizeBytes() {
+        return database.sizeBytes();
+    }
+
     @Override
     public void close() {
         database.close();

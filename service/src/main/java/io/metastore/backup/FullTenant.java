@@ -11,6 +11,7 @@ import io.metastore.tenant.TenantStore;
 import io.metastore.text.ByteSize;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntToLongFunction;
 
 /**
  * A restored tenant that takes no writes. It may have had room when it was saved, because small
@@ -21,18 +22,22 @@ import java.util.List;
 public record FullTenant(String name, long sizeBytes, long quotaBytes) {
     private static final long MIB = 1L << 20;
 
-    /** Those of a loaded state that have reached their quota, or have the alarm NOSPACE. */
-    public static List<FullTenant> in(Engine cluster) {
+    /**
+     * Those of a loaded state that have reached their quota, or have the alarm NOSPACE.
+     *
+     * @param savedBytes what deltas will save in each tenant
+     */
+    public static List<FullTenant> in(Engine cluster, IntToLongFunction savedBytes) {
         List<FullTenant> full = new ArrayList<>();
         for (TenantRecord tenant : TenantStore.read(cluster).all()) {
             var rows = new TenantEngine(cluster, tenant.getNumber(), () -> {});
+            long sizeBytes = rows.sizeBytes() - savedBytes.applyAsLong(tenant.getNumber());
             long quotaBytes = TenantRules.quota(tenant);
             boolean alarmed =
                     AlarmRows.all(rows).stream()
                             .anyMatch(alarm -> alarm.getAlarm() == AlarmType.NOSPACE);
-            if (tenant.getPlace() != TenantPlace.GONE
-                    && (alarmed || rows.sizeBytes() >= quotaBytes)) {
-                full.add(new FullTenant(tenant.getName(), rows.sizeBytes(), quotaBytes));
+            if (tenant.getPlace() != TenantPlace.GONE && (alarmed || sizeBytes >= quotaBytes)) {
+                full.add(new FullTenant(tenant.getName(), sizeBytes, quotaBytes));
             }
         }
         return full;

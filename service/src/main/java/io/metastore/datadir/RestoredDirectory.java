@@ -16,6 +16,7 @@ import io.metastore.engine.rocksdb.RocksDbEngine;
 import io.metastore.level.Level;
 import io.metastore.level.LevelStore;
 import io.metastore.member.Identity;
+import io.metastore.mvcc.HistoryEncoder;
 import io.metastore.raft.Peer;
 import io.metastore.raft.jraft.RestoredLog;
 import java.io.IOException;
@@ -68,7 +69,7 @@ public final class RestoredDirectory {
      * @param directory the data directory, missing or empty
      * @param wal the member's {@code --wal-dir}, missing or empty; null if it has none
      * @param checkpoint whether the member gets the files of the database that has sorted the rows.
-     *     Otherwise, the rows are copied to a file that programs of every level read
+     *     Otherwise, the rows are copied to a file, with deltas as in the memory engine
      */
     public RestoredDirectory(
             Path directory, @Nullable Path wal, NewMember member, boolean checkpoint) {
@@ -293,17 +294,18 @@ public final class RestoredDirectory {
             DirectoryTree.delete(fresh.resolve(ROOM));
             // Before the row that depends on the engine of this member.
             HistoryInfo history = RestoredHistory.begin(engine, identity, disableAuth);
-            if (checkpoint) {
-                requireProgram(engine);
+            var encoder = new HistoryEncoder(engine);
+            boolean encoded = !checkpoint && encoder.mayGain();
+            Level needed = encoded ? Level.DELTAS : checkpoint ? CHECKPOINT_LEVEL : Level.INITIAL;
+            if (needed != Level.INITIAL) {
+                requireProgram(engine, needed);
             }
-            RestoredLog.create(member, voters(), state -> write(engine, state));
+            RestoredLog.create(
+                    member, voters(), state -> write(engine, encoded ? encoder : null, state));
             RestoredLog.beginHistory(
                     member, history.toBuilder().setSource(history.getSource() + origin).build());
-            restored = RestoredState.of(engine);
-            level =
-                    Math.max(
-                            new LevelStore(engine).current(),
-                            checkpoint ? CHECKPOINT_LEVEL.number() : 0);
+            restored = RestoredState.of(engine, encoder::savedBytes);
+            level = Math.max(new LevelStore(engine).current(), needed.number());
         }
 
         new ClusterFile(member).write(identity.owner().toBuilder().setLayout(level).build());
@@ -312,21 +314,21 @@ public final class RestoredDirectory {
         return restored;
     }
 
-    private static void requireProgram(Engine engine) {
+    private static void requireProgram(Engine engine, Level needed) {
         try (WriteBatch batch = engine.begin()) {
-            LevelStore.requireProgram(batch, CHECKPOINT_LEVEL);
+            LevelStore.requireProgram(batch, needed);
             batch.applied(RestoredLog.INDEX, RestoredLog.TERM);
             batch.commit();
         }
     }
 
-    private void write(RocksDbEngine engine, Path state) {
+    private void write(RocksDbEngine engine, @Nullable HistoryEncoder history, Path state) {
         if (checkpoint) {
             engine.snapshots().begin(state).run();
             return;
         }
         try (Snapshot snapshot = engine.snapshot()) {
-            SnapshotFile.write(snapshot, state.resolve(SnapshotFileFormat.FILE));
+            SnapshotFile.write(snapshot, history, state.resolve(SnapshotFileFormat.FILE));
         }
     }
 

@@ -37,7 +37,7 @@ public final class RestoredHistory {
     public static HistoryInfo begin(Engine state, Identity identity, boolean disableAuth) {
         bootstrap(state, identity, disableAuth);
         long id = hash(state) | 1;
-        RestoredState figures = RestoredState.of(state);
+        RestoredState figures = RestoredState.of(state, tenant -> 0);
         String source =
                 "revision %d, keys: %d, tenants: %d"
                         .formatted(

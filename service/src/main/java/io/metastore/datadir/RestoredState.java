@@ -14,6 +14,7 @@ import io.metastore.standby.StandbyStore;
 import io.metastore.tenant.TenantStore;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.function.IntToLongFunction;
 
 /**
  * The initial state of a restored cluster.
@@ -42,7 +43,10 @@ public record RestoredState(
         alarms = List.copyOf(alarms);
     }
 
-    static RestoredState of(Engine engine) {
+    /**
+     * @param savedBytes what deltas will save in each tenant
+     */
+    static RestoredState of(Engine engine, IntToLongFunction savedBytes) {
         var store = new MvccStore(engine);
         var tenants = TenantStore.read(engine).all();
         var alarms = AlarmRows.all(engine).stream().map(AlarmMember::getAlarm).distinct().sorted();
@@ -64,7 +68,7 @@ public record RestoredState(
                         .filter(tenant -> tenant.getPlace() == TenantPlace.LEAVING)
                         .map(TenantRecord::getName)
                         .toList(),
-                FullTenant.in(engine));
+                FullTenant.in(engine, savedBytes));
     }
 
     static List<String> awaiting(Engine engine) {

@@ -1,6 +1,7 @@
 package io.metastore.engine;
 
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rows of a scan, in order. Starts before the first row. Used by one thread, which must close
@@ -36,6 +37,9 @@ public interface Cursor extends AutoCloseable {
 
     /** The size of the value of the current row. Some engines know it without reading the value. */
     int valueBytes();
+
+    /** Null unless the value of the current row would have to be rebuilt from deltas. */
+    @Nullable Outline outline();
 
     /** Whether the current row would take less space after {@link WriteBatch#putShared}. */
     boolean isWorthSharing();

@@ -64,6 +64,9 @@ public interface Engine extends View, AutoCloseable {
      */
     long sizeInUseBytes();
 
+    /** What it saves by storing versions as deltas. */
+    Deltas deltas();
+
     /** Memory that the engine uses outside of the heap, in bytes. */
     long nativeMemoryBytes();
 

@@ -1,5 +1,6 @@
 package io.metastore.engine;
 
+import com.google.common.primitives.Ints;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +57,13 @@ public enum Keyspace {
 
     public boolean isTwin() {
         return original != null;
+    }
+
+    /** The number of the tenant that a row of this keyspace belongs to. */
+    public int tenantOf(byte[] key) {
+        return isTwin() && key.length >= TenantView.NUMBER_BYTES
+                ? Ints.fromByteArray(key)
+                : TenantRows.DEFAULT;
     }
 
     /** Where tenants have these rows. They have no members. */

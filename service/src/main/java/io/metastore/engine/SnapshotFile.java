@@ -1,14 +1,18 @@
 package io.metastore.engine;
 
 import io.metastore.disk.SteadyOutput;
+import io.metastore.engine.EncodedHistory.Form;
+import io.metastore.engine.delta.Delta;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.function.Function;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A whole state in one file, in a format that does not depend on the engine. All numbers are
@@ -25,12 +29,16 @@ import java.util.zip.CRC32C;
  *       (4), CRC32C of these two (4). Nothing follows.
  * </ol>
  *
+ * <p>In version 2, the rows of HISTORY and its twin are those of an {@link EncodedHistory}, in its
+ * order. The two highest bits of a row's first byte are its {@link Form}.
+ *
  * <p>A reader receives rows while the file is still being verified, block by block. It must not use
  * them before {@link #forEach} has returned. Memory use does not depend on the size of the file.
  */
 public final class SnapshotFile implements SnapshotSource {
     static final long MAGIC = 0x4d53_534e_4150_0d0aL;
     static final int FORMAT_VERSION = 1;
+    static final int ENCODED_VERSION = 2;
     static final int HEADER_BYTES = 32;
 
     /** The size of the end without the block length of 0. */
@@ -38,6 +46,9 @@ public final class SnapshotFile implements SnapshotSource {
 
     /** What a row takes besides its key and value. */
     public static final int ROW_HEADER_BYTES = 9;
+
+    private static final int FORM_SHIFT = 6;
+    private static final List<Form> FORMS = List.of(Form.values());
 
     private final Path file;
     private final Header header;
@@ -54,10 +65,23 @@ public final class SnapshotFile implements SnapshotSource {
      * @throws UncheckedIOException if the file cannot be written. It is incomplete then
      */
     public static void write(Snapshot snapshot, Path file) {
-        write(snapshot, file, SteadyOutput::new);
+        write(snapshot, null, file);
     }
 
-    static void write(Snapshot snapshot, Path file, Function<FileChannel, SteadyOutput> through) {
+    /**
+     * Like {@link #write(Snapshot, Path)}.
+     *
+     * @param history that of the snapshot, for version 2 of the format; null for version 1
+     */
+    public static void write(Snapshot snapshot, @Nullable EncodedHistory history, Path file) {
+        write(snapshot, history, file, SteadyOutput::new);
+    }
+
+    static void write(
+            Snapshot snapshot,
+            @Nullable EncodedHistory history,
+            Path file,
+            Function<FileChannel, SteadyOutput> through) {
         try (FileChannel channel =
                 FileChannel.open(
                         file,
@@ -65,8 +89,9 @@ public final class SnapshotFile implements SnapshotSource {
                         StandardOpenOption.WRITE,
                         StandardOpenOption.TRUNCATE_EXISTING)) {
             BlockOutput output = new BlockOutput(through.apply(channel));
-            output.writePlain(headerOf(snapshot.appliedIndex(), snapshot.appliedTerm()));
-            long rows = writeRows(snapshot, output);
+            int version = history == null ? FORMAT_VERSION : ENCODED_VERSION;
+            output.writePlain(headerOf(version, snapshot.appliedIndex(), snapshot.appliedTerm()));
+            long rows = new RowWriter(output).write(snapshot, history);
             output.endBlocks();
             output.writePlain(endOf(rows, output.totalChecksum()));
             channel.force(true);
@@ -99,18 +124,41 @@ public final class SnapshotFile implements SnapshotSource {
         return header.appliedTerm();
     }
 
+    /** Whether it has version 2 of the format, in which the history may have deltas. */
+    public boolean isEncoded() {
+        return header.version() == ENCODED_VERSION;
+    }
+
     @Override
     public void forEach(RowReceiver receiver) {
+        byte[][] last = {{}};
+        forEachStored(
+                (keyspace, key, form, stored) -> {
+                    last[0] =
+                            switch (form) {
+                                case WHOLE -> stored.array();
+                                case COMPRESSED -> Delta.decode(stored, null);
+                                case DELTA -> Delta.decode(stored, last[0]);
+                            };
+                    receiver.row(keyspace, key, last[0]);
+                });
+    }
+
+    /**
+     * Like {@link #forEach}, but leaves deltas as they are. Each buffer fills an array of its own.
+     */
+    public void forEachStored(EncodedHistory.Receiver receiver) {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             BlockInput input = new BlockInput(file, channel);
             if (!readHeader(input).equals(header)) {
                 throw input.corrupt("the header has changed since the file was opened");
             }
             byte[] rowHeader = new byte[ROW_HEADER_BYTES];
+            var checked = new ChainCheck(input, receiver);
             long rows = 0;
             while (input.hasMore()) {
                 input.read(rowHeader);
-                readRow(input, ByteBuffer.wrap(rowHeader), receiver);
+                readRow(input, ByteBuffer.wrap(rowHeader), checked);
                 rows++;
             }
             readEnd(input, rows);
@@ -119,30 +167,14 @@ public final class SnapshotFile implements SnapshotSource {
         }
     }
 
-    private static long writeRows(Snapshot snapshot, BlockOutput output) throws IOException {
-        ByteBuffer rowHeader = ByteBuffer.allocate(ROW_HEADER_BYTES);
-        long rows = 0;
-        for (Keyspace keyspace : Keyspace.values()) {
-            try (Cursor cursor = snapshot.scan(keyspace, new byte[0], null, Direction.FORWARD)) {
-                while (cursor.next()) {
-                    byte[] key = cursor.key();
-                    ByteBuffer value = cursor.borrowValue();
-                    rowHeader.clear();
-                    rowHeader.put((byte) keyspace.id());
-                    rowHeader.putInt(key.length).putInt(value.remaining());
-                    output.write(rowHeader.array());
-                    output.write(key);
-                    output.write(value);
-                    rows++;
-                }
-            }
-        }
-        return rows;
-    }
-
-    private static void readRow(BlockInput input, ByteBuffer rowHeader, RowReceiver receiver)
+    private void readRow(BlockInput input, ByteBuffer rowHeader, EncodedHistory.Receiver receiver)
             throws IOException {
-        int keyspaceId = rowHeader.get();
+        int first = Byte.toUnsignedInt(rowHeader.get());
+        int form = isEncoded() ? first >> FORM_SHIFT : 0;
+        if (form >= FORMS.size()) {
+            throw input.corrupt("unknown form of a row " + form);
+        }
+        int keyspaceId = first - (form << FORM_SHIFT);
         Keyspace keyspace = Keyspace.ofId(keyspaceId);
         int keyLength = rowHeader.getInt();
         int valueLength = rowHeader.getInt();
@@ -159,12 +191,12 @@ public final class SnapshotFile implements SnapshotSource {
         input.read(key);
         byte[] value = new byte[valueLength];
         input.read(value);
-        receiver.row(keyspace, key, value);
+        receiver.row(keyspace, key, FORMS.get(form), ByteBuffer.wrap(value));
     }
 
-    private static ByteBuffer headerOf(long appliedIndex, long appliedTerm) {
+    private static ByteBuffer headerOf(int version, long appliedIndex, long appliedTerm) {
         ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES);
-        bytes.putLong(MAGIC).putInt(FORMAT_VERSION).putLong(appliedIndex).putLong(appliedTerm);
+        bytes.putLong(MAGIC).putInt(version).putLong(appliedIndex).putLong(appliedTerm);
         return withChecksum(bytes);
     }
 
@@ -174,8 +206,9 @@ public final class SnapshotFile implements SnapshotSource {
             throw input.corrupt("this is not a snapshot");
         }
         // Check this before the checksum, because another version may have a different header.
-        new FormatVersions(FORMAT_VERSION).require(bytes.getInt(), input::corrupt);
-        Header header = new Header(bytes.getLong(), bytes.getLong());
+        int version = bytes.getInt();
+        new FormatVersions(ENCODED_VERSION).require(version, input::corrupt);
+        Header header = new Header(version, bytes.getLong(), bytes.getLong());
         if (checksumBefore(bytes) != bytes.getInt()) {
             throw input.corrupt("wrong checksum of the header");
         }
@@ -214,5 +247,53 @@ public final class SnapshotFile implements SnapshotSource {
         return (int) checksum.getValue();
     }
 
-    private record Header(long appliedIndex, long appliedTerm) {}
+    private record Header(int version, long appliedIndex, long appliedTerm) {}
+
+    private static final class RowWriter implements EncodedHistory.Receiver {
+        private final BlockOutput output;
+        private final ByteBuffer rowHeader = ByteBuffer.allocate(ROW_HEADER_BYTES);
+        private long rows;
+
+        RowWriter(BlockOutput output) {
+            this.output = output;
+        }
+
+        /** Returns the number of rows. */
+        long write(Snapshot snapshot, @Nullable EncodedHistory history) throws IOException {
+            try {
+                for (Keyspace keyspace : Keyspace.values()) {
+                    if (history != null && keyspace.role() == Keyspace.HISTORY) {
+                        history.forEach(keyspace, this);
+                    } else {
+                        writeWhole(snapshot, keyspace);
+                    }
+                }
+            } catch (UncheckedIOException e) {
+                throw e.getCause();
+            }
+            return rows;
+        }
+
+        private void writeWhole(Snapshot snapshot, Keyspace keyspace) {
+            try (Cursor cursor = snapshot.scan(keyspace, new byte[0], null, Direction.FORWARD)) {
+                while (cursor.next()) {
+                    row(keyspace, cursor.key(), Form.WHOLE, cursor.borrowValue());
+                }
+            }
+        }
+
+        @Override
+        public void row(Keyspace keyspace, byte[] key, Form form, ByteBuffer stored) {
+            rowHeader.clear().put((byte) ((FORMS.indexOf(form) << FORM_SHIFT) | keyspace.id()));
+            rowHeader.putInt(key.length).putInt(stored.remaining());
+            try {
+                output.write(rowHeader.array());
+                output.write(key);
+                output.write(stored);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            rows++;
+        }
+    }
 }

@@ -15,9 +15,14 @@ public final class SnapshotFileFormat implements SnapshotFormat {
     public static SnapshotWriter writer(Engine engine) {
         return directory -> {
             Snapshot snapshot = engine.snapshot();
+            EncodedHistory history =
+                    engine.deltas().areEnabled() && snapshot instanceof EncodedHistory own
+                            ? own
+                            : null;
             return () -> {
                 try (snapshot) {
-                    SnapshotFile.write(snapshot, directory.resolve(FILE), SteadyOutput::paced);
+                    SnapshotFile.write(
+                            snapshot, history, directory.resolve(FILE), SteadyOutput::paced);
                 }
             };
         };

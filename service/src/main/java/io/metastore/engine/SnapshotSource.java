@@ -10,7 +10,8 @@ public interface SnapshotSource {
 
     /**
      * Passes all rows to the receiver: keyspaces in the order of their constants, and keys in
-     * ascending order.
+     * ascending order. Only a {@link SnapshotFile} with deltas has the history in another order.
+     * Values are always whole.
      *
      * @throws CorruptSnapshotException if the source is damaged or incomplete
      */

@@ -96,13 +96,28 @@ public final class TenantEngine extends TenantView implements Engine {
 
     @Override
     public long sizeBytes() {
-        TenantUsage usage = usage();
-        return usage.isCounted() && hasLedger.getAsBoolean() ? usage.storedBytes() : usage.bytes();
+        Deltas deltas = deltas();
+        long saved;
+        TenantUsage usage;
+        // Both figures must be of the same commit.
+        do {
+            saved = deltas.savedBytes();
+            usage = usage();
+        } while (saved != deltas.savedBytes());
+        long whole =
+                usage.isCounted() && hasLedger.getAsBoolean() ? usage.storedBytes() : usage.bytes();
+        // The rows of a removed tenant outlast its usage.
+        return Math.max(0, whole - saved);
     }
 
     @Override
     public long sizeInUseBytes() {
         return sizeBytes();
+    }
+
+    @Override
+    public Deltas deltas() {
+        return cluster.deltas().ofTenant(number);
     }
 
     @Override

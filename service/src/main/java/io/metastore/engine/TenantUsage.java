@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What a tenant takes. The row exists exactly as long as the tenant does. Its figures may differ
- * between members, because each compacts at its own pace.
+ * between members, because each compacts at its own pace. They are those of whole values, so that
+ * they hold in any engine; see {@link Deltas}.
  *
  * @param bytes what counts below level 8: all versions of keys, leases, users and roles
  * @param keys the rows of {@link Keyspace#LATEST}

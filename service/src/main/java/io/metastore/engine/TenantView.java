@@ -115,6 +115,11 @@ public class TenantView implements View {
         }
 
         @Override
+        public @Nullable Outline outline() {
+            return rows.outline();
+        }
+
+        @Override
         public boolean isWorthSharing() {
             return rows.isWorthSharing();
         }

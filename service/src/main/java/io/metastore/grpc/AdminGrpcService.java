@@ -44,12 +44,14 @@ import io.metastore.node.upgrade.UpgradeService;
 import io.quarkus.grpc.GrpcService;
 import io.smallrye.mutiny.Uni;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** {@code metastore.v1.Admin}, and the model for further services of our own. Event loop. */
 @GrpcService
 public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
     private final Calls calls;
+    private final LongSupplier deltaSavedBytes;
     private final UpgradeService upgrades;
     private final TimeService times;
     private final BrowseService browse;
@@ -63,6 +65,7 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
 
     AdminGrpcService(Calls calls, Node node, Tenant tenant) {
         this.calls = calls;
+        deltaSavedBytes = tenant::deltaSavedBytes;
         upgrades = node.services().upgrades();
         top = tenant.member().top();
         backups = tenant.member().backupReports();
@@ -77,7 +80,13 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
 
     @Override
     public Uni<VersionResponse> version(VersionRequest request) {
-        return calls.unary(request, upgrades::version);
+        return calls.unary(
+                request,
+                (asked, caller) -> upgrades.version(asked, caller).thenApply(this::withSavings));
+    }
+
+    private VersionResponse withSavings(VersionResponse version) {
+        return version.toBuilder().setDeltaSavedBytes(deltaSavedBytes.getAsLong()).build();
     }
 
     @Override

@@ -148,7 +148,10 @@ public enum Level {
      * All members show each other which history their data belongs to. A standby remembers that of
      * its primary. NOSPACE is not raised from an outdated size.
      */
-    HISTORIES(9, "0.6.0", "metastore.Command.space_version");
+    HISTORIES(9, "0.6.0", "metastore.Command.space_version"),
+
+    /** The deltas of the memory engine count for quotas, and its Raft snapshots contain them. */
+    DELTAS(10, "0.6.0");
 
     /** The highest level that this program can run at. */
     public static final Level HIGHEST = values()[values().length - 1];

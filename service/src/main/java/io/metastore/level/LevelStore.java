@@ -72,6 +72,7 @@ public final class LevelStore {
         meet(stored(KEY));
         if (stored(PROGRAM_KEY) > level) {
             listener.accept(stored(PROGRAM_KEY));
+            enableDeltas(stored(PROGRAM_KEY));
         }
     }
 
@@ -96,6 +97,13 @@ public final class LevelStore {
                             .formatted(met, Level.HIGHEST.number()));
         }
         level = met;
+        enableDeltas(met);
         return true;
+    }
+
+    private void enableDeltas(int programLevel) {
+        if (programLevel >= Level.DELTAS.number()) {
+            engine.deltas().enable();
+        }
     }
 }

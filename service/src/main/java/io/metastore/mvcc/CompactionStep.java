@@ -1,9 +1,11 @@
 package io.metastore.mvcc;
 
+import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Keyspace;
+import io.metastore.engine.Outline;
 import io.metastore.engine.View;
 import io.metastore.engine.WriteBatch;
 import io.metastore.mvcc.hash.PendingHash;
@@ -14,7 +16,6 @@ import io.metastore.mvcc.row.MetaRows;
 import io.metastore.mvcc.row.Predecessors;
 import io.metastore.mvcc.row.Records;
 import io.metastore.mvcc.row.Revision;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -89,24 +90,28 @@ final class CompactionStep {
                     next = HistoryKey.revision(cursor.key());
                     return;
                 }
-                ByteBuffer row = cursor.borrowValue();
-                visit(cursor.key(), Records.parse(row));
+                Outline outline = cursor.outline();
+                if (outline != null) {
+                    visit(cursor.key(), outline.userKey(), false);
+                } else {
+                    KeyValue record = Records.parse(cursor.borrowValue());
+                    visit(cursor.key(), record.getKey(), record.getVersion() == 1);
+                }
                 if (hash != null) {
-                    hash.add(cursor.key(), row);
+                    hash.add(cursor);
                 }
             }
         }
     }
 
-    private void visit(byte[] historyKey, KeyValue record) {
+    private void visit(byte[] historyKey, ByteString userKey, boolean knownAsNew) {
         Revision revision = HistoryKey.revision(historyKey);
         boolean belowTarget = revision.main() < from.target();
-        if (belowTarget && record.getVersion() == 1) {
+        if (belowTarget && knownAsNew) {
             // Only a tombstone can precede a new key, and the scan has removed it.
             return;
         }
-        byte[] indexKey =
-                IndexKey.of(record.getKey().toByteArray(), revision.main(), revision.sub());
+        byte[] indexKey = IndexKey.of(userKey.toByteArray(), revision.main(), revision.sub());
         changes.add(indexKey);
         if (belowTarget && HistoryKey.kind(historyKey) == ChangeKind.TOMBSTONE) {
             historyKeys.add(historyKey);

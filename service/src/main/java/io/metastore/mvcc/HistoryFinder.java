@@ -13,7 +13,6 @@ import io.metastore.mvcc.row.IndexKey;
 import io.metastore.mvcc.row.KeyRange;
 import io.metastore.mvcc.row.Records;
 import io.metastore.mvcc.row.Revision;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -84,9 +83,8 @@ public final class HistoryFinder {
                 }
                 reached = row.main();
                 boolean put = HistoryKey.kind(rows.key()) == ChangeKind.PUT;
-                ByteBuffer record = rows.borrowValue();
-                ByteString key = Records.key(record);
-                visitor.visit(row, put ? EventType.PUT : EventType.DELETE, key, record.remaining());
+                ByteString key = Records.key(rows);
+                visitor.visit(row, put ? EventType.PUT : EventType.DELETE, key, rows.valueBytes());
             }
             return toRevision + 1;
         }

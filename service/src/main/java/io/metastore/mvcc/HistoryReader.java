@@ -6,6 +6,7 @@ import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Keyspace;
+import io.metastore.engine.Outline;
 import io.metastore.engine.View;
 import io.metastore.mvcc.row.ChangeKind;
 import io.metastore.mvcc.row.HistoryKey;
@@ -70,12 +71,20 @@ public final class HistoryReader {
             var wanted = new SpanWalk(cursor, request.spans(), request.fromRevision());
             while (wanted.next()) {
                 long main = HistoryKey.main(cursor.key());
-                if (!page.add(main, HistoryKey.kind(cursor.key()), Records.parse(cursor.value()))) {
+                if (!page.add(main, HistoryKey.kind(cursor.key()), record(cursor, request))) {
                     break;
                 }
             }
         }
         return page.build(to + 1);
+    }
+
+    /** A version outside the range is not rebuilt from its deltas, because only its key counts. */
+    private static KeyValue record(Cursor row, HistoryRequest request) {
+        Outline outline = row.outline();
+        return outline != null && !request.range().contains(outline.userKey())
+                ? KeyValue.newBuilder().setKey(outline.userKey()).build()
+                : Records.parse(row.value());
     }
 
     /** See {@link ReadTxn#visitHistory}. */

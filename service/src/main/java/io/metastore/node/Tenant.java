@@ -260,6 +260,11 @@ public final class Tenant {
         return stores.engine().sizeBytes();
     }
 
+    /** What whole values would add to {@link #sizeBytes}. */
+    public long deltaSavedBytes() {
+        return stores.engine().deltas().savedBytes();
+    }
+
     /** Negative if there is none. That of "default" is the cluster's. */
     public long quotaBytes() {
         return share.quota().limitBytes();

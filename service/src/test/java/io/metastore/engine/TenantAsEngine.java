@@ -186,6 +186,11 @@ final class TenantAsEngine {
         }
 
         @Override
+        public Outline outline() {
+            return rows.outline();
+        }
+
+        @Override
         public boolean isWorthSharing() {
             return rows.isWorthSharing();
         }

@@ -33,9 +33,10 @@ final class RandomRequests {
         };
     }
 
-    /** Small values, so that sorting by value meets ties. */
+    /** Few values, so that sorting meets ties. The long ones become deltas. */
     ByteString value() {
-        return ByteString.copyFromUtf8("v" + random.nextInt(5));
+        return ByteString.copyFromUtf8(
+                "v" + random.nextInt(5) + "similar ".repeat(random.nextInt(3) * 150));
     }
 
     long revision(long current) {

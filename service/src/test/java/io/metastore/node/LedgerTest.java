@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.reflect.Reflection;
 import com.google.protobuf.ByteString;
 import io.metastore.Eventually;
 import io.metastore.api.EtcdError;
@@ -22,6 +23,7 @@ import io.metastore.api.tenant.BeginTenantRestoreRequest;
 import io.metastore.apply.retries.RetryTable;
 import io.metastore.command.Command;
 import io.metastore.command.RequestIdentity;
+import io.metastore.engine.Deltas;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.TenantSizes;
@@ -69,6 +71,20 @@ class LedgerTest {
                 onDisk
                         ? RocksDbEngine.open(directory, 64 << 20, KeyMetadata::ofRow)
                         : new MemoryEngine();
+        member = new VirtualMember(engine);
+        member.node.limits().setQuotaBytes(quotaBytes);
+    }
+
+    /** For tests that fill a quota with equal versions, which must count in full. */
+    private void startWithoutDeltas(long quotaBytes) {
+        var memory = new MemoryEngine();
+        engine =
+                Reflection.newProxy(
+                        Engine.class,
+                        (proxy, method, arguments) ->
+                                method.getName().equals("deltas")
+                                        ? Deltas.NONE
+                                        : method.invoke(memory, arguments));
         member = new VirtualMember(engine);
         member.node.limits().setQuotaBytes(quotaBytes);
     }
@@ -155,7 +171,7 @@ class LedgerTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void values_that_puts_keep_count_when_they_are_applied(boolean inDefault) {
-        start(false, 8 * MEBIBYTE);
+        startWithoutDeltas(8 * MEBIBYTE);
         Tenant tenant = inDefault ? member.node.tenant() : add("a", 6 * MEBIBYTE);
         var keeping = TxnRequest.newBuilder();
         for (int key = 0; key < 10; key++) {
@@ -182,6 +198,22 @@ class LedgerTest {
         assertThatThrownBy(() -> member.await(sent.get(15)))
                 .hasMessage(EtcdError.NO_SPACE.message());
         assertThat(tenant.alarms().raised()).hasSize(1);
+    }
+
+    @Test
+    void a_tenant_holds_ten_times_its_quota_in_similar_versions_and_is_still_full_first() {
+        start(false, MEBIBYTE);
+        Tenant tenant = add("a", MEBIBYTE);
+
+        for (int version = 0; version < 2000; version++) {
+            put(tenant, "k", 20_000, UNLIMITED);
+            member.passMillis(1);
+        }
+
+        assertThat(tenant.revision() * 20_000).isGreaterThan(10L * MEBIBYTE);
+        assertThat(tenant.sizeBytes()).isBetween(MEBIBYTE - 25_000L, (long) MEBIBYTE);
+        assertThat(tenant.alarms().raised()).hasSize(1);
+        assertThat(member.node.tenant().alarms().raised()).isEmpty();
     }
 
     @Test
@@ -414,7 +446,7 @@ class LedgerTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void the_copy_of_a_killed_restore_gives_way_to_a_tenant_within_its_quota(boolean keepsValue) {
-        start(false, 6 * MEBIBYTE);
+        startWithoutDeltas(6 * MEBIBYTE);
         add("acme", 3 * MEBIBYTE);
         Tenant neighbour = add("neighbour", 3 * MEBIBYTE);
         member.await(

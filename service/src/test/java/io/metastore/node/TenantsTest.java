@@ -64,15 +64,15 @@ class TenantsTest {
         Tenant brief = member.add("brief", limits -> limits.setRetentionSeconds(2));
         Tenant lasting = member.add("lasting", limits -> limits.setRetentionSeconds(0));
         for (int version = 0; version < 5; version++) {
-            member.await(put(brief, "k", 1_000));
-            member.await(put(lasting, "k", 1_000));
+            member.await(put(brief, "k", 200));
+            member.await(put(lasting, "k", 200));
         }
 
         member.passMillis(10_000);
 
         assertThat(lasting.sizeBytes() - brief.sizeBytes())
                 .as("four versions")
-                .isBetween(4 * 1000L, 4 * 1200L);
+                .isBetween(4 * 200L, 4 * 400L);
         assertThat(lasting.compactRevision()).isEqualTo(-1);
     }
 

@@ -207,7 +207,10 @@ final class Client {
     }
 
     private ByteString value() {
-        return ByteString.copyFromUtf8(name + "-" + ++values);
+        String value = name + "-" + ++values;
+        int padding = values % 5 == 0 ? 2100 : 300;
+        return ByteString.copyFromUtf8(
+                cluster.scheduler().hasLongValues() ? value + ".".repeat(padding) : value);
     }
 
     private long lease() {

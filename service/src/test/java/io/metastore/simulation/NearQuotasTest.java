@@ -13,6 +13,7 @@ import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.tenant.AddTenantRequest;
 import io.metastore.api.tenant.BeginTenantRestoreRequest;
+import io.metastore.engine.delta.SimilarValues;
 import io.metastore.feed.ImportStep;
 import io.metastore.node.Tenant;
 import io.metastore.node.access.Caller;
@@ -22,6 +23,7 @@ import io.metastore.simulation.raft.Bugs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
@@ -208,7 +210,8 @@ class NearQuotasTest {
     }
 
     /** The commit order takes a value that comes twice for a repeated write. */
+    /** Random, so that each version counts in full. */
     private static ByteString value(Tenant tenant) {
-        return ByteString.copyFromUtf8("%10000d".formatted(tenant.revision()));
+        return ByteString.copyFrom(SimilarValues.noise(new Random(tenant.revision()), 10_000));
     }
 }

@@ -1,6 +1,7 @@
 package io.metastore.simulation;
 
 import io.metastore.engine.Cursor;
+import io.metastore.engine.Deltas;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Engine;
 import io.metastore.engine.EngineException;
@@ -185,6 +186,11 @@ final class SimulatedEngine implements Engine {
     @Override
     public boolean waitsForDisk() {
         return engine.waitsForDisk();
+    }
+
+    @Override
+    public Deltas deltas() {
+        return engine.deltas();
     }
 
     @Override

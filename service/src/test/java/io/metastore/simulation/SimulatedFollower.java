@@ -74,6 +74,10 @@ final class SimulatedFollower {
         stopped = true;
     }
 
+    private int importBytes() {
+        return (healed ? 4000 : IMPORT_BYTES) * (primary.scheduler().hasLongValues() ? 30 : 1);
+    }
+
     private boolean happens(int oneIn, String what) {
         boolean happens = !healed && lane.random().nextInt(oneIn) == 0;
         if (happens) {
@@ -130,7 +134,7 @@ final class SimulatedFollower {
     private void begin(StandbyStatusResponse claim) {
         var epoch =
                 new ImportSender(
-                        claim.toBuilder().setImportBytesMax(healed ? 4000 : IMPORT_BYTES).build(),
+                        claim.toBuilder().setImportBytesMax(importBytes()).build(),
                         this::importOnce,
                         () -> {});
         sender = epoch;

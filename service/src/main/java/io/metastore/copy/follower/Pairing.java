@@ -5,9 +5,11 @@ import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.copy.ClusterClient;
+import io.metastore.copy.Expansion;
 import io.metastore.copy.feed.Continuity;
 import io.metastore.copy.feed.Feed;
 import io.metastore.text.ExplainedFailure;
+import java.util.Objects;
 
 /** Whether one cluster may follow another. Changes nothing. */
 final class Pairing {
@@ -49,7 +51,10 @@ final class Pairing {
             throw new Mismatch(
                     "--from and --endpoints have the same cluster ID. If they are two clusters, create the standby with another --initial-cluster-token");
         }
-        StandbyState theirs = source.state();
+        StandbyStatusResponse offered =
+                Objects.requireNonNullElse(
+                        source.statusUnlessEtcd(), StandbyStatusResponse.getDefaultInstance());
+        StandbyState theirs = offered.getState();
         if (theirs.getMode() != Mode.PRIMARY) {
             throw new ExplainedFailure(
                     "%s is a standby; the primary is %s".formatted(source, theirs.getPrimary()));
@@ -61,11 +66,24 @@ final class Pairing {
                     "%s is the standby of another cluster, %s"
                             .formatted(target, state.getPrimary()));
         }
+        if (state.getMode() != Mode.STANDBY
+                && !seen.getKeepsDeltas()
+                && offered.getDeltaSavedBytes() > 0) {
+            requireRoom(Expansion.of(source.memberStatus(), offered.getDeltaSavedBytes()), target);
+        }
         if (state.getMode() == Mode.PRIMARY) {
             // The target takes no writes from the first step on.
             Feed.requireReadable(source);
         }
         return id;
+    }
+
+    private static void requireRoom(Expansion data, ClusterClient target) {
+        data.obstacle(target.toString(), target.memberStatus().getDbSizeQuota())
+                .ifPresent(
+                        reason -> {
+                            throw new ExplainedFailure(reason);
+                        });
     }
 
     /** After a switch, further standbys may follow the successor of their primary. */

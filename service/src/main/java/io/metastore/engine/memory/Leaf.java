@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A leaf: rows in the order of their keys. */
 final class Leaf extends TreeNode {
-    /** Each is an array or a {@link SlabValue}. */
+    /** Each is an array or a {@link Version}, or a number in {@link Savings}. */
     final Object[] values;
 
     Leaf(long epoch, int entriesMax) {

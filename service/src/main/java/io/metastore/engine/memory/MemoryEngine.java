@@ -1,19 +1,24 @@
 package io.metastore.engine.memory;
 
 import io.metastore.engine.Cursor;
+import io.metastore.engine.Deltas;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.Snapshot;
 import io.metastore.engine.SnapshotSource;
+import io.metastore.engine.TenantRows;
 import io.metastore.engine.WriteBatch;
 import io.metastore.engine.WriteStalls;
+import io.metastore.engine.delta.VersionEncoder;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Stores all rows in memory, in one copy-on-write B+tree per keyspace (see {@link TreeNode}). Most
- * values of keys are in {@link Slabs}, and all else is on the heap.
+ * values of keys are in {@link Slabs}, and all else is on the heap. A superseded {@link Version}
+ * becomes a delta against its successor.
  *
  * <p>Threads: a commit publishes an immutable {@link State} with one volatile write. Readers get it
  * with one volatile read and never block. The writer lock is the only lock.
@@ -26,14 +31,27 @@ import org.jspecify.annotations.Nullable;
 public final class MemoryEngine implements Engine {
     private static final int NODE_ENTRIES_MAX = 32;
 
+    /**
+     * This part of the heap's size is the slack for {@link Slabs#tidy}, up to the maximum below.
+     */
+    private static final int SLACK_FRACTION = 32;
+
+    private static final long SLACK_BYTES_MAX = 32 << 20;
+
     private final int nodeEntriesMax;
     private final boolean slabs;
+    private final long slackBytes;
+    private final Deltas deltas = new SavedBytes(Savings::bytes);
     private final OldStates oldStates;
     private final ReentrantLock writer = new ReentrantLock();
 
     /** The newest write epoch, which is unique to each batch. Guarded by the writer lock. */
     private long epoch;
 
+    /** Guarded by the writer lock. */
+    private final VersionEncoder encoder = new VersionEncoder();
+
+    private volatile boolean deltasEnabled;
     private volatile @Nullable State state;
 
     public MemoryEngine() {
@@ -57,13 +75,14 @@ public final class MemoryEngine implements Engine {
         }
         this.nodeEntriesMax = nodeEntriesMax;
         this.slabs = slabs;
+        this.slackBytes = Math.min(SLACK_BYTES_MAX, heapBytes / SLACK_FRACTION);
         this.oldStates = new OldStates(heapBytes);
         this.state = empty();
     }
 
     private State empty() {
-        State empty = State.empty(nodeEntriesMax, slabs);
-        empty.slabs().onGivenUp(oldStates::slabGivenUp);
+        State empty = State.empty(nodeEntriesMax, new Slabs(slabs, slackBytes));
+        empty.slabs().onGivenUp(oldStates::givenUp);
         return empty;
     }
 
@@ -97,7 +116,7 @@ public final class MemoryEngine implements Engine {
     public WriteBatch begin() {
         beginWrite();
         try {
-            return new MemoryWriteBatch(this, new StateEditor(state(), ++epoch));
+            return new MemoryWriteBatch(this, new StateEditor(state(), encoder, ++epoch));
         } catch (Throwable e) {
             writer.unlock();
             throw e;
@@ -132,7 +151,18 @@ public final class MemoryEngine implements Engine {
     @Override
     public long defaultBytes() {
         State newest = state();
-        return newest.sizeBytes() - newest.twinBytes();
+        return newest.sizeBytes()
+                - newest.twinBytes()
+                - shown(newest.savings().ofTenant(TenantRows.DEFAULT));
+    }
+
+    @Override
+    public Deltas deltas() {
+        return deltas;
+    }
+
+    private long shown(long savedBytes) {
+        return deltasEnabled ? savedBytes : 0;
     }
 
     @Override
@@ -141,7 +171,7 @@ public final class MemoryEngine implements Engine {
         try {
             state();
             oldStates.endAll();
-            state = new StateLoader(empty(), ++epoch).load(source);
+            state = new StateLoader(empty(), encoder, ++epoch, source).load();
             // Those that were opened meanwhile have the whole former state.
             oldStates.endAll();
         } finally {
@@ -162,18 +192,20 @@ public final class MemoryEngine implements Engine {
 
     @Override
     public long sizeBytes() {
-        return state().sizeBytes();
+        State newest = state();
+        return newest.sizeBytes() - shown(newest.savings().bytes());
     }
 
     /** The whole size, because deleted rows leave no unused space. */
     @Override
     public long sizeInUseBytes() {
-        return state().sizeBytes();
+        return sizeBytes();
     }
 
     @Override
     public long snapshotBytes() {
-        return state().fileBytes();
+        State newest = state();
+        return newest.fileBytes() - shown(newest.savings().bytes());
     }
 
     @Override
@@ -240,5 +272,34 @@ public final class MemoryEngine implements Engine {
             throw new IllegalStateException("this thread has a batch open already");
         }
         writer.lock();
+    }
+
+    /** A part of the savings of the newest state. */
+    private final class SavedBytes implements Deltas {
+        private final ToLongFunction<Savings> part;
+
+        SavedBytes(ToLongFunction<Savings> part) {
+            this.part = part;
+        }
+
+        @Override
+        public void enable() {
+            deltasEnabled = true;
+        }
+
+        @Override
+        public boolean areEnabled() {
+            return deltasEnabled;
+        }
+
+        @Override
+        public long savedBytes() {
+            return shown(part.applyAsLong(state().savings()));
+        }
+
+        @Override
+        public Deltas ofTenant(int number) {
+            return new SavedBytes(savings -> savings.ofTenant(number));
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.metastore.engine.memory;
 
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
+import io.metastore.engine.EncodedHistory;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.Snapshot;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * A reference to a published state. Closing it allows the garbage collector to free what nothing
  * else uses.
  */
-final class MemorySnapshot implements Snapshot {
+final class MemorySnapshot implements Snapshot, EncodedHistory {
     private volatile @Nullable State state;
 
     private final Runnable closed;
@@ -44,6 +45,11 @@ final class MemorySnapshot implements Snapshot {
     @Override
     public long countUpTo(Keyspace keyspace, byte[] from, byte @Nullable [] to, long max) {
         return Math.min(max, state().root(keyspace).count(from, to));
+    }
+
+    @Override
+    public void forEach(Keyspace history, Receiver receiver) {
+        new ChainWriter(history, receiver).write(state());
     }
 
     @Override

@@ -24,6 +24,8 @@ final class OldStates {
 
     private record Old(long slabsBegun, long sizeBytes, long removedBytes, Runnable end) {}
 
+    private record GivenUp(long since, long bytes) {}
+
     private final long heapBytes;
 
     /** The oldest first, each with the slabs that no later one has. */
@@ -32,8 +34,8 @@ final class OldStates {
     private final Map<Object, Long> slabBytes = new HashMap<>();
     private volatile boolean any;
 
-    /** When each slab was begun that the open batch has given up. Confined to the writer. */
-    private final List<Long> givenUp = new ArrayList<>();
+    /** The slabs and deltas that the open batch has given up. Confined to the writer. */
+    private final List<GivenUp> givenUp = new ArrayList<>();
 
     OldStates(long heapBytes) {
         this.heapBytes = heapBytes;
@@ -44,7 +46,9 @@ final class OldStates {
         var key = new Object();
         any = true;
         State state = newest.get();
-        open.put(key, new Old(state.slabs().begun(), state.sizeBytes(), state.removedBytes(), end));
+        open.put(
+                key,
+                new Old(state.slabs().begun(), state.storedBytes(), state.removedBytes(), end));
         return new MemorySnapshot(state, () -> close(key));
     }
 
@@ -64,19 +68,18 @@ final class OldStates {
     }
 
     /** Is charged with the commit, because a snapshot that opens before that still has the slab. */
-    void slabGivenUp(long since) {
-        givenUp.add(since);
+    void givenUp(long since, int bytes) {
+        givenUp.add(new GivenUp(since, bytes));
     }
 
-    /** Charges a slab to the newest state that may have it. That passes it on when it is closed. */
-    private void charge(long since) {
+    /** Charges it to the newest state that may have it. That passes it on when it is closed. */
+    private void charge(GivenUp memory) {
         if (any) {
             synchronized (this) {
-                long slab = (long) Slabs.SLAB_BYTES;
                 open.entrySet().stream()
-                        .filter(one -> one.getValue().slabsBegun() >= since)
+                        .filter(one -> one.getValue().slabsBegun() >= memory.since())
                         .reduce((older, newer) -> newer)
-                        .ifPresent(one -> slabBytes.merge(one.getKey(), slab, Long::sum));
+                        .ifPresent(one -> slabBytes.merge(one.getKey(), memory.bytes(), Long::sum));
             }
         }
     }
@@ -101,7 +104,7 @@ final class OldStates {
         givenUp.forEach(this::charge);
         givenUp.clear();
         if (any) {
-            long own = Math.max(newest.sizeBytes(), newest.slabs().bytes());
+            long own = Math.max(newest.storedBytes(), newest.slabs().bytes());
             endWhile(
                     () -> bytes(newest) > Math.max(heapBytes * SHARE - own, heapBytes * SHARE_MIN));
         }

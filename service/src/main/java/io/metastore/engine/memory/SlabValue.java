@@ -3,17 +3,17 @@ package io.metastore.engine.memory;
 import java.nio.ByteBuffer;
 
 /**
- * A value outside the heap. Its bytes never change, but the writer may move them to another slab.
- * Readers need no lock: a slab is never written twice, and only the garbage collector frees it,
- * when no reader can reach it any more.
+ * Bytes outside the heap. They never change, but the writer may move them to another slab. Readers
+ * need no lock: a slab is never written twice, and only the garbage collector frees it, when no
+ * reader can reach it any more.
  */
 final class SlabValue {
     private record Place(Slabs.Slab slab, int offset) {}
 
     final int length;
 
-    /** How many rows of the newest state have this value. Confined to the writer. */
-    int rows;
+    /** Whether the newest state has this value. Confined to the writer. */
+    boolean live;
 
     private volatile Place place;
 
@@ -22,24 +22,16 @@ final class SlabValue {
         this.place = new Place(slab, slab.append(this, ByteBuffer.wrap(bytes)));
     }
 
-    /** The bytes of what a leaf holds, which is an array or a value in a slab. */
-    static byte[] bytes(Object stored) {
-        return stored instanceof SlabValue value
-                ? value.copyTo(new byte[value.length])
-                : (byte[]) stored;
-    }
-
-    /** The same without a copy. The caller must not modify the bytes. */
+    /**
+     * The bytes of what {@link Slabs#store} has returned, without a copy. The caller must not
+     * modify them.
+     */
     static ByteBuffer view(Object stored) {
         if (stored instanceof SlabValue value) {
             Place now = value.place;
             return now.slab.bytes.slice(now.offset, value.length);
         }
         return ByteBuffer.wrap((byte[]) stored);
-    }
-
-    static int length(Object stored) {
-        return stored instanceof SlabValue value ? value.length : ((byte[]) stored).length;
     }
 
     /** Fills the beginning of an array, and returns the array. */

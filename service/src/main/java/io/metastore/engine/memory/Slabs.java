@@ -7,13 +7,14 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.LongConsumer;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps values outside the heap, one after the other in the order of their writes. Compactions
- * remove them in about the same order, so most slabs become empty by themselves. Confined to the
- * writer, apart from {@link #bytes}.
+ * Keeps values outside the heap, one after the other in the order of their writes. Deltas and
+ * values that have outlived their first slab have slabs of their own. Among new values, which
+ * mostly become deltas soon, they would be moved again and again. Confined to the writer, apart
+ * from {@link #bytes}.
  */
 final class Slabs {
     static final int SLAB_BYTES = 512 * 1024;
@@ -29,6 +30,18 @@ final class Slabs {
 
     private static final int SPARE_BYTES = 4 * SLAB_BYTES;
 
+    /** For {@link #release}: no state has the value any more. */
+    static final long UNREACHABLE = Long.MAX_VALUE;
+
+    /** Learns of memory that the newest state no longer needs. */
+    @FunctionalInterface
+    interface Listener {
+        /**
+         * @param since no earlier state has it, unless so many slabs had been begun by then
+         */
+        void givenUp(long since, int bytes);
+    }
+
     /** Memory that is filled once, from its beginning. */
     static final class Slab {
         final ByteBuffer bytes = ByteBuffer.allocateDirect(SLAB_BYTES);
@@ -36,8 +49,8 @@ final class Slabs {
         private int end;
         private int liveBytes;
 
-        /** No value in it was stored before the slab with this number was begun. */
-        private long since;
+        /** The least {@link Version#since} of the values that were released in it. */
+        private long since = UNREACHABLE;
 
         /** Returns the offset. */
         int append(SlabValue value, ByteBuffer content) {
@@ -50,88 +63,122 @@ final class Slabs {
     }
 
     private final boolean used;
+    private final long slackBytesMax;
     private final Set<Slab> full = new LinkedHashSet<>();
-    private @Nullable Slab filling;
+    private @Nullable Slab fresh;
+    private @Nullable Slab lasting;
     private long liveBytes;
-    private volatile long bytes;
-    private volatile long begun;
-    private LongConsumer givenUp = since -> {};
+    private final AtomicLong bytes = new AtomicLong();
+    private final AtomicLong begun = new AtomicLong();
+    private Listener listener = (since, size) -> {};
 
     /**
      * @param used whether any value leaves the heap
+     * @param slackBytesMax see {@link #tidy}
      */
-    Slabs(boolean used) {
+    Slabs(boolean used, long slackBytesMax) {
+        this.slackBytesMax = slackBytesMax;
         this.used = used;
     }
 
     /** The size of the slabs that the newest state uses. Any thread. */
     long bytes() {
-        return bytes;
+        return bytes.get();
     }
 
     /** How many slabs have been begun. Any thread. */
     long begun() {
-        return begun;
+        return begun.get();
+    }
+
+    void onGivenUp(Listener listener) {
+        this.listener = listener;
+    }
+
+    /** Returns the array itself, or a copy in a slab. */
+    Object store(byte[] value) {
+        if (!suits(value)) {
+            return value;
+        }
+        fresh = withRoomFor(fresh, value.length);
+        return new SlabValue(fresh, value);
+    }
+
+    /** The same for bytes that stay until a compaction. */
+    Object storeLasting(byte[] value) {
+        if (!suits(value)) {
+            return value;
+        }
+        lasting = withRoomFor(lasting, value.length);
+        return new SlabValue(lasting, value);
+    }
+
+    private boolean suits(byte[] value) {
+        return used && value.length >= VALUE_BYTES_MIN && value.length <= VALUE_BYTES_MAX;
+    }
+
+    private Slab withRoomFor(@Nullable Slab slab, int length) {
+        if (slab != null && slab.end + length <= SLAB_BYTES) {
+            return slab;
+        }
+        Slab next = new Slab();
+        if (slab != null) {
+            full.add(slab);
+        }
+        begun.incrementAndGet();
+        bytes.addAndGet(SLAB_BYTES);
+        return next;
+    }
+
+    /** Notes that the newest state has what was stored. */
+    void retain(Object stored) {
+        if (stored instanceof SlabValue value) {
+            value.live = true;
+            value.slab().liveBytes += value.length;
+            liveBytes += value.length;
+        }
     }
 
     /**
-     * @param listener learns of each slab that the newest state no longer needs: no earlier state
-     *     has it, unless so many had been begun by then
+     * Notes that it no longer has.
+     *
+     * @param since see {@link Version#since}
      */
-    void onGivenUp(LongConsumer listener) {
-        givenUp = listener;
-    }
-
-    /** Returns what a leaf holds for a value: the array itself, or a copy in a slab. */
-    Object store(byte[] value) {
-        return !used || value.length < VALUE_BYTES_MIN || value.length > VALUE_BYTES_MAX
-                ? value
-                : new SlabValue(withRoomFor(value.length), value);
-    }
-
-    private Slab withRoomFor(int length) {
-        Slab slab = filling;
-        if (slab == null || slab.end + length > SLAB_BYTES) {
-            Slab next = new Slab();
-            next.since = begun + 1;
-            begun = next.since;
-            if (slab != null) {
-                full.add(slab);
-            }
-            slab = next;
-            filling = next;
-            bytes = (full.size() + 1L) * SLAB_BYTES;
-        }
-        return slab;
-    }
-
-    /** Notes that the newest state has one row more with a value, or with -1 one less. */
-    void count(SlabValue value, int rows) {
-        boolean wasLive = value.rows > 0;
-        value.rows += rows;
-        if (wasLive != (value.rows > 0)) {
+    void release(Object stored, long since) {
+        if (stored instanceof SlabValue value) {
             Slab slab = value.slab();
-            slab.liveBytes += rows * value.length;
-            liveBytes += (long) rows * value.length;
-            if (slab.liveBytes == 0 && slab != filling) {
+            value.live = false;
+            slab.since = Math.min(slab.since, since);
+            slab.liveBytes -= value.length;
+            liveBytes -= value.length;
+            if (slab.liveBytes == 0 && full.contains(slab)) {
                 giveUp(slab);
             }
         }
     }
 
+    /** The same for the part of a delta that is in no slab. */
+    void releaseOnHeap(int heapBytes, long since) {
+        listener.givenUp(since, heapBytes);
+    }
+
     /**
      * Gives up the emptiest slabs until little is wasted, after it has moved the values that are
      * left in them. It moves at most four times the bytes that it frees.
+     *
+     * @param savedBytes what deltas save. Some of that may be wasted too, so that fewer values are
+     *     moved just before they are superseded
      */
-    void tidy() {
-        while (bytes - liveBytes > liveBytes / WASTE_FRACTION + SPARE_BYTES) {
+    void tidy(long savedBytes) {
+        long spareBytes = SPARE_BYTES + Math.min(savedBytes, slackBytesMax);
+        while (bytes() - liveBytes > liveBytes / WASTE_FRACTION + spareBytes) {
             Slab emptiest = Collections.min(full, Comparator.comparingInt(slab -> slab.liveBytes));
             for (SlabValue value : emptiest.values) {
-                if (value.rows > 0) {
-                    Slab target = withRoomFor(value.length);
+                if (value.live) {
+                    Slab target = withRoomFor(lasting, value.length);
+                    lasting = target;
                     value.moveTo(target);
                     target.liveBytes += value.length;
-                    target.since = Math.min(target.since, emptiest.since);
                 }
             }
             giveUp(emptiest);
@@ -140,9 +187,9 @@ final class Slabs {
 
     private void giveUp(Slab slab) {
         // An old state may keep this slab. It must not keep the slabs that values have moved to.
-        givenUp.accept(slab.since);
+        listener.givenUp(slab.since, SLAB_BYTES);
         slab.values = List.of();
         full.remove(slab);
-        bytes = (full.size() + 1L) * SLAB_BYTES;
+        bytes.addAndGet(-SLAB_BYTES);
     }
 }

@@ -2,7 +2,7 @@ package io.metastore.engine.memory;
 
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.SnapshotFile;
-import java.util.ArrayList;
+import io.metastore.engine.delta.VersionEncoder;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,10 +17,7 @@ final class StateEditor {
 
     private final TreeEditor[] trees;
     private final Slabs slabs;
-
-    // The slabs count these only when the state is finished, because it may be discarded.
-    private final List<SlabValue> added = new ArrayList<>();
-    private final List<SlabValue> removed = new ArrayList<>();
+    private final VersionEditor versions;
 
     private byte @Nullable [] lastValue;
     private @Nullable Object lastStored;
@@ -31,7 +28,8 @@ final class StateEditor {
     private long removedBytes;
     private long fileBytes;
 
-    StateEditor(State base, long epoch) {
+    StateEditor(State base, VersionEncoder encoder, long epoch) {
+        this.versions = new VersionEditor(base, encoder, epoch);
         this.trees = new TreeEditor[base.roots().size()];
         Arrays.setAll(trees, i -> new TreeEditor(base.roots().get(i), epoch));
         this.slabs = base.slabs();
@@ -41,6 +39,10 @@ final class StateEditor {
         this.twinBytes = base.twinBytes();
         this.removedBytes = base.removedBytes();
         this.fileBytes = base.fileBytes();
+    }
+
+    VersionEditor versions() {
+        return versions;
     }
 
     TreeNode root(Keyspace keyspace) {
@@ -57,23 +59,24 @@ final class StateEditor {
             return value;
         }
         if (lastStored == null || value != lastValue) {
-            lastStored = slabs.store(value);
+            lastStored = versions.store(value);
             lastValue = value;
         }
         return lastStored;
     }
 
     void putStored(Keyspace keyspace, byte[] key, Object stored) {
-        forget(keyspace, key, trees[keyspace.id()].put(key, stored));
+        Object replaced = trees[keyspace.id()].put(key, stored);
+        forget(keyspace, key, replaced);
         count(keyspace, rowBytes(keyspace, key, stored));
         fileBytes += bytesInFile(key, stored);
-        if (stored instanceof SlabValue value) {
-            added.add(value);
-        }
+        versions.changed(keyspace, key, replaced, stored);
     }
 
     void delete(Keyspace keyspace, byte[] key) {
-        forget(keyspace, key, trees[keyspace.id()].remove(key));
+        Object removed = trees[keyspace.id()].remove(key);
+        forget(keyspace, key, removed);
+        versions.changed(keyspace, key, removed, null);
     }
 
     private void count(Keyspace keyspace, long moreBytes) {
@@ -86,10 +89,9 @@ final class StateEditor {
             long bytes = rowBytes(keyspace, key, stored);
             count(keyspace, -bytes);
             fileBytes -= bytesInFile(key, stored);
-            removedBytes += stored instanceof SlabValue ? key.length + ROW_OVERHEAD_BYTES : bytes;
-        }
-        if (stored instanceof SlabValue value) {
-            removed.add(value);
+            boolean countedBySlabs =
+                    stored instanceof Version version && !(version.form instanceof byte[]);
+            removedBytes += countedBySlabs ? key.length + ROW_OVERHEAD_BYTES : bytes;
         }
     }
 
@@ -105,9 +107,7 @@ final class StateEditor {
 
     /** Returns the new state and ends the epoch. */
     State finish() {
-        added.forEach(value -> slabs.count(value, 1));
-        removed.forEach(value -> slabs.count(value, -1));
-        slabs.tidy();
+        Savings savings = versions.finish();
         var roots = new TreeNode[trees.length];
         Arrays.setAll(roots, i -> trees[i].root());
         return new State(
@@ -118,17 +118,18 @@ final class StateEditor {
                 twinBytes,
                 removedBytes,
                 fileBytes,
+                savings,
                 slabs);
     }
 
     /** The size of a row. The values of LATEST count as part of their HISTORY rows. */
     static long rowBytes(Keyspace keyspace, byte[] key, Object stored) {
-        int valueBytes = keyspace.role() == Keyspace.LATEST ? 0 : SlabValue.length(stored);
+        int valueBytes = keyspace.role() == Keyspace.LATEST ? 0 : Version.length(stored);
         return (long) key.length + valueBytes + ROW_OVERHEAD_BYTES;
     }
 
     /** A snapshot file has the values of LATEST a second time. */
     private static long bytesInFile(byte[] key, Object stored) {
-        return (long) key.length + SlabValue.length(stored) + SnapshotFile.ROW_HEADER_BYTES;
+        return (long) key.length + Version.length(stored) + SnapshotFile.ROW_HEADER_BYTES;
     }
 }

@@ -2,6 +2,8 @@ package io.metastore.engine.memory;
 
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
+import io.metastore.engine.Outline;
+import io.metastore.engine.delta.Scratch;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -11,8 +13,6 @@ import org.jspecify.annotations.Nullable;
  * row. The tree must not change in the meantime.
  */
 final class TreeCursor implements Cursor {
-    private static final byte[] NONE = {};
-
     private final byte[] from;
     private final byte @Nullable [] to;
     private final int step;
@@ -28,7 +28,7 @@ final class TreeCursor implements Cursor {
     private boolean lastLeaf;
     private byte @Nullable [] key;
     private @Nullable Object value;
-    private byte[] lent = NONE;
+    private final Scratch lent = new Scratch();
 
     TreeCursor(TreeNode root, byte[] from, byte @Nullable [] to, Direction direction) {
         this.from = from;
@@ -82,30 +82,30 @@ final class TreeCursor implements Cursor {
 
     @Override
     public byte[] value() {
-        byte[] bytes = SlabValue.bytes(current(value));
+        byte[] bytes = Version.bytes(current(value));
         value = bytes;
         return bytes;
     }
 
     @Override
     public ByteBuffer borrowValue() {
-        if (!(current(value) instanceof SlabValue stored)) {
-            return ByteBuffer.wrap(value());
-        }
-        if (lent.length < stored.length) {
-            lent = new byte[stored.length + stored.length / 4];
-        }
-        return ByteBuffer.wrap(stored.copyTo(lent), 0, stored.length);
+        return ByteBuffer.wrap(Version.bytes(stored(), lent::atLeast), 0, valueBytes());
     }
 
     @Override
     public ByteBuffer peekValue() {
-        return SlabValue.view(current(value));
+        return Version.view(current(value));
     }
 
     @Override
     public int valueBytes() {
-        return SlabValue.length(current(value));
+        return Version.length(current(value));
+    }
+
+    @Override
+    public @Nullable Outline outline() {
+        DeltaValue delta = Version.delta(stored());
+        return delta == null ? null : delta.outline();
     }
 
     @Override
@@ -119,6 +119,11 @@ final class TreeCursor implements Cursor {
         position = stop;
         key = null;
         value = null;
+    }
+
+    /** What the leaf holds for the current row, until {@link #value} is called. */
+    Object stored() {
+        return current(value);
     }
 
     private static <T> T current(@Nullable T part) {

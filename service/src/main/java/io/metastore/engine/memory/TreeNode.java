@@ -137,7 +137,7 @@ abstract sealed class TreeNode permits Leaf, Branch {
     /** The value of a row, or null. */
     final byte @Nullable [] get(byte[] key) {
         Object stored = stored(key);
-        return stored == null ? null : SlabValue.bytes(stored);
+        return stored == null ? null : Version.bytes(stored);
     }
 
     /** The same as its leaf holds it. */

@@ -1,7 +1,9 @@
 package io.metastore.engine.rocksdb;
 
 import io.metastore.engine.Cursor;
+import io.metastore.engine.Outline;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** A cursor of a batch. The next write of the batch invalidates it. */
 final class BatchCursor implements Cursor {
@@ -56,6 +58,11 @@ final class BatchCursor implements Cursor {
     @Override
     public int valueBytes() {
         return rows.valueBytes();
+    }
+
+    @Override
+    public @Nullable Outline outline() {
+        return null;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.metastore.engine.rocksdb;
 
 import io.metastore.engine.Cursor;
+import io.metastore.engine.Outline;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
@@ -174,6 +175,11 @@ final class DatabaseCursor implements Cursor {
     @Override
     public ByteBuffer peekValue() {
         return ByteBuffer.wrap(value());
+    }
+
+    @Override
+    public @Nullable Outline outline() {
+        return null;
     }
 
     @Override

@@ -1,7 +1,9 @@
 package io.metastore.engine.rocksdb;
 
 import io.metastore.engine.Cursor;
+import io.metastore.engine.Outline;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** No rows. */
 final class EmptyCursor implements Cursor {
@@ -42,6 +44,11 @@ final class EmptyCursor implements Cursor {
     @Override
     public int valueBytes() {
         return value().length;
+    }
+
+    @Override
+    public @Nullable Outline outline() {
+        return null;
     }
 
     @Override

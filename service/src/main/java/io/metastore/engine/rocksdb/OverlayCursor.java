@@ -1,6 +1,7 @@
 package io.metastore.engine.rocksdb;
 
 import io.metastore.engine.Cursor;
+import io.metastore.engine.Outline;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -113,6 +114,11 @@ final class OverlayCursor implements Cursor {
     public int valueBytes() {
         checkOnRow();
         return current == null ? committed.valueBytes() : current.getValue().length;
+    }
+
+    @Override
+    public @Nullable Outline outline() {
+        return null;
     }
 
     @Override

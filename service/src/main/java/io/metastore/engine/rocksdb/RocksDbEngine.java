@@ -1,6 +1,7 @@
 package io.metastore.engine.rocksdb;
 
 import io.metastore.engine.Cursor;
+import io.metastore.engine.Deltas;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Engine;
 import io.metastore.engine.EngineException;
@@ -198,6 +199,11 @@ public final class RocksDbEngine implements Engine {
     @Override
     public Snapshot slowSnapshot(Runnable end) {
         return snapshot();
+    }
+
+    @Override
+    public Deltas deltas() {
+        return Deltas.NONE;
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.metastore.engine.rocksdb;
 
 import io.metastore.engine.Cursor;
 import io.metastore.engine.EngineException;
+import io.metastore.engine.Outline;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -116,6 +117,11 @@ final class SharedValue {
         public int valueBytes() {
             int stored = rows.valueBytes();
             return stored >= BYTES_MIN ? stored : SharedValue.valueBytes(rows.value());
+        }
+
+        @Override
+        public @Nullable Outline outline() {
+            return null;
         }
 
         @Override

@@ -1,19 +1,15 @@
 package io.metastore.engine.rocksdb;
 
-import io.metastore.engine.CorruptSnapshotException;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.RowMetadata;
+import io.metastore.engine.RowOrder;
 import io.metastore.engine.SnapshotSource;
-import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
 
 /** Fills a new database with sorted rows. Nothing reads it before it is complete. */
-final class StateLoader implements SnapshotSource.RowReceiver, AutoCloseable {
+final class StateLoader implements AutoCloseable {
     private final Database database;
     private final RowMetadata metadata;
     private final BulkWrites writes;
-    private @Nullable Keyspace lastKeyspace;
-    private byte[] lastKey = new byte[0];
     private long latestRows;
 
     StateLoader(Database database, RowMetadata metadata) {
@@ -23,7 +19,12 @@ final class StateLoader implements SnapshotSource.RowReceiver, AutoCloseable {
     }
 
     void load(SnapshotSource source) {
-        source.forEach(this);
+        var order = new RowOrder(source);
+        source.forEach(
+                (keyspace, key, value) -> {
+                    order.next(keyspace, key);
+                    row(keyspace, key, value);
+                });
         CommitMetadata own =
                 new CommitMetadata(source.appliedIndex(), source.appliedTerm(), latestRows);
         writes.put(database.ownFamily(), CommitMetadata.KEY, own.encode());
@@ -31,13 +32,7 @@ final class StateLoader implements SnapshotSource.RowReceiver, AutoCloseable {
         writes.write();
     }
 
-    @Override
-    public void row(Keyspace keyspace, byte[] key, byte[] value) {
-        if (lastKeyspace != null && !isAfterLast(lastKeyspace, keyspace, key)) {
-            throw new CorruptSnapshotException("rows are out of order in keyspace " + keyspace);
-        }
-        lastKeyspace = keyspace;
-        lastKey = key;
+    private void row(Keyspace keyspace, byte[] key, byte[] value) {
         writes.put(database.familyForWrites(keyspace), key, value);
         if (keyspace == Keyspace.LATEST) {
             latestRows++;
@@ -45,11 +40,6 @@ final class StateLoader implements SnapshotSource.RowReceiver, AutoCloseable {
         } else if (TwinMetadata.covers(keyspace, key)) {
             writes.put(database.ownFamily(), key, metadata.of(value));
         }
-    }
-
-    private boolean isAfterLast(Keyspace last, Keyspace keyspace, byte[] key) {
-        int order = keyspace.compareTo(last);
-        return order > 0 || (order == 0 && Arrays.compareUnsigned(lastKey, key) < 0);
     }
 
     @Override

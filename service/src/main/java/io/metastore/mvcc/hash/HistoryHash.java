@@ -8,7 +8,7 @@ import io.metastore.mvcc.row.ChangeKind;
 import io.metastore.mvcc.row.HistoryKey;
 import io.metastore.mvcc.row.IndexWalk;
 import io.metastore.mvcc.row.KeyRange;
-import java.util.zip.CRC32C;
+import java.nio.ByteBuffer;
 
 /**
  * Hashes HISTORY the way etcd hashes its {@code key} bucket, which has the same rows: CRC32C over
@@ -36,12 +36,12 @@ final class HistoryHash {
     }
 
     static StoreHash of(View view, HashScope scope, int rememberedMax) {
-        var hash = new CRC32C();
-        hash.update(BUCKET);
+        var hash = new RowsChecksum();
+        hash.add(ByteBuffer.wrap(BUCKET));
         if (scope.revision() >= 0) {
             new HistoryHash(view, scope, rememberedMax).addTo(hash, scope.revision());
         }
-        return new StoreHash((int) hash.getValue(), scope.compact(), scope.revision());
+        return new StoreHash(hash.part().checksum(), scope.compact(), scope.revision());
     }
 
     /**
@@ -49,22 +49,21 @@ final class HistoryHash {
      * A compaction to the revision must keep something, and may have run.
      */
     static int ofKept(View view, long finished, long compact, long revision) {
-        var hash = new CRC32C();
-        hash.update(BUCKET);
+        var hash = new RowsChecksum();
+        hash.add(ByteBuffer.wrap(BUCKET));
         var scope =
                 new HashScope(finished, compact, revision, HashScope.Kept.LIVING_OR_JUST_DELETED);
         new HistoryHash(view, scope, SupersededVersions.REMEMBERED_MAX).addTo(hash, compact);
-        return (int) hash.getValue();
+        return hash.part().checksum();
     }
 
-    private void addTo(CRC32C hash, long last) {
+    private void addTo(RowsChecksum hash, long last) {
         SupersededVersions superseded = superseded();
         try (Cursor rows = HistoryPart.rows(view, 0, last)) {
             while (rows.next()) {
                 byte[] key = rows.key();
                 if (HistoryKey.main(key) > scope.compact() || isKept(key, rows, superseded)) {
-                    hash.update(key);
-                    hash.update(rows.borrowValue());
+                    hash.add(rows);
                 }
                 Interruption.check();
             }

@@ -6,6 +6,7 @@ import io.metastore.engine.Keyspace;
 import io.metastore.engine.View;
 import io.metastore.mvcc.row.HistoryKey;
 import io.metastore.mvcc.row.Revision;
+import java.util.stream.IntStream;
 
 /**
  * The checksum of adjacent rows of HISTORY. It can take the place of these rows at the end of a
@@ -19,6 +20,12 @@ record HistoryPart(int checksum, long bytes) {
     private static final int POLYNOMIAL = 0x82F63B78;
 
     private static final int X_TO_THE_8 = 1 << 23;
+
+    /** At each position n, the factor for 2^n bytes. */
+    private static final int[] FACTORS =
+            IntStream.iterate(X_TO_THE_8, factor -> product(factor, factor))
+                    .limit(Long.SIZE)
+                    .toArray();
 
     /** Scans the rows with {@code first <= revision <= last}. */
     static Cursor rows(View view, long first, long last) {
@@ -37,24 +44,23 @@ record HistoryPart(int checksum, long bytes) {
      */
     int after(int earlier) {
         int shifted = earlier;
-        int factor = X_TO_THE_8;
-        for (long left = bytes; left != 0; left >>>= 1) {
-            if ((left & 1) != 0) {
-                shifted = product(shifted, factor);
-            }
-            factor = product(factor, factor);
+        for (long left = bytes; left != 0; left &= left - 1) {
+            shifted = product(shifted, FACTORS[Long.numberOfTrailingZeros(left)]);
         }
         return shifted ^ checksum;
+    }
+
+    HistoryPart followedBy(HistoryPart next) {
+        return new HistoryPart(next.after(checksum), bytes + next.bytes);
     }
 
     private static int product(int one, int other) {
         int product = 0;
         int term = other;
         for (int left = one; left != 0; left <<= 1) {
-            if (left < 0) {
-                product ^= term;
-            }
-            term = (term >>> 1) ^ ((term & 1) == 0 ? 0 : POLYNOMIAL);
+            // Masks instead of branches, which no processor could predict.
+            product ^= term & (left >> 31);
+            term = (term >>> 1) ^ (POLYNOMIAL & -(term & 1));
         }
         return product;
     }

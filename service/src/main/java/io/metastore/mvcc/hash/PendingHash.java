@@ -1,9 +1,8 @@
 package io.metastore.mvcc.hash;
 
+import io.metastore.engine.Cursor;
 import io.metastore.mvcc.row.HistoryKey;
-import java.nio.ByteBuffer;
 import java.util.function.Consumer;
-import java.util.zip.CRC32C;
 
 /**
  * The hash of a compaction that still needs the changes since the compaction before. The compaction
@@ -12,25 +11,22 @@ import java.util.zip.CRC32C;
 public final class PendingHash {
     private final long after;
     private final Consumer<HistoryPart> ended;
-    private final CRC32C checksum = new CRC32C();
-    private long bytes;
+    private final RowsChecksum checksum = new RowsChecksum();
 
     PendingHash(long after, Consumer<HistoryPart> ended) {
         this.after = after;
         this.ended = ended;
     }
 
-    /** Takes the next row of HISTORY, and consumes the buffer. */
-    public void add(byte[] key, ByteBuffer value) {
-        if (HistoryKey.main(key) > after) {
-            bytes += key.length + value.remaining();
-            checksum.update(key);
-            checksum.update(value);
+    /** Takes the next row of HISTORY. */
+    public void add(Cursor row) {
+        if (HistoryKey.main(row.key()) > after) {
+            checksum.add(row);
         }
     }
 
     /** Records the hash. All rows up to the target must have been added, each once. */
     public void end() {
-        ended.accept(new HistoryPart((int) checksum.getValue(), bytes));
+        ended.accept(checksum.part());
     }
 }

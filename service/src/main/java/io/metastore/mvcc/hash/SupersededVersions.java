@@ -64,7 +64,7 @@ final class SupersededVersions {
         if (complete) {
             return remembered.contains(at.main(), at.sub());
         }
-        byte[] userKey = Records.parse(row.value()).getKey().toByteArray();
+        byte[] userKey = Records.key(row).toByteArray();
         byte[] newest = IndexKey.of(userKey, revision, Long.MAX_VALUE);
         try (Cursor versions =
                 view.scan(
@@ -83,7 +83,7 @@ final class SupersededVersions {
         try (Cursor changes = view.scan(Keyspace.HISTORY, start, end, Direction.FORWARD)) {
             while (complete && changes.next()) {
                 Revision at = HistoryKey.revision(changes.key());
-                byte[] userKey = Records.parse(changes.borrowValue()).getKey().toByteArray();
+                byte[] userKey = Records.key(changes).toByteArray();
                 lookups.add(IndexKey.of(userKey, at.main(), at.sub()));
                 if (lookups.size() == LOOKUPS_MAX) {
                     noteVersionsBefore(lookups);

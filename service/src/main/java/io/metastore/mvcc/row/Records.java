@@ -4,8 +4,10 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnsafeByteOperations;
 import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.engine.Cursor;
 import io.metastore.engine.EngineException;
 import io.metastore.engine.Keyspace;
+import io.metastore.engine.Outline;
 import io.metastore.engine.View;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -28,6 +30,12 @@ public final class Records {
     /** Like {@link #parse(byte[])}. It leaves the position of the buffer as it is. */
     public static KeyValue parse(ByteBuffer row) {
         return parse(UnsafeByteOperations.unsafeWrap(row));
+    }
+
+    /** The key in the current row of a scan of HISTORY. It is valid until the cursor moves. */
+    public static ByteString key(Cursor row) {
+        Outline outline = row.outline();
+        return outline != null ? outline.userKey() : key(row.borrowValue());
     }
 
     /** Only the key of a record, which refers to the row. */

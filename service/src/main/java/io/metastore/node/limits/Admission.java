@@ -48,6 +48,19 @@ public final class Admission {
      *     and may fail with NO_SPACE
      */
     public CompletionStage<Void> admit(long costBytes, Executor executor) {
+        return admit(costBytes, costBytes, executor);
+    }
+
+    /**
+     * The same for a part of an import. That has many whole versions, which may shrink to deltas. A
+     * copy must not need more room than its source, so the part is admitted unless the store is
+     * full.
+     */
+    public CompletionStage<Void> admitImport(long partBytes, Executor executor) {
+        return admit(partBytes, stores.engine().deltas().areEnabled() ? 0 : partBytes, executor);
+    }
+
+    private CompletionStage<Void> admit(long costBytes, long quotaCostBytes, Executor executor) {
         if (isTooFull(disk.clusterLevel(), costBytes) || isTooFull(leaderDisk.level(), costBytes)) {
             return CompletableFuture.failedFuture(EtcdError.NO_SPACE.exception());
         }
@@ -58,7 +71,7 @@ public final class Admission {
             return CompletableFuture.failedFuture(EtcdError.NO_SPACE.exception());
         }
         // The cost counts once: the cluster has promised the tenant the room of its quota.
-        return quota.admit(costBytes, executor)
+        return quota.admit(quotaCostBytes, executor)
                 .thenCompose(fits -> clusterQuota.admit(0, executor));
     }
 

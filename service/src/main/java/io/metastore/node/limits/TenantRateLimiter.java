@@ -2,6 +2,7 @@ package io.metastore.node.limits;
 
 import com.google.protobuf.Message;
 import io.metastore.api.EtcdError;
+import io.metastore.api.etcdserverpb.SnapshotRequest;
 import io.metastore.api.tenant.TenantLimits;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Snapshot;
@@ -148,7 +149,10 @@ final class TenantRateLimiter implements RateLimiter {
             case WHOLE ->
                     paced(
                             wholeReads,
-                            engine.sizeBytes(),
+                            engine.sizeBytes()
+                                    + (request instanceof SnapshotRequest
+                                            ? engine.deltas().savedBytes()
+                                            : 0),
                             now.getReadBytesPerSecond(),
                             caller,
                             operation);

@@ -97,7 +97,8 @@ public final class QuotaWarning {
     private void measure(long quotaBytes) {
         try (Snapshot state = engine.snapshot()) {
             long removed = removedVersions.getAsLong();
-            long all = TenantRows.valueBytes(state, Keyspace.HISTORY);
+            long saved = engine.deltas().savedBytes();
+            long all = TenantRows.valueBytes(state, Keyspace.HISTORY) - saved;
             long live = TenantRows.valueBytes(state, Keyspace.LATEST);
             long old = Math.max(0, all - live);
             int percent = all == 0 ? 0 : (int) (100 * old / all);

@@ -117,7 +117,7 @@ public final class StandbyService {
         ImportRequest known =
                 status.takesTenants() ? request : request.toBuilder().clearTenants().build();
         return admission
-                .admit(request.getData().size(), caller.executor())
+                .admitImport(request.getData().size(), caller.executor())
                 .thenCompose(
                         admitted -> propose(Command.newBuilder().setImportPart(known), caller));
     }

@@ -118,6 +118,9 @@ public final class StandbyStatus {
                 .setTakesIndexes(stores.level().isAtLeast(Level.TENANTS))
                 .setTakesTokens(takesTenants())
                 .setTakesProvenance(stores.level().isAtLeast(Level.HISTORIES))
+                .setKeepsDeltas(stores.engine().deltas().areEnabled())
+                .setDeltaSavedBytes(
+                        stores.engine().deltas().ofTenant(stores.state().tenant()).savedBytes())
                 .setImportBytesMax(
                         stores.level().isAtLeast(Level.STANDBY) ? importBytesMax.getAsInt() : 0)
                 .build();

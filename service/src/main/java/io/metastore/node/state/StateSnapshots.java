@@ -1,11 +1,14 @@
 package io.metastore.node.state;
 
+import io.metastore.engine.Deltas;
+import io.metastore.engine.SnapshotSizes;
 import io.metastore.engine.SnapshotSource;
 import io.metastore.log.LogLine;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.node.runtime.NodeStats;
 import io.metastore.raft.Consensus;
 import io.metastore.raft.Role;
+import io.metastore.text.ByteSize;
 import java.nio.file.Path;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -96,6 +99,9 @@ public final class StateSnapshots {
         }
         stats.loadingSnapshot(true);
         try {
+            if (stores.engine().deltas() == Deltas.NONE) {
+                SnapshotSizes.of(source).ifPresent(this::warnOfExpansion);
+            }
             stores.engine().restore(source);
         } finally {
             stats.loadingSnapshot(false);
@@ -113,5 +119,16 @@ public final class StateSnapshots {
                                     .event("snapshot"));
         }
         return true;
+    }
+
+    private void warnOfExpansion(SnapshotSizes sizes) {
+        environment
+                .events()
+                .happened(
+                        LogLine.warn(
+                                "this engine keeps no deltas, so the history in the snapshot grows from %s to %s before compression. If that exceeds the quota of the cluster or of a tenant, run metastore compaction there, or raise the quota"
+                                        .formatted(
+                                                ByteSize.text(sizes.storedBytes()),
+                                                ByteSize.text(sizes.expandedBytes()))));
     }
 }

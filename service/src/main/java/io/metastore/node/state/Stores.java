@@ -115,6 +115,10 @@ public record Stores(StateStorage storage, Engine engine, StateStores state) {
                 "The size of the data in the store.",
                 engine()::sizeInUseBytes);
         meters.gauge(
+                "metastore_state_expanded_size_bytes",
+                "The size of the data if no version were a delta, as in a backup.",
+                () -> engine().sizeInUseBytes() + engine().deltas().savedBytes());
+        meters.gauge(
                 "metastore_state_native_memory_bytes",
                 "Memory outside the heap for the state: values of the memory engine, or what rocksdb-memory-bytes bounds.",
                 engine()::nativeMemoryBytes);

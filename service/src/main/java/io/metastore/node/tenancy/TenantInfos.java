@@ -37,6 +37,7 @@ public final class TenantInfos {
                         .setGeneration(record.getGeneration())
                         .setOtherCluster(record.getOtherCluster())
                         .setSizeBytes(tenant.sizeBytes())
+                        .setDeltaSavedBytes(tenant.deltaSavedBytes())
                         .setKeys(tenant.keyCount())
                         .setRevision(tenant.revision())
                         .setLeases(tenant.leaseCount())

@@ -71,6 +71,8 @@ public final class StatusResource {
             long committedIndex,
             long dataBytes,
             long dataBytesInUse,
+            @Schema(description = "The size in use if no version were a delta, as in a backup.")
+                    long expandedBytes,
             long quotaBytes,
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer historyPercent,
             Program program,
@@ -141,6 +143,7 @@ public final class StatusResource {
                 own.getRaftIndex(),
                 own.getDbSize(),
                 own.getDbSizeInUse(),
+                own.getDbSizeInUse() + tenant.deltaSavedBytes(),
                 own.getDbSizeQuota(),
                 history.isPresent() ? history.getAsInt() : null,
                 Program.of(version),

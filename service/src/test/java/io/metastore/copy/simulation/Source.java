@@ -21,6 +21,7 @@ import io.metastore.mvcc.row.KeyRange;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -137,6 +138,8 @@ final class Source {
     private PutRequest.Builder putRequest(String key, int bytes) {
         byte[] value = new byte[bytes];
         world.random.nextBytes(value);
+        // Versions resemble each other, so that the stores keep deltas.
+        Arrays.fill(value, bytes / 2, bytes, (byte) 1);
         return PutRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8(key))
                 .setValue(ByteString.copyFrom(value));

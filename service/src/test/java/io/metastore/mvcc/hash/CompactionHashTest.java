@@ -10,6 +10,7 @@ import io.metastore.api.EtcdError;
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Keyspace;
+import io.metastore.engine.Outline;
 import io.metastore.engine.View;
 import io.metastore.engine.WriteBatch;
 import io.metastore.mvcc.Compactor;
@@ -131,6 +132,11 @@ final class CompactionHashTest {
                 @Override
                 public int valueBytes() {
                     return value().length;
+                }
+
+                @Override
+                public Outline outline() {
+                    return null;
                 }
 
                 @Override

@@ -1,6 +1,7 @@
 package io.metastore.node.browse;
 
 import io.metastore.engine.Cursor;
+import io.metastore.engine.Deltas;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
@@ -90,6 +91,11 @@ final class CountedEngine implements Engine {
     @Override
     public boolean waitsForDisk() {
         return engine.waitsForDisk();
+    }
+
+    @Override
+    public Deltas deltas() {
+        return engine.deltas();
     }
 
     @Override

@@ -52,6 +52,11 @@ public final class Scheduler {
         this.seed = seed;
     }
 
+    /** In every fourth life, clients write values that are long enough to become deltas. */
+    public boolean hasLongValues() {
+        return Math.floorMod(seed, 4) == 2;
+    }
+
     public long nowNanos() {
         return nowNanos;
     }

@@ -56,6 +56,14 @@ final class EndpointTool {
             return own.map(VersionResponse::getSnapshotsList).orElse(List.of());
         }
 
+        long savedBytes() {
+            return own.map(VersionResponse::getDeltaSavedBytes).orElse(0L);
+        }
+
+        long expandedBytes() {
+            return report.response().getDbSizeInUse() + savedBytes();
+        }
+
         /** Etcd and older programs have none, and count as the default. */
         int leaderPriority() {
             return own.filter(VersionResponse::hasLeaderPriority)
@@ -84,7 +92,11 @@ final class EndpointTool {
         boolean transfers = all.stream().anyMatch(status -> !status.snapshots().isEmpty());
         boolean priorities = all.stream().anyMatch(one -> one.leaderPriority() != PRIORITY_DEFAULT);
         boolean modes = all.stream().anyMatch(one -> !one.mode().isEmpty());
+        boolean deltas = all.stream().anyMatch(one -> one.savedBytes() > 0);
         List<String> headings = new ArrayList<>(usual);
+        if (deltas) {
+            headings.add("expanded size");
+        }
         if (modes) {
             headings.add("mode");
         }
@@ -96,7 +108,7 @@ final class EndpointTool {
         }
         return new Layout<>(
                 headings,
-                one -> cells(one, modes, priorities, transfers),
+                one -> cells(one, deltas, modes, priorities, transfers),
                 (one, lines) -> {},
                 EndpointTool::json);
     }
@@ -210,7 +222,7 @@ final class EndpointTool {
     }
 
     private static List<String> cells(
-            Status status, boolean modes, boolean priorities, boolean transfers) {
+            Status status, boolean deltas, boolean modes, boolean priorities, boolean transfers) {
         StatusResponse response = status.report().response();
         List<String> cells =
                 new ArrayList<>(
@@ -221,6 +233,9 @@ final class EndpointTool {
         cells.add(String.join("; ", response.getErrorsList()));
         cells.add(status.own().map(own -> own.getProgram().getVersion()).orElse(""));
         cells.add(status.own().map(own -> String.valueOf(own.getLevel())).orElse(""));
+        if (deltas) {
+            cells.add(ByteSize.text(status.expandedBytes()));
+        }
         if (modes) {
             cells.add(status.mode().isEmpty() ? "primary" : status.mode());
         }
@@ -252,6 +267,9 @@ final class EndpointTool {
         var fields =
                 EndpointCommands.json(new Report<>(status.report().endpoint(), shown), "Status");
         status.own().ifPresent(own -> fields.put("MetaStore", versionFields(own)));
+        if (status.savedBytes() > 0) {
+            fields.put("ExpandedSize", status.expandedBytes());
+        }
         if (!status.mode().isEmpty()) {
             fields.put("Mode", status.mode());
         }

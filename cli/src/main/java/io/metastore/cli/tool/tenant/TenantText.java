@@ -162,6 +162,9 @@ public final class TenantText {
         }
         line.accept("Authentication", tenant.getAuthEnabled() ? "on" : "off");
         line.accept("Data", "%s: %s of the quota".formatted(size(tenant), used(tenant)));
+        if (tenant.getDeltaSavedBytes() > 0) {
+            line.accept("Expanded size", ByteSize.text(TenantFacts.expandedBytes(tenant)));
+        }
         line.accept("Revision", tenant.getRevision());
         line.accept("Leases", tenant.getLeases());
         line.accept(

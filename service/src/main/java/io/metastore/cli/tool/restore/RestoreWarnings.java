@@ -2,9 +2,11 @@ package io.metastore.cli.tool.restore;
 
 import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.datadir.RestoredState;
+import io.metastore.text.ByteSize;
 import io.metastore.text.ShellWord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** What keeps a restored cluster or its tenants from serving, each with its remedy. */
 final class RestoreWarnings {
@@ -28,6 +30,15 @@ final class RestoreWarnings {
                             + String.join(", ", restored.awaiting()));
         }
         return warnings;
+    }
+
+    /** A restore sorts whole values on the disk, however small the result is. They may compress. */
+    static Optional<String> ofDisk(long backupBytes, long freeBytes) {
+        return freeBytes >= backupBytes
+                ? Optional.empty()
+                : Optional.of(
+                        "the restore may need %s on the disk of the data directory, which has %s free. If it fails, restore on a larger disk and move the directory, or use a snapshot from after a metastore compaction"
+                                .formatted(ByteSize.text(backupBytes), ByteSize.text(freeBytes)));
     }
 
     private static String ofAlarm(AlarmType alarm) {

@@ -1,5 +1,6 @@
 package io.metastore.cli.tool.restore;
 
+import io.metastore.backup.BackupReader;
 import io.metastore.backup.FullTenant;
 import io.metastore.backup.RestoreOptions;
 import io.metastore.backup.StateSource;
@@ -36,6 +37,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -279,7 +281,11 @@ From a continuous backup (see backup run), it restores any time or revision, wit
 
     private StateSource open(SnapshotPlace snapshot, Path room, Progress shown) throws IOException {
         if (!(snapshot instanceof FilePlace named) || !Files.isDirectory(named.file())) {
-            return location.ofTenant(snapshot.open(room, location.key(), shown));
+            BackupReader backup = location.ofTenant(snapshot.open(room, location.key(), shown));
+            long freeBytes = Objects.requireNonNull(room.getParent()).toFile().getUsableSpace();
+            RestoreWarnings.ofDisk(backup.sizeBytes(), freeBytes)
+                    .ifPresent(warning -> context.console().error("warning: " + warning));
+            return backup;
         }
         etcd = EtcdDirectory.open(EtcdFiles.find(named.file(), sourceWalDirectory), shown::at);
         return etcd;

@@ -2,9 +2,13 @@ package io.metastore.cli.tool.snapshot;
 
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.TenantNames;
+import io.metastore.api.admin.AdminGrpc;
+import io.metastore.api.admin.VersionRequest;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.etcdserverpb.SnapshotRequest;
 import io.metastore.api.etcdserverpb.SnapshotResponse;
+import io.metastore.api.etcdserverpb.StatusRequest;
+import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.api.tenant.ListTenantsRequest;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantsGrpc;
@@ -26,6 +30,7 @@ import io.metastore.cli.tool.transfer.ReceivedSnapshot;
 import io.metastore.cli.tool.transfer.SnapshotTarget;
 import io.metastore.continuous.BackupKey;
 import io.metastore.copy.ClusterClient;
+import io.metastore.copy.Expansion;
 import io.metastore.s3.ObjectStoreException;
 import io.metastore.text.Reasons;
 import java.io.IOException;
@@ -86,6 +91,7 @@ public final class SnapshotSaveCommand {
             if (connection.tenant().isEmpty()) {
                 warnOfLoading(connection, member);
             }
+            warnOfExpansion(connection, member);
             return save(member, target);
         } catch (ObjectStoreException e) {
             throw new ToolFailure("cannot write " + e.getMessage(), e);
@@ -112,6 +118,30 @@ public final class SnapshotSaveCommand {
             }
         } catch (StatusRuntimeException noList) {
             // It has no tenants, or the request for the snapshot fails too.
+        }
+    }
+
+    private void warnOfExpansion(ConnectionOptions options, Connection member) {
+        try {
+            long savedBytes =
+                    options.limited(AdminGrpc.newBlockingStub(member.channel()))
+                            .version(VersionRequest.getDefaultInstance())
+                            .getDeltaSavedBytes();
+            if (savedBytes > 0) {
+                StatusResponse status =
+                        options.limited(MaintenanceGrpc.newBlockingStub(member.channel()))
+                                .status(StatusRequest.getDefaultInstance());
+                Expansion.of(status, savedBytes)
+                        .obstacle("A restore to etcd or RocksDB", status.getDbSizeQuota())
+                        .ifPresent(
+                                reason ->
+                                        context.console()
+                                                .error(
+                                                        "note: the snapshot has whole values. "
+                                                                + reason));
+            }
+        } catch (StatusRuntimeException notTold) {
+            // It is etcd, or the request for the snapshot fails too.
         }
     }
 

@@ -1,6 +1,7 @@
 package io.metastore.cli.tool.standby;
 
 import io.metastore.api.TenantFacts;
+import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantResponse;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
@@ -20,6 +21,7 @@ import io.metastore.cli.tool.tenant.TenantText;
 import io.metastore.continuous.WorkDirectory;
 import io.metastore.copy.AgentLog;
 import io.metastore.copy.ClusterClient;
+import io.metastore.copy.Expansion;
 import io.metastore.copy.SystemPlatform;
 import io.metastore.copy.move.Abort;
 import io.metastore.copy.move.Blocked;
@@ -33,6 +35,7 @@ import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The flags and the output of a {@link Move}, and the clusters of a pool's file for it. */
@@ -164,8 +167,9 @@ public final class MoveCommand implements Clusters {
     }
 
     private void announce(Claim owner, String to, Path work) {
+        requireRoom(owner.tenant(), to);
         long free = work.toFile().getUsableSpace();
-        long needed = TenantFacts.moveBytes(owner.tenant().getSizeBytes());
+        long needed = TenantFacts.moveBytes(TenantFacts.expandedBytes(owner.tenant()));
         if (free < needed) {
             throw new ToolFailure(
                     "--work-dir has room for %s, but the copy may need %s; free that disk, or name another one"
@@ -184,6 +188,24 @@ public final class MoveCommand implements Clusters {
         call.note(
                 "Copying %s from %s to %s: %s."
                         .formatted(owner.tenant().getName(), owner.cluster(), to, size));
+    }
+
+    private void requireRoom(TenantInfo tenant, String to) {
+        long quota = tenant.getSettings().getLimits().getQuotaBytes();
+        var data =
+                new Expansion(
+                        tenant.getSizeBytes(),
+                        tenant.getDeltaSavedBytes(),
+                        quota,
+                        tenant.getRevision());
+        Optional<String> obstacle = data.obstacle(to, quota);
+        if (obstacle.isPresent()) {
+            try (ClusterClient site = site(to)) {
+                if (!site.status().getKeepsDeltas()) {
+                    throw new ToolFailure(obstacle.get() + " --tenant " + tenant.getName());
+                }
+            }
+        }
     }
 
     private boolean hasLevelOfTokens(String cluster) {

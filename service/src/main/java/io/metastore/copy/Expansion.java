@@ -1,0 +1,44 @@
+package io.metastore.copy;
+
+import io.metastore.api.etcdserverpb.StatusResponse;
+import io.metastore.text.ByteSize;
+import java.util.Optional;
+
+/**
+ * Data that is about to be copied to a store without deltas.
+ *
+ * @param storedBytes what it counts at its source
+ * @param savedBytes what whole values add to that
+ * @param quotaBytes that of the source
+ */
+public record Expansion(long storedBytes, long savedBytes, long quotaBytes, long revision) {
+    public static Expansion of(StatusResponse source, long savedBytes) {
+        return new Expansion(
+                source.getDbSizeInUse(),
+                savedBytes,
+                source.getDbSizeQuota(),
+                source.getHeader().getRevision());
+    }
+
+    /**
+     * Why the copy would not fit, with the remedy. Empty unless deltas are the reason.
+     *
+     * @param targetQuotaBytes not positive for no limit
+     */
+    public Optional<String> obstacle(String target, long targetQuotaBytes) {
+        long expandedBytes = storedBytes + savedBytes;
+        if (savedBytes == 0
+                || targetQuotaBytes <= 0
+                || expandedBytes < Math.max(quotaBytes, targetQuotaBytes)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "%s keeps no deltas, which need the memory engine and level 10. The data would grow from %s to %s there, beyond a quota of %s. Raise the quota, or first compact the history with metastore compaction %d"
+                        .formatted(
+                                target,
+                                ByteSize.text(storedBytes),
+                                ByteSize.text(expandedBytes),
+                                ByteSize.text(targetQuotaBytes),
+                                revision));
+    }
+}

@@ -1,0 +1,169 @@
+package io.metastore.engine.delta;
+
+import com.google.protobuf.ByteString;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides how a superseded version is stored, and encodes it. One thread.
+ *
+ * <p>A full store must still fit into its quota after a restore, on a standby or on a new member.
+ * So the result depends only on the version and its successor, and never on what was encoded
+ * before. For the same reason, a later release must not make any result larger.
+ */
+public final class VersionEncoder {
+    /** Each version with a multiple of this number stays whole, which ends a chain of deltas. */
+    public static final int CHAIN_VERSIONS_MAX = 32;
+
+    /** A smaller record is neither encoded nor used as a base. */
+    public static final int RECORD_BYTES_MIN = 256;
+
+    /** A smaller record repeats too little of itself. */
+    private static final int COMPRESSED_BYTES_MIN = 2048;
+
+    /** The objects that an encoded version needs in memory. */
+    private static final int OVERHEAD_BYTES = 96;
+
+    /** A backup has whole values. It is at most so many times as large as what a quota counts. */
+    private static final int EXPANSION_MAX = 64;
+
+    private static final int SAMPLE_RUNS = 8;
+    private static final int RUN_BYTES = 32;
+
+    /** A sample of random bytes has about 162 different ones, and one of text has at most 100. */
+    private static final int RANDOM_BYTES_MIN = 136;
+
+    /** An encoded version. The buffer fills its array. */
+    public record Encoded(ByteString key, ByteBuffer delta) {}
+
+    private final DeltaEncoder encoder = new DeltaEncoder();
+    private final Scratch versions = new Scratch();
+    private final Scratch bases = new Scratch();
+    private final Scratch results = new Scratch();
+    private long attempts;
+
+    /** By how much less than its record an encoded version counts for a quota. */
+    public static int savedBytes(ByteString key, ByteBuffer delta) {
+        int whole = Delta.valueBytes(delta);
+        return whole - Math.max(OVERHEAD_BYTES + key.size() + delta.limit(), whole / EXPANSION_MAX);
+    }
+
+    /**
+     * Returns null if the version stays whole.
+     *
+     * @param successor the next record of the key, which becomes the base. Null if the key was
+     *     deleted; the version is then compressed by itself
+     */
+    public @Nullable Encoded encode(ByteBuffer version, @Nullable ByteBuffer successor) {
+        RecordHead head = RecordHead.of(version);
+        boolean promising =
+                successor == null ? mayCompress(version, head) : mayRefer(version, head, successor);
+        // Reads become slower, so it must save a quarter.
+        int bytesMax = version.limit() / 4 * 3 - OVERHEAD_BYTES - head.key().size();
+        if (!promising || head.version() <= 0 || bytesMax <= Delta.HEADER_BYTES) {
+            return null;
+        }
+        attempts++;
+        ByteBuffer whole = onHeap(version, versions);
+        ByteBuffer base = successor == null ? null : onHeap(successor, bases);
+        ByteBuffer delta = encoder.encode(whole, base, bytesMax);
+        if (delta == null || !builds(delta, base, whole)) {
+            return null;
+        }
+        return new Encoded(
+                head.key(), ByteBuffer.wrap(Arrays.copyOf(delta.array(), delta.limit())));
+    }
+
+    /**
+     * The caller is about to drop the only other copy. A fault of the encoder must not stop the
+     * member either, because it would stop all of them, at each start.
+     */
+    private boolean builds(ByteBuffer delta, @Nullable ByteBuffer base, ByteBuffer whole) {
+        try {
+            Delta.verifyValue(delta, Delta.apply(delta, base, results.atLeast(whole.limit())));
+            return true;
+        } catch (DamagedDeltaException e) {
+            Logger.getLogger(VersionEncoder.class)
+                    .error(
+                            "a version stays whole, because it was encoded wrongly; please report this",
+                            e);
+            return false;
+        }
+    }
+
+    /** How many versions it has read in full. */
+    long attempts() {
+        return attempts;
+    }
+
+    private static boolean mayCompress(ByteBuffer version, RecordHead head) {
+        return hasSize(version, COMPRESSED_BYTES_MIN) && !looksRandom(version, head);
+    }
+
+    private static boolean mayRefer(ByteBuffer version, RecordHead head, ByteBuffer successor) {
+        RecordHead next = RecordHead.of(successor);
+        return hasSize(version, RECORD_BYTES_MIN)
+                && hasSize(successor, RECORD_BYTES_MIN)
+                && next.key().equals(head.key())
+                && next.version() == head.version() + 1
+                && head.version() % CHAIN_VERSIONS_MAX != 0
+                && (!looksRandom(version, head)
+                        || sharesRun(
+                                version, head, successor, next.valueOffset() - head.valueOffset())
+                        || sharesRun(
+                                version, head, successor, successor.limit() - version.limit()));
+    }
+
+    private static boolean hasSize(ByteBuffer record, int bytesMin) {
+        return record.limit() >= bytesMin && record.limit() <= Delta.VALUE_BYTES_MAX;
+    }
+
+    /** Encrypted and compressed values do. */
+    private static boolean looksRandom(ByteBuffer record, RecordHead head) {
+        if (record.limit() - head.valueOffset() < SAMPLE_RUNS * RUN_BYTES) {
+            return false;
+        }
+        byte[] seen = new byte[256];
+        int different = 0;
+        for (int run = 0; run < SAMPLE_RUNS; run++) {
+            int start = runOffset(record, head, run);
+            for (int at = start; at < start + RUN_BYTES; at++) {
+                int one = record.get(at) & 0xFF;
+                different += 1 - seen[one];
+                seen[one] = 1;
+            }
+        }
+        return different >= RANDOM_BYTES_MIN;
+    }
+
+    /** Whether the other record has the beginning of a sampled run, so many bytes later. */
+    private static boolean sharesRun(
+            ByteBuffer record, RecordHead head, ByteBuffer other, int shift) {
+        for (int run = 0; run < SAMPLE_RUNS; run++) {
+            int at = runOffset(record, head, run);
+            if (at + shift >= 0
+                    && at + shift + Long.BYTES <= other.limit()
+                    && record.getLong(at) == other.getLong(at + shift)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The runs avoid both ends, where even encrypted values have the name of their key. */
+    private static int runOffset(ByteBuffer record, RecordHead head, int run) {
+        int range = record.limit() - head.valueOffset() - RUN_BYTES;
+        return head.valueOffset() + range * (run + 1) / (SAMPLE_RUNS + 1);
+    }
+
+    private static ByteBuffer onHeap(ByteBuffer record, Scratch scratch) {
+        if (record.hasArray()) {
+            return record;
+        }
+        byte[] copy = scratch.atLeast(record.limit());
+        record.get(0, copy, 0, record.limit());
+        return ByteBuffer.wrap(copy, 0, record.limit());
+    }
+}

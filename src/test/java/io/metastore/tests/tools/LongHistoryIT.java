@@ -1,0 +1,205 @@
+package io.metastore.tests.tools;
+
+import static io.metastore.tests.client.Requests.compact;
+import static io.metastore.tests.client.Requests.get;
+import static io.metastore.tests.client.Requests.put;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.metastore.api.etcdserverpb.HashKVRequest;
+import io.metastore.api.tenant.TenantLimits;
+import io.metastore.tests.client.Await;
+import io.metastore.tests.client.Client;
+import io.metastore.tests.client.Tenants;
+import io.metastore.tests.cluster.Folders;
+import io.metastore.tests.cluster.Launcher;
+import io.metastore.tests.cluster.Member;
+import io.metastore.tests.cluster.Product;
+import io.metastore.tests.cluster.Setup;
+import io.metastore.tests.cluster.Storage;
+import io.metastore.tests.junit.OnCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A history that fits into its quotas only as deltas. */
+@OnCluster(members = 1, storages = Storage.MEMORY, products = Product.METASTORE)
+@Tag("operations")
+final class LongHistoryIT {
+    private static final String[] FLAGS = {"--quota-backend-bytes=3000000", "--snapshot-count=100"};
+    private static final Duration SOON = Duration.ofSeconds(20);
+    private static final int VERSIONS = 300;
+
+    private final Launcher launcher;
+    private final Path scratch;
+
+    LongHistoryIT(Launcher launcher) {
+        this.launcher = launcher;
+        scratch = launcher.newDirectory();
+    }
+
+    private static String value(int version) {
+        return version + "x".repeat(20_000);
+    }
+
+    private static List<Client> tenants(Member member) {
+        return List.of(member.client(), member.client().inTenant("acme"));
+    }
+
+    private Member filled() {
+        Member member = launcher.start(FLAGS).member(0);
+        new Tenants(member.client())
+                .addOpen("acme", TenantLimits.newBuilder().setQuotaBytes(600_000));
+        for (Client client : tenants(member)) {
+            for (int version = 1; version <= VERSIONS; version++) {
+                client.kv().put(put("k", value(version)));
+            }
+        }
+        return member;
+    }
+
+    private static List<Integer> hashes(Member member) {
+        return tenants(member).stream()
+                .map(
+                        client ->
+                                client.maintenance()
+                                        .hashKV(HashKVRequest.getDefaultInstance())
+                                        .getHash())
+                .toList();
+    }
+
+    private Tool succeed(Member member, String words) {
+        return Tool.succeed(scratch, (words + " --endpoints=" + member.clientUrl()).split(" ", -1));
+    }
+
+    private static void assertThatItStartsWithRoom(Member member, List<Integer> hashes) {
+        member.start();
+        member.awaitReady();
+        assertThat(hashes(member)).isEqualTo(hashes);
+        for (Client client : tenants(member)) {
+            assertThat(client.kv().range(get("k", 2)).getKvs(0).getValue().toStringUtf8())
+                    .isEqualTo(value(1));
+            client.kv().put(put("k", value(0)));
+        }
+    }
+
+    @Test
+    void it_fits_after_a_restart_and_a_restore_and_is_kept_from_rocksdb() {
+        Member member = filled();
+        List<Integer> hashes = hashes(member);
+        Path file = scratch.resolve("all.db");
+        assertThat(succeed(member, "endpoint status").out()).contains("12 MB");
+        assertThat(succeed(member, "tenant show acme").out()).containsPattern("Expanded size +6");
+        assertThat(succeed(member, "snapshot save " + file).err())
+                .contains("etcd or RocksDB", "metastore compaction 301");
+        member.kill();
+
+        Tool.succeed(scratch, "check", member.dataDir().toString());
+        member.start("--storage=rocksdb");
+        assertThat(member.awaitExit()).isNotZero();
+        assertThat(member.log().sinceMark())
+                .contains("RocksDB keeps no deltas", "metastore compaction");
+        assertThatItStartsWithRoom(member, hashes);
+        member.kill();
+
+        Folders.delete(member.dataDir());
+        member.restore(file);
+        assertThatItStartsWithRoom(member, hashes);
+        assertThat(
+                        Tool.succeed(
+                                        scratch,
+                                        "snapshot",
+                                        "restore",
+                                        file.toString(),
+                                        "--data-dir=" + scratch.resolve("other"))
+                                .err())
+                .doesNotContain("is full");
+        member.kill();
+
+        member.start("--storage=rocksdb", "--quota-backend-bytes=30000000");
+        member.awaitReady();
+        assertThat(member.log().sinceMark()).contains("this engine keeps no deltas");
+        assertThat(member.client().kv().range(get("k", 2)).getKvs(0).getValue().toStringUtf8())
+                .isEqualTo(value(1));
+    }
+
+    @Test
+    void it_fits_into_a_standby_with_equal_settings() {
+        Member primary = filled();
+        try (var other = new Launcher(launcher.setup(), "LongHistoryIT-memory-standby")) {
+            Member standby = other.start(FLAGS).member(0);
+            try (var unused = follow(primary, standby)) {
+                Await.until(
+                        "the first copies",
+                        SOON,
+                        () ->
+                                standby.client().status().getHeader().getRevision() > VERSIONS
+                                        && new Tenants(standby.client())
+                                                .list().stream()
+                                                        .anyMatch(
+                                                                tenant ->
+                                                                        tenant.getRevision()
+                                                                                > VERSIONS));
+            }
+            assertThat(hashes(standby)).isEqualTo(hashes(primary));
+            assertThat(tenants(standby)).allMatch(client -> client.status().getErrorsCount() == 0);
+        }
+    }
+
+    @Test
+    void a_move_and_a_first_copy_to_rocksdb_name_the_compaction_that_helps() throws IOException {
+        Member primary = filled();
+        try (var other =
+                new Launcher(
+                        new Setup(Product.METASTORE, Storage.ROCKSDB, 1),
+                        "LongHistoryIT-rocksdb-standby")) {
+            Member target = other.start(FLAGS).member(0);
+            Path pool =
+                    Files.writeString(
+                            scratch.resolve("pool.yaml"),
+                            "clusters:\n  a:\n    endpoints: %s\n  b:\n    endpoints: %s\n"
+                                    .formatted(primary.clientUrl(), target.clientUrl()));
+            assertThat(
+                            Tool.run(
+                                            scratch,
+                                            "tenant",
+                                            "move",
+                                            "acme",
+                                            "--to=b",
+                                            "--await-address",
+                                            "--pool=" + pool)
+                                    .err())
+                    .contains("b keeps no deltas", "metastore compaction 301 --tenant acme");
+            assertThat(new Tenants(target.client()).list()).isEmpty();
+
+            try (var follower = follow(primary, target)) {
+                Await.until(
+                        "the advice",
+                        SOON,
+                        () ->
+                                (follower.out() + follower.err())
+                                        .contains("metastore compaction 301"));
+                assertThat(target.client().revision()).isOne();
+                tenants(primary).forEach(client -> client.kv().compact(compact(301)));
+                Await.until(
+                        "the first copy",
+                        SOON,
+                        () -> target.client().status().getHeader().getRevision() > VERSIONS);
+            }
+        }
+    }
+
+    private RunningTool follow(Member from, Member to) {
+        return RunningTool.start(
+                scratch,
+                "standby",
+                "follow",
+                "--all-tenants",
+                "--from=" + from.clientUrl(),
+                "--endpoints=" + to.clientUrl(),
+                "--work-dir=" + scratch.resolve("work"));
+    }
+}
