@@ -1609,6 +1609,9 @@ spec:
               selector:
                 description: "Label selector for the pods."
                 type: "string"
+              snapshotBytes:
+                description: "Disk for a snapshot, if that has outgrown the quota."
+                type: "integer"
               standby:
                 description: "The mode and the lag, if the cluster is or is to be\
                   \ a standby."

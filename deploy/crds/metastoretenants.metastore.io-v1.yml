@@ -967,6 +967,9 @@ spec:
               size:
                 description: "Size of the data with its history, rounded up."
                 type: "string"
+              snapshotBytes:
+                description: "Disk for a snapshot, if that has outgrown the quota."
+                type: "integer"
               waitedOnStandby:
                 description: "Its cluster was a standby, so it is never added empty."
                 type: "boolean"

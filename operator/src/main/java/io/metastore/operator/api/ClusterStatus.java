@@ -20,6 +20,8 @@ public record ClusterStatus(
                 @Nullable Integer expectedVoters,
         @Size(max = 32) @JsonPropertyDescription("Largest size that the claim of a member has got.")
                 @Nullable String volumeSize,
+        @JsonPropertyDescription("Disk for a snapshot, if that has outgrown the quota.")
+                @Nullable Long snapshotBytes,
         @LabelSelector @JsonPropertyDescription("Label selector for the pods.")
                 @Nullable String selector,
         @JsonPropertyDescription("ID of the cluster in hexadecimal.") @Nullable String clusterId,
@@ -63,13 +65,16 @@ public record ClusterStatus(
 
     /** Has only what is remembered of a continuous backup. */
     public static ClusterStatus ofBackup(
-            @Nullable ContinuousStatus backup, @Nullable List<Condition> conditions) {
+            @Nullable Long snapshotBytes,
+            @Nullable ContinuousStatus backup,
+            @Nullable List<Condition> conditions) {
         return new ClusterStatus(
                 null,
                 null,
                 null,
                 null,
                 null,
+                snapshotBytes,
                 null,
                 null,
                 null,

@@ -24,9 +24,12 @@ public record TenantStatus(
         @JsonPropertyDescription("Size of the data with its history, rounded up.")
                 @Nullable String size,
         @JsonPropertyDescription("The quota that is in force.") @Nullable String quota,
+        @JsonPropertyDescription("Disk for a snapshot, if that has outgrown the quota.")
+                @Nullable Long snapshotBytes,
         @JsonPropertyDescription("The tenant's own continuous backup.")
                 @Nullable ContinuousStatus backup,
         @Nullable List<Condition> conditions) {
     static final TenantStatus NONE =
-            new TenantStatus(null, null, null, null, null, null, null, null, null, null, null);
+            new TenantStatus(
+                    null, null, null, null, null, null, null, null, null, null, null, null);
 }

@@ -8,10 +8,12 @@ import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
+import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.manifest.ToolJobs.Tool;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Deployments for the tools that read the feed of a cluster: the backup agent and the follower. */
@@ -60,7 +62,11 @@ final class Agents {
 
     static long snapshotBytesMax(MetaStoreCluster cluster) {
         String quota = cluster.getSpec().quota();
-        return quota == null ? QUOTA_BYTES : MemberContainer.bytes(quota);
+        long observed =
+                Optional.ofNullable(cluster.getStatus())
+                        .map(ClusterStatus::snapshotBytes)
+                        .orElse(0L);
+        return Math.max(observed, quota == null ? QUOTA_BYTES : MemberContainer.bytes(quota));
     }
 
     /**

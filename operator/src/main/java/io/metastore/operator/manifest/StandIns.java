@@ -42,7 +42,9 @@ public final class StandIns {
         standIn.setSpec(
                 ClusterSpec.ofTenant(
                         image, quota(tenant), backup == null ? null : backup.pod(), schedule));
-        standIn.setStatus(ClusterStatus.ofBackup(status.backup(), status.conditions()));
+        standIn.setStatus(
+                ClusterStatus.ofBackup(
+                        status.snapshotBytes(), status.backup(), status.conditions()));
         return standIn;
     }
 

@@ -81,7 +81,10 @@ public final class GrpcMemberCalls implements MemberCalls {
                 status.getIsLearner(),
                 status.getRaftAppliedIndex(),
                 status.getDbSize(),
-                new Usage(status.getDbSizeInUse(), status.getDbSizeQuota()),
+                new Usage(
+                        status.getDbSizeInUse(),
+                        status.getDbSizeQuota(),
+                        version.map(VersionResponse::getDeltaSavedBytes).orElse(0L)),
                 status.getVersion(),
                 version.map(told -> told.getProgram().getVersion()).orElse(""),
                 version.map(GrpcMemberCalls::levels),

@@ -12,6 +12,8 @@ import io.metastore.operator.api.Issuer;
 import io.metastore.operator.api.MetaStoreBackup;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.PodOverrides;
+import io.metastore.operator.plan.SnapshotRoom;
+import io.metastore.operator.plan.Usage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -416,6 +418,22 @@ final class ManifestTest {
                 .isEqualTo(requested);
         assertThat(agent.getArgs()).contains("--spool-bytes=" + (spoolMebibytes << 20));
         assertThat(Serialization.asYaml(cluster)).isEqualTo(before);
+    }
+
+    @Test
+    void an_agent_asks_for_more_disk_once_a_snapshot_has_outgrown_the_quota() {
+        long quota = 2L << 30;
+        assertThat(SnapshotRoom.next(null, new Usage(quota / 4, quota, quota / 2))).isNull();
+        Long grown = SnapshotRoom.next(null, new Usage(quota / 4, quota, 3 * quota));
+        Long compacted = SnapshotRoom.next(grown, new Usage(quota / 8, quota, quota));
+        MetaStoreCluster cluster =
+                cluster(SMALL.replace("3}", "3, backup: {claimName: a, continuous: {}}}"));
+        cluster.setStatus(ClusterStatus.ofBackup(compacted, null, null));
+
+        var pod = BackupAgents.deployment(cluster, IMAGES).getSpec().getTemplate().getSpec();
+
+        assertThat(pod.getContainers().get(0).getResources().getRequests().get("ephemeral-storage"))
+                .hasToString("16384Mi");
     }
 
     @Test

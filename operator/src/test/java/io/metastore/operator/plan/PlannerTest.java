@@ -341,10 +341,11 @@ final class PlannerTest {
 
     @Test
     void an_update_stops_at_the_first_member_that_it_leaves_without_room() {
-        Scene scene = Scene.settled(3).wantsTemplate("u").pod(2, "u").uses(1, new Usage(50, 180));
+        Scene scene =
+                Scene.settled(3).wantsTemplate("u").pod(2, "u").uses(1, new Usage(50, 180, 0));
 
-        step(scene.uses(2, new Usage(50, 80)), Step.RestartPod.class);
-        assertThat(blocked(scene.uses(2, new Usage(50, 32)))).isEqualTo(Reason.UpdateHarms);
-        step(scene.uses(1, new Usage(50, 32)), Step.RestartPod.class);
+        step(scene.uses(2, new Usage(50, 80, 0)), Step.RestartPod.class);
+        assertThat(blocked(scene.uses(2, new Usage(50, 32, 0)))).isEqualTo(Reason.UpdateHarms);
+        step(scene.uses(1, new Usage(50, 32, 0)), Step.RestartPod.class);
     }
 }

@@ -11,6 +11,7 @@ import io.metastore.operator.member.MemberReport;
 import io.metastore.operator.plan.ImageVerdict;
 import io.metastore.operator.plan.Member;
 import io.metastore.operator.plan.ObservedState;
+import io.metastore.operator.plan.SnapshotRoom;
 import io.metastore.operator.reconcile.Conditions;
 import io.metastore.operator.reconcile.ErrorStatus;
 import io.metastore.operator.reconcile.backup.BackupState;
@@ -71,6 +72,7 @@ public class StatusFactory {
                 (int) members.stream().filter(m -> m.healthy() && !m.learner()).count(),
                 findings.health().expectedVoters(),
                 observation.sizes().largestClaim().orElse(null),
+                snapshotBytes(before, observation),
                 observation.names().selector().entrySet().stream()
                         .map(label -> label.getKey() + "=" + label.getValue())
                         .sorted()
@@ -94,6 +96,15 @@ public class StatusFactory {
                 around.site().tenants(),
                 members.isEmpty() && before != null ? silent(before) : members,
                 all);
+    }
+
+    private static @Nullable Long snapshotBytes(
+            @Nullable ClusterStatus before, Observation observation) {
+        Long bytes = before == null ? null : before.snapshotBytes();
+        for (MemberReport report : observation.reports().values()) {
+            bytes = SnapshotRoom.next(bytes, report.usage());
+        }
+        return bytes;
     }
 
     ErrorStatus unobserved(Exception failure) {

@@ -21,6 +21,8 @@ import io.metastore.operator.manifest.Names;
 import io.metastore.operator.manifest.StandIns;
 import io.metastore.operator.manifest.TenantAddress;
 import io.metastore.operator.manifest.WantedLimits;
+import io.metastore.operator.plan.SnapshotRoom;
+import io.metastore.operator.plan.Usage;
 import io.metastore.operator.reconcile.Conditions;
 import io.metastore.operator.reconcile.Finding;
 import io.metastore.operator.reconcile.backup.BackupState;
@@ -113,8 +115,18 @@ public final class TenantPass {
                 info.map(told -> size(told.getSizeBytes())).orElse(null),
                 info.map(told -> size(told.getSettings().getLimits().getQuotaBytes()))
                         .orElse(tenant.statusOrNone().quota()),
+                SnapshotRoom.next(
+                        tenant.statusOrNone().snapshotBytes(),
+                        info.map(TenantPass::usage).orElse(Usage.UNKNOWN)),
                 backup.status().orElse(null),
                 findings.stream().map(conditions::of).toList());
+    }
+
+    private static Usage usage(TenantInfo told) {
+        return new Usage(
+                told.getSizeBytes(),
+                told.getSettings().getLimits().getQuotaBytes(),
+                told.getDeltaSavedBytes());
     }
 
     private void attempt(Runnable step) {

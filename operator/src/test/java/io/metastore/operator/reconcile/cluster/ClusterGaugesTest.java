@@ -79,6 +79,7 @@ final class ClusterGaugesTest {
                 null,
                 null,
                 null,
+                null,
                 last,
                 null,
                 null,
