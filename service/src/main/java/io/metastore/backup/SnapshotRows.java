@@ -12,6 +12,7 @@ import io.metastore.engine.Direction;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.Snapshot;
 import io.metastore.engine.TenantSnapshot;
+import io.metastore.engine.delta.Scratch;
 import io.metastore.lease.Lease;
 import io.metastore.lease.LeaseRows;
 import io.metastore.member.MemberRows;
@@ -20,6 +21,7 @@ import io.metastore.standby.StandbyStore;
 import io.metastore.tenant.TenantStore;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -85,14 +87,23 @@ final class SnapshotRows implements BoltSource {
 
     private void writeHistory(BoltRows rows) throws IOException {
         rows.bucket(Buckets.text(Buckets.KEY));
+        var filler = new Scratch();
         try (Cursor cursor = snapshot.scan(Keyspace.HISTORY, NONE, null, Direction.FORWARD)) {
             for (long row = 1; cursor.next(); row++) {
-                rows.row(cursor.key(), cursor.borrowValue());
+                rows.row(
+                        cursor.key(),
+                        rows.isMeasuring() ? ofSameSize(cursor, filler) : cursor.borrowValue());
                 if (row % ROWS_BETWEEN_CHECKS == 0 && Thread.currentThread().isInterrupted()) {
                     throw new InterruptedIOException("the backup was given up");
                 }
             }
         }
+    }
+
+    /** Stands in for a value, which might have to be rebuilt from deltas. */
+    private static ByteBuffer ofSameSize(Cursor row, Scratch filler) {
+        int bytes = row.valueBytes();
+        return ByteBuffer.wrap(filler.atLeast(bytes), 0, bytes);
     }
 
     private void writeLeases(BoltRows rows) throws IOException {

@@ -96,6 +96,11 @@ final class TenantBuckets {
         public void row(byte[] key, ByteBuffer value) throws IOException {
             rows.row(key, value);
         }
+
+        @Override
+        public boolean isMeasuring() {
+            return rows.isMeasuring();
+        }
     }
 
     static List<Stored> read(BoltReader database) {

@@ -24,4 +24,7 @@ public interface BoltRows {
 
     /** Adds a row with the remaining bytes of a buffer, which the caller may reuse afterwards. */
     void row(byte[] key, ByteBuffer value) throws IOException;
+
+    /** Whether only the sizes of the values matter in this pass, and not their bytes. */
+    boolean isMeasuring();
 }

@@ -37,6 +37,11 @@ final class BucketsWriter implements BoltRows {
         bucket.add(key, value, 0);
     }
 
+    @Override
+    public boolean isMeasuring() {
+        return output.isCounting();
+    }
+
     /** Writes the rest of the last bucket, and the root. */
     FileShape end() throws IOException {
         endBucket();

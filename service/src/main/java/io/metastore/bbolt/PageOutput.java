@@ -33,6 +33,10 @@ final class PageOutput {
         return new PageOutput(channel, pageBytes);
     }
 
+    boolean isCounting() {
+        return channel == null;
+    }
+
     /** The number of the next page, which is also the number of pages so far. */
     long nextPage() {
         return nextPage;

@@ -12,7 +12,11 @@ public final class TenantBatch extends TenantView implements WriteBatch {
     /** The same for a lease, a user or a role. */
     private static final int ROW_BYTES = 50;
 
+    /** In place of the length of a value, if there is no row. */
+    private static final int ABSENT = -1;
+
     private final WriteBatch batch;
+    private final boolean hasDeltas;
     private final TenantUsage before;
     private long bytes;
     private long keys;
@@ -28,7 +32,12 @@ public final class TenantBatch extends TenantView implements WriteBatch {
      * @throws io.metastore.api.EtcdException if the tenant does not exist
      */
     public TenantBatch(WriteBatch batch, int number) {
+        this(batch, number, false);
+    }
+
+    TenantBatch(WriteBatch batch, int number, boolean hasDeltas) {
         super(batch, number);
+        this.hasDeltas = hasDeltas;
         this.batch = batch;
         before = TenantUsage.require(batch, number);
         bytes = before.bytes();
@@ -85,24 +94,44 @@ public final class TenantBatch extends TenantView implements WriteBatch {
             }
             // A version is never replaced.
             case HISTORY, INDEX ->
-                    replace(keyspace, key, value == null ? get(keyspace, key) : null, value);
-            default -> replace(keyspace, key, get(keyspace, key), value);
+                    replace(
+                            keyspace,
+                            key,
+                            value == null ? storedLength(keyspace, key) : ABSENT,
+                            length(value));
+            default -> replace(keyspace, key, storedLength(keyspace, key), length(value));
         }
     }
 
-    private void replace(
-            Keyspace keyspace, byte[] key, byte @Nullable [] old, byte @Nullable [] value) {
+    /** A cursor knows the length without rebuilding a delta. In RocksDB, a get is cheaper. */
+    private int storedLength(Keyspace keyspace, byte[] key) {
+        if (!hasDeltas || keyspace != Keyspace.HISTORY) {
+            return length(get(keyspace, key));
+        }
+        try (Cursor row =
+                scan(keyspace, key, Arrays.copyOf(key, key.length + 1), Direction.FORWARD)) {
+            return row.next() ? row.valueBytes() : ABSENT;
+        }
+    }
+
+    private static int length(byte @Nullable [] value) {
+        return value == null ? ABSENT : value.length;
+    }
+
+    private void replace(Keyspace keyspace, byte[] key, int oldLength, int newLength) {
         storedBytes +=
-                (value == null ? 0 : TenantUsage.rowBytes(keyspace, key, value.length))
-                        - (old == null ? 0 : TenantUsage.rowBytes(keyspace, key, old.length));
+                (newLength == ABSENT ? 0 : TenantUsage.rowBytes(keyspace, key, newLength))
+                        - (oldLength == ABSENT
+                                ? 0
+                                : TenantUsage.rowBytes(keyspace, key, oldLength));
         if (keyspace != Keyspace.INDEX && keyspace != Keyspace.META) {
             int overhead = keyspace == Keyspace.HISTORY ? VERSION_BYTES : key.length + ROW_BYTES;
-            bytes += size(value, overhead) - size(old, overhead);
+            bytes += size(newLength, overhead) - size(oldLength, overhead);
         }
     }
 
-    private static long size(byte @Nullable [] value, int overhead) {
-        return value == null ? 0 : (long) value.length + overhead;
+    private static long size(int length, int overhead) {
+        return length == ABSENT ? 0 : (long) length + overhead;
     }
 
     /**

@@ -17,7 +17,9 @@ import io.metastore.mvcc.row.Predecessors;
 import io.metastore.mvcc.row.Records;
 import io.metastore.mvcc.row.Revision;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +39,7 @@ final class CompactionStep {
     private final List<byte[]> historyKeys = new ArrayList<>();
     private final List<byte[]> indexKeys = new ArrayList<>();
     private final List<byte[]> changes = new ArrayList<>();
+    private final Set<Revision> removedTombstones = new HashSet<>();
     private @Nullable Revision next;
 
     private CompactionStep(View view, CompactionProgress from) {
@@ -114,14 +117,18 @@ final class CompactionStep {
         byte[] indexKey = IndexKey.of(userKey.toByteArray(), revision.main(), revision.sub());
         changes.add(indexKey);
         if (belowTarget && HistoryKey.kind(historyKey) == ChangeKind.TOMBSTONE) {
+            removedTombstones.add(revision);
             historyKeys.add(historyKey);
             indexKeys.add(indexKey);
         }
     }
 
     private void noteSuperseded(byte[] row, byte[] kind) {
-        historyKeys.add(
-                HistoryKey.of(IndexKey.main(row), IndexKey.sub(row), ChangeKind.ofRow(kind)));
+        var revision = new Revision(IndexKey.main(row), IndexKey.sub(row));
+        if (removedTombstones.contains(revision)) {
+            return;
+        }
+        historyKeys.add(HistoryKey.of(revision.main(), revision.sub(), ChangeKind.ofRow(kind)));
         indexKeys.add(row);
     }
 }

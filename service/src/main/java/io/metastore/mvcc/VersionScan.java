@@ -5,6 +5,7 @@ import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Keyspace;
+import io.metastore.engine.Outline;
 import io.metastore.engine.View;
 import io.metastore.mvcc.row.ChangeKind;
 import io.metastore.mvcc.row.HistoryKey;
@@ -75,6 +76,11 @@ public final class VersionScan {
                 if (row == STEP_ROWS_MAX || readBytes >= bytesEnd) {
                     from = rows.key();
                     return;
+                }
+                Outline outline = rows.outline();
+                if (outline != null && !outline.userKey().startsWith(prefix)) {
+                    readBytes += rows.valueBytes();
+                    continue;
                 }
                 ByteBuffer record = rows.borrowValue();
                 readBytes += record.remaining();

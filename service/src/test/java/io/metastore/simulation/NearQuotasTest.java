@@ -50,17 +50,28 @@ class NearQuotasTest {
     @Test
     @Tag("seeded")
     void no_alarm_comes_until_a_tenant_stops_compacting(TestInfo test) {
-        List<Long> revisions = Seeds.of(test, 6).few(1).map(seed -> new Life(seed).run());
+        List<Long> revisions = Seeds.of(test, 6).few(1).map(seed -> new Life(seed, 0).run());
+
+        assertThat(revisions).as("written versions").allMatch(revision -> revision > 30);
+    }
+
+    @Test
+    @Tag("seeded")
+    void the_same_holds_for_versions_that_fit_only_as_deltas(TestInfo test) {
+        List<Long> revisions = Seeds.of(test, 3).few(1).map(seed -> new Life(seed, 5_000).run());
 
         assertThat(revisions).as("written versions").allMatch(revision -> revision > 30);
     }
 
     private static final class Life {
+        private final int sharedBytes;
         private final Scheduler scheduler;
         private final SplittableRandom random;
         private final Cluster cluster;
 
-        Life(long seed) {
+        /** All values begin with the same {@code sharedBytes}. */
+        Life(long seed, int sharedBytes) {
+            this.sharedBytes = sharedBytes;
             scheduler = new Scheduler(seed);
             random = new SplittableRandom(seed);
             cluster = new Cluster(scheduler, 3, random.split(), Bugs.none());
@@ -84,7 +95,7 @@ class NearQuotasTest {
             long revision =
                     Math.min(member.tenant(PRIMARY).revision(), member.tenant(STANDBY).revision());
 
-            repeat(14, PRIMARY, NearQuotasTest::put);
+            repeat(14, PRIMARY, this::put);
             assertThat(member.tenant(PRIMARY).alarms().raised()).isNotEmpty();
             assertThat(member.tenant(0).alarms().raised()).isEmpty();
             return revision;
@@ -104,7 +115,7 @@ class NearQuotasTest {
                     BeginTenantRestoreRequest.newBuilder().setName("primary").build(),
                     administrator);
             scheduler.runFor(200);
-            repeat(11, COPY, NearQuotasTest::put);
+            repeat(11, COPY, this::put);
             assertThat(member.tenant(COPY).sizeBytes()).isGreaterThan(100_000);
             var follow =
                     ChangeModeRequest.newBuilder()
@@ -124,8 +135,8 @@ class NearQuotasTest {
 
         private void work(long millis) {
             for (long passed = 0; passed < millis; passed += 20) {
-                send(PRIMARY, NearQuotasTest::updateOrCompact);
-                send(STANDBY, NearQuotasTest::importNext);
+                send(PRIMARY, this::updateOrCompact);
+                send(STANDBY, this::importNext);
                 if (passed % 200 == 0) {
                     send(
                             PRIMARY,
@@ -152,66 +163,74 @@ class NearQuotasTest {
                 thread.execute(() -> request.accept(tenant, Caller.ofMember(thread)));
             }
         }
-    }
 
-    private static void put(Tenant tenant, Caller caller) {
-        tenant.kv()
-                .put(PutRequest.newBuilder().setKey(KEY).setValue(value(tenant)).build(), caller);
-    }
-
-    /** Keeps at most ten versions. An update that rests on an old state fails its compare. */
-    private static void updateOrCompact(Tenant tenant, Caller caller) {
-        long revision = tenant.revision();
-        if (revision - tenant.compactRevision() >= 9) {
-            tenant.compactions()
-                    .compact(CompactionRequest.newBuilder().setRevision(revision).build(), caller);
-            return;
+        private void put(Tenant tenant, Caller caller) {
+            tenant.kv()
+                    .put(
+                            PutRequest.newBuilder().setKey(KEY).setValue(value(tenant)).build(),
+                            caller);
         }
-        var txn = TxnRequest.newBuilder();
-        txn.addCompareBuilder().setKey(KEY).setVersion(revision - 1);
-        txn.addSuccessBuilder().getRequestPutBuilder().setKey(KEY).setValue(value(tenant));
-        tenant.kv().txn(txn.build(), caller);
-    }
 
-    /** Its primary does the same, but the compaction arrives six versions late. */
-    private static void importNext(Tenant tenant, Caller caller) {
-        StandbyState state = tenant.standby().status().now().getState();
-        long revision = tenant.revision();
-        var step = ImportStep.newBuilder();
-        if (state.getMode() != StandbyState.Mode.STANDBY) {
-            step.getEndBuilder().setRevision(1);
-        } else if (revision - tenant.compactRevision() >= 15) {
-            step.getChangesBuilder().setRevision(revision).setCompactRevision(revision - 6);
-        } else {
-            step.getChangesBuilder()
-                    .setRevision(revision + 1)
-                    .addEventsBuilder()
-                    .getKvBuilder()
-                    .setKey(KEY)
-                    .setValue(value(tenant))
-                    .setCreateRevision(2)
-                    .setModRevision(revision + 1)
-                    .setVersion(revision);
+        /** Keeps at most ten versions. An update that rests on an old state fails its compare. */
+        private void updateOrCompact(Tenant tenant, Caller caller) {
+            long revision = tenant.revision();
+            if (revision - tenant.compactRevision() >= 9) {
+                tenant.compactions()
+                        .compact(
+                                CompactionRequest.newBuilder().setRevision(revision).build(),
+                                caller);
+                return;
+            }
+            var txn = TxnRequest.newBuilder();
+            txn.addCompareBuilder().setKey(KEY).setVersion(revision - 1);
+            txn.addSuccessBuilder().getRequestPutBuilder().setKey(KEY).setValue(value(tenant));
+            tenant.kv().txn(txn.build(), caller);
         }
-        var data = ByteString.newOutput();
-        try {
-            step.build().writeDelimitedTo(data);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        tenant.standby()
-                .importChanges(
-                        ImportRequest.newBuilder()
-                                .setEpoch(state.getEpoch())
-                                .setSequence(state.getSequence() + 1)
-                                .setData(data.toByteString())
-                                .build(),
-                        caller);
-    }
 
-    /** The commit order takes a value that comes twice for a repeated write. */
-    /** Random, so that each version counts in full. */
-    private static ByteString value(Tenant tenant) {
-        return ByteString.copyFrom(SimilarValues.noise(new Random(tenant.revision()), 10_000));
+        /** Its primary does the same, but the compaction arrives six versions late. */
+        private void importNext(Tenant tenant, Caller caller) {
+            StandbyState state = tenant.standby().status().now().getState();
+            long revision = tenant.revision();
+            var step = ImportStep.newBuilder();
+            if (state.getMode() != StandbyState.Mode.STANDBY) {
+                step.getEndBuilder().setRevision(1);
+            } else if (revision - tenant.compactRevision() >= 15) {
+                step.getChangesBuilder().setRevision(revision).setCompactRevision(revision - 6);
+            } else {
+                step.getChangesBuilder()
+                        .setRevision(revision + 1)
+                        .addEventsBuilder()
+                        .getKvBuilder()
+                        .setKey(KEY)
+                        .setValue(value(tenant))
+                        .setCreateRevision(2)
+                        .setModRevision(revision + 1)
+                        .setVersion(revision);
+            }
+            var data = ByteString.newOutput();
+            try {
+                step.build().writeDelimitedTo(data);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            tenant.standby()
+                    .importChanges(
+                            ImportRequest.newBuilder()
+                                    .setEpoch(state.getEpoch())
+                                    .setSequence(state.getSequence() + 1)
+                                    .setData(data.toByteString())
+                                    .build(),
+                            caller);
+        }
+
+        /**
+         * Its random end counts in full. That differs in each version, because the commit order
+         * takes a value that comes twice for a repeated write.
+         */
+        private ByteString value(Tenant tenant) {
+            byte[] shared = SimilarValues.noise(new Random(0), sharedBytes);
+            byte[] own = SimilarValues.noise(new Random(tenant.revision()), 10_000);
+            return ByteString.copyFrom(shared).concat(ByteString.copyFrom(own));
+        }
     }
 }

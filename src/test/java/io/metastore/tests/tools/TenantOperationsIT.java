@@ -54,6 +54,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -203,8 +204,12 @@ final class TenantOperationsIT {
     void history_that_a_restore_drops_needs_no_quota() {
         Client busy = add(member, "busy", "");
         long lease = busy.lease().leaseGrant(grant(600)).getID();
-        IntStream.range(0, 30)
-                .forEach(i -> busy.kv().put(put("k", i + "x".repeat(100_000), lease)));
+        // Random, so that the history would not fit as deltas either.
+        var random = new Random(1);
+        for (int i = 0; i < 30; i++) {
+            String noise = new String(random.ints(100_000, '!', '~').toArray(), 0, 100_000);
+            busy.kv().put(put("k", i + "x" + noise, lease));
+        }
         busy.kv().put(put("gone", "soon"));
         busy.kv().deleteRange(delete("gone"));
         String file = scratch.resolve("busy.db").toString();

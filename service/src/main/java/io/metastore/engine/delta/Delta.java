@@ -33,6 +33,7 @@ public final class Delta {
     private final int end;
     private int position = HEADER_BYTES;
 
+    @SuppressWarnings("ByteBufferBackingArray") // the delta begins its array
     private Delta(ByteBuffer delta) {
         bytes = delta.array();
         end = delta.limit();

@@ -50,6 +50,7 @@ final class DeltaEncoder {
      *
      * @param base null to compress the value by itself
      */
+    @SuppressWarnings("ByteBufferBackingArray") // both buffers begin their arrays
     @Nullable ByteBuffer encode(ByteBuffer whole, @Nullable ByteBuffer base, int bytesMax) {
         value = whole.array();
         valueEnd = whole.limit();

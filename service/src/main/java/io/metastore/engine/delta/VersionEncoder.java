@@ -56,6 +56,7 @@ public final class VersionEncoder {
      * @param successor the next record of the key, which becomes the base. Null if the key was
      *     deleted; the version is then compressed by itself
      */
+    @SuppressWarnings("ByteBufferBackingArray") // the delta begins its array
     public @Nullable Encoded encode(ByteBuffer version, @Nullable ByteBuffer successor) {
         RecordHead head = RecordHead.of(version);
         boolean promising =

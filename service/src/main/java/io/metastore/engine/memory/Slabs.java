@@ -37,6 +37,8 @@ final class Slabs {
     @FunctionalInterface
     interface Listener {
         /**
+         * Reports one piece of memory.
+         *
          * @param since no earlier state has it, unless so many slabs had been begun by then
          */
         void givenUp(long since, int bytes);
