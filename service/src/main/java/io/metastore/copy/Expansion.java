@@ -27,9 +27,9 @@ public record Expansion(long storedBytes, long savedBytes, long quotaBytes, long
      */
     public Optional<String> obstacle(String target, long targetQuotaBytes) {
         long expandedBytes = storedBytes + savedBytes;
-        if (savedBytes == 0
-                || targetQuotaBytes <= 0
-                || expandedBytes < Math.max(quotaBytes, targetQuotaBytes)) {
+        boolean deltasMatter = storedBytes < targetQuotaBytes || expandedBytes >= quotaBytes;
+        boolean fits = targetQuotaBytes <= 0 || expandedBytes < targetQuotaBytes;
+        if (savedBytes == 0 || fits || !deltasMatter) {
             return Optional.empty();
         }
         return Optional.of(

@@ -32,6 +32,9 @@ public interface Platform {
     /** Creates a private temporary file. */
     OutputStream create(Path file) throws IOException;
 
+    /** The room on the disk of an existing file. */
+    long freeBytes(Path file);
+
     default void sleep(long millis) {
         var unused = await(new CompletableFuture<>(), millis);
     }

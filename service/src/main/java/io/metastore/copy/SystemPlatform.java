@@ -73,4 +73,10 @@ public final class SystemPlatform implements Platform {
     public OutputStream create(Path file) throws IOException {
         return Channels.newOutputStream(new SteadyOutput(PrivateFiles.create(file)));
     }
+
+    @Override
+    public long freeBytes(Path file) {
+        // Some file systems report no sizes.
+        return file.toFile().getTotalSpace() == 0 ? Long.MAX_VALUE : file.toFile().getUsableSpace();
+    }
 }

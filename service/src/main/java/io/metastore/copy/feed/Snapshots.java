@@ -8,6 +8,7 @@ import io.metastore.copy.ClusterClient;
 import io.metastore.copy.Responses;
 import io.metastore.copy.Spool;
 import io.metastore.disk.BackupDigest;
+import io.metastore.text.ByteSize;
 import io.metastore.text.ExplainedFailure;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -39,6 +40,9 @@ public final class Snapshots {
                 for (SnapshotResponse part = parts.next(FIRST_PART_MILLIS_MAX);
                         part != null;
                         part = parts.next(PART_MILLIS_MAX)) {
+                    if (digest.totalBytes() == 0) {
+                        requireRoom(part, site.platform().freeBytes(file));
+                    }
                     part.getBlob().writeTo(out);
                     digest.update(part.getBlob().asReadOnlyByteBuffer());
                 }
@@ -53,6 +57,18 @@ public final class Snapshots {
         }
         if (!BackupDigest.isBehind(digest.totalBytes()) || digest.mismatch().isPresent()) {
             throw new ExplainedFailure("it has not arrived whole");
+        }
+    }
+
+    /**
+     * A snapshot has whole values, so it can be many times the quota that the disk was sized by.
+     */
+    private static void requireRoom(SnapshotResponse first, long freeBytes) throws IOException {
+        long bytes = first.getBlob().size() + first.getRemainingBytes();
+        if (bytes > freeBytes) {
+            throw new IOException(
+                    "the snapshot takes %s, and %s are free"
+                            .formatted(ByteSize.text(bytes), ByteSize.text(freeBytes)));
         }
     }
 }

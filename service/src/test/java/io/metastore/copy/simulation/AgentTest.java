@@ -368,4 +368,14 @@ class AgentTest {
         agent.machine.diskFull = false;
         stage.assertBackedUp(30 * SECOND);
     }
+
+    @Test
+    void a_snapshot_is_not_fetched_until_the_disk_has_room_for_it() throws IOException {
+        agent.machine.freeBytes = 100;
+        agent.start();
+        stage.work(10 * SECOND);
+        assertThat(agent.lines).anyMatch(line -> line.contains("100 B are free; free that disk"));
+        agent.machine.freeBytes = Long.MAX_VALUE;
+        stage.assertBackedUp(30 * SECOND);
+    }
 }

@@ -19,6 +19,7 @@ final class Machine implements Platform {
     long aheadMillis;
     long pausedUntil;
     boolean diskFull;
+    long freeBytes = Long.MAX_VALUE;
 
     private final List<CompletableFuture<?>> threads = new ArrayList<>();
 
@@ -55,6 +56,11 @@ final class Machine implements Platform {
             throw new IOException("No space left on device");
         }
         return Files.newOutputStream(file);
+    }
+
+    @Override
+    public long freeBytes(Path file) {
+        return freeBytes;
     }
 
     long threads() {
