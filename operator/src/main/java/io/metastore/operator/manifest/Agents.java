@@ -37,7 +37,9 @@ final class Agents {
         PodTemplateSpec pod = ToolJobs.template(cluster, images, tool, overrides(cluster));
         pod.getSpec().setRestartPolicy("Always");
         Container container = pod.getSpec().getContainers().get(0);
-        long snapshot = snapshotBytesMax(cluster);
+        // Not the observed size: a new request replaces the pod by one that may fit on no node.
+        // The emptyDir may grow beyond the request.
+        long snapshot = quotaBytes(cluster);
         long disk = requestDisk(container, snapshot + SPOOL_BYTES);
         // A spool that outgrows the disk gets the pod evicted. Little disk means little data.
         container.getArgs().add("--spool-bytes=" + Math.max(disk - snapshot, disk / 4));
@@ -60,13 +62,18 @@ final class Agents {
                 .build();
     }
 
-    static long snapshotBytesMax(MetaStoreCluster cluster) {
+    private static long quotaBytes(MetaStoreCluster cluster) {
         String quota = cluster.getSpec().quota();
+        return quota == null ? QUOTA_BYTES : MemberContainer.bytes(quota);
+    }
+
+    /** What a job needs for a snapshot. */
+    static long snapshotBytesMax(MetaStoreCluster cluster) {
         long observed =
                 Optional.ofNullable(cluster.getStatus())
                         .map(ClusterStatus::snapshotBytes)
                         .orElse(0L);
-        return Math.max(observed, quota == null ? QUOTA_BYTES : MemberContainer.bytes(quota));
+        return Math.max(observed, quotaBytes(cluster));
     }
 
     /**

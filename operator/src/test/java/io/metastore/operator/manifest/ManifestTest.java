@@ -12,8 +12,6 @@ import io.metastore.operator.api.Issuer;
 import io.metastore.operator.api.MetaStoreBackup;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.PodOverrides;
-import io.metastore.operator.plan.SnapshotRoom;
-import io.metastore.operator.plan.Usage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -421,17 +419,15 @@ final class ManifestTest {
     }
 
     @Test
-    void an_agent_asks_for_more_disk_once_a_snapshot_has_outgrown_the_quota() {
-        long quota = 2L << 30;
-        assertThat(SnapshotRoom.next(null, new Usage(quota / 4, quota, quota / 2))).isNull();
-        Long grown = SnapshotRoom.next(null, new Usage(quota / 4, quota, 3 * quota));
-        Long compacted = SnapshotRoom.next(grown, new Usage(quota / 8, quota, quota));
+    void a_snapshot_beyond_the_quota_enlarges_the_verification_and_leaves_the_agent_running() {
         MetaStoreCluster cluster =
                 cluster(SMALL.replace("3}", "3, backup: {claimName: a, continuous: {}}}"));
-        cluster.setStatus(ClusterStatus.ofBackup(compacted, null, null));
+        var agent = BackupAgents.deployment(cluster, IMAGES);
 
-        var pod = BackupAgents.deployment(cluster, IMAGES).getSpec().getTemplate().getSpec();
+        cluster.setStatus(ClusterStatus.ofBackup(8L << 30, null, null));
 
+        assertThat(BackupAgents.deployment(cluster, IMAGES)).isEqualTo(agent);
+        var pod = VerifyJobs.job(cluster, IMAGES).getSpec().getTemplate().getSpec();
         assertThat(pod.getContainers().get(0).getResources().getRequests().get("ephemeral-storage"))
                 .hasToString("16384Mi");
     }

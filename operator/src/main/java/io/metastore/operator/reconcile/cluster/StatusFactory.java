@@ -12,6 +12,7 @@ import io.metastore.operator.plan.ImageVerdict;
 import io.metastore.operator.plan.Member;
 import io.metastore.operator.plan.ObservedState;
 import io.metastore.operator.plan.SnapshotRoom;
+import io.metastore.operator.plan.Usage;
 import io.metastore.operator.reconcile.Conditions;
 import io.metastore.operator.reconcile.ErrorStatus;
 import io.metastore.operator.reconcile.backup.BackupState;
@@ -100,11 +101,12 @@ public class StatusFactory {
 
     private static @Nullable Long snapshotBytes(
             @Nullable ClusterStatus before, Observation observation) {
-        Long bytes = before == null ? null : before.snapshotBytes();
-        for (MemberReport report : observation.reports().values()) {
-            bytes = SnapshotRoom.next(bytes, report.usage());
-        }
-        return bytes;
+        Usage largest =
+                observation.reports().values().stream()
+                        .map(MemberReport::usage)
+                        .max(Comparator.comparingLong(Usage::expandedBytes))
+                        .orElse(Usage.UNKNOWN);
+        return SnapshotRoom.next(before == null ? null : before.snapshotBytes(), largest);
     }
 
     ErrorStatus unobserved(Exception failure) {

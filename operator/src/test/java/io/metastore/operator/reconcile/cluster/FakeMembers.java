@@ -37,6 +37,7 @@ final class FakeMembers implements MemberCalls {
     @Nullable AuthSpec secured;
     int level;
     long dataBytes = 1;
+    Usage usage = Usage.UNKNOWN;
     boolean majority = true;
 
     /** Whether the handshake of a request for the status succeeds. */
@@ -110,7 +111,7 @@ final class FakeMembers implements MemberCalls {
                                                 entry.learner(),
                                                 1,
                                                 dataBytes,
-                                                Usage.UNKNOWN,
+                                                usage,
                                                 "3.7.3",
                                                 "0.%d.0".formatted(8 + entry.id()),
                                                 levels,

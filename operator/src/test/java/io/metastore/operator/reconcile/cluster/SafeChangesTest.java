@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.manifest.StatefulSets;
+import io.metastore.operator.plan.Usage;
 import io.metastore.operator.reconcile.ClusterObjects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -119,5 +120,23 @@ final class SafeChangesTest extends ReconcilerFixture {
                                 .getResources()
                                 .getRequests())
                 .containsEntry("storage", new Quantity("100Gi"));
+    }
+
+    @Test
+    void the_room_for_a_snapshot_follows_large_changes_of_the_expanded_size() {
+        specify("{replicas: 1}");
+
+        assertThat(snapshotBytesAt(new Usage(100, 1000, 500))).isNull();
+        assertThat(snapshotBytesAt(new Usage(100, 1000, 6000))).isEqualTo(8192);
+        assertThat(snapshotBytesAt(new Usage(100, 1000, 3000))).isEqualTo(8192);
+        assertThat(snapshotBytesAt(Usage.UNKNOWN)).isEqualTo(8192);
+        assertThat(snapshotBytesAt(new Usage(100, 1000, 1500))).isEqualTo(2048);
+        assertThat(snapshotBytesAt(new Usage(100, 1000, 0))).isNull();
+    }
+
+    private Long snapshotBytesAt(Usage usage) {
+        members.usage = usage;
+        settle();
+        return cluster.getStatus().snapshotBytes();
     }
 }

@@ -166,6 +166,17 @@ final class TenantReconcilerTest extends ReconcilerFixture {
     }
 
     @Test
+    void the_jobs_learn_of_a_snapshot_that_has_outgrown_the_quota() {
+        ask("quota: 1Gi");
+        tenants.register.replaceAll(
+                (name, told) -> told.toBuilder().setDeltaSavedBytes(3L << 30).build());
+
+        ask("quota: 1Gi");
+
+        assertThat(StandIns.of(tenant, null).getStatus().snapshotBytes()).isEqualTo(4L << 30);
+    }
+
+    @Test
     void limits_are_changed_and_return_to_their_defaults() {
         ask("quota: 1Gi, limits: {retention: 2d, writeBytesPerSecond: 1Mi, watchers: 5}");
         assertThat(limits())
