@@ -37,6 +37,15 @@ test('a quota that is almost used up is a warning with a way out', async t => {
   await page.getByRole('heading', {name: 'Maintenance', level: 1}).waitFor();
 });
 
+test('the overview has the expanded size of a history with deltas', async t => {
+  const {page, store, open} = await openConsole(t);
+  await withStatus(page, store, ({member}) => {
+    member.expandedBytes = 22e9;
+  });
+  await open('overview');
+  await page.locator('.storage-facts div', {hasText: /Expanded size\s*2[\d.]+\sGi?B/}).waitFor();
+});
+
 test('an upgrade that is not finished names the command and who is missing', async t => {
   const {page, store, open} = await openConsole(t);
   await withStatus(page, store, ({cluster}) => {

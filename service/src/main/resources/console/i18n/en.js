@@ -202,6 +202,7 @@ export default {
   'overview.keys': 'Keys',
   'overview.revision': 'Revision',
   'overview.compacted': 'Compacted up to',
+  'overview.expanded': 'Expanded size',
   'overview.reclaimable': 'Reclaimable',
   'overview.diskFree': 'Free disk space',
 

@@ -189,6 +189,7 @@ export default {
   'overview.keys': '键',
   'overview.revision': '修订版本',
   'overview.compacted': '已压缩至',
+  'overview.expanded': '展开后大小',
   'overview.reclaimable': '可回收',
   'overview.diskFree': '可用磁盘空间',
 

@@ -6,7 +6,7 @@ import {percentNearQuota} from './quota.js';
 
 /** How much data there is, and how much more there may be. `brief` shows only that. */
 export function Storage({status, figures, brief = false}) {
-  const {dataBytes, dataBytesInUse, quotaBytes} = status.member;
+  const {dataBytes, dataBytesInUse, expandedBytes, quotaBytes} = status.member;
   const compacted = status.compactRevision;
   const revisions = [
     [t('overview.revision'), status.revision, number],
@@ -18,6 +18,7 @@ export function Storage({status, figures, brief = false}) {
     [t('overview.reclaimable'), dataBytes - dataBytesInUse, bytes],
     [t('overview.diskFree'), figures?.diskFreeBytes, bytes],
   ];
+  if (expandedBytes > dataBytesInUse) facts.unshift([t('overview.expanded'), expandedBytes, bytes]);
   const limited = quotaBytes > 0;
   return html`<section class="section">
     <h2>${t('overview.storage')}</h2>
