@@ -2,6 +2,7 @@ package io.metastore.app;
 
 import io.metastore.app.config.InitialMember;
 import io.metastore.app.config.NodeConfig;
+import io.metastore.datadir.ClusterFile;
 import io.metastore.datadir.Conversion;
 import io.metastore.datadir.DirectorySuccession;
 import io.metastore.datadir.EngineChange;
@@ -41,9 +42,7 @@ public final class DirectoryGuard {
                 .ifPresent(line -> line.to(LOG));
         if (member.storage() == NodeConfig.Storage.ROCKSDB) {
             EngineChange.requireRoomInRocksDb(
-                    member.walDirectory(),
-                    member.stateDirectory(),
-                    NodeSettingsMapping.quotaBytes(config));
+                    new ClusterFile(member.walDirectory()), NodeSettingsMapping.quotaBytes(config));
         }
         PrivateDirectories.prepare(
                         member.dataDirectory(), member.walDirectory(), member.stateDirectory())

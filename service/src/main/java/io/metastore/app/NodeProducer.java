@@ -67,7 +67,8 @@ final class NodeProducer {
             MemberCertificates certificates,
             Meters meters,
             ConsensusMetrics measured,
-            AuditLog auditLog) {
+            AuditLog auditLog,
+            ExpandedSizeRecorder sizes) {
         var level = new DirectoryLevel(new ClusterFile(config.member().walDirectory()));
         Node node =
                 new Node(
@@ -82,12 +83,22 @@ final class NodeProducer {
                                 meters,
                                 new LoggedEvents(config, auditLog, level)));
         node.ready().thenRunAsync(Background.vital(forcedNewCluster(config)::done));
+        node.parts()
+                .environment()
+                .background()
+                .every(ExpandedSizeRecorder.PERIOD_MILLIS, () -> sizes.record(node));
         meters.counter(
                 "metastore_audit_lines_dropped_total",
                 "Number of lines missing in the audit log because the disk was too slow or failed.",
                 auditLog::dropped);
 
         return node;
+    }
+
+    @Produces
+    @Singleton
+    ExpandedSizeRecorder expandedSizeRecorder(NodeConfig config) {
+        return new ExpandedSizeRecorder(new ClusterFile(config.member().walDirectory()));
     }
 
     @Produces
@@ -175,7 +186,9 @@ final class NodeProducer {
         return new OrderlyStop(node, clients, calls, config.values().millis("shutdown-timeout"));
     }
 
-    void close(@Disposes Node node) {
-        node.close();
+    void close(@Disposes Node node, ExpandedSizeRecorder sizes) {
+        try (node) {
+            sizes.record(node);
+        }
     }
 }

@@ -25,7 +25,7 @@ import java.util.OptionalLong;
 import java.util.function.BiFunction;
 
 /** Says to the node, in its own terms, what the settings say. */
-final class NodeSettingsMapping {
+public final class NodeSettingsMapping {
     /** The name of a group begins with a letter, which the id of a cluster may not. */
     private static final int SHORT_LOG_ENTRIES = 10_000;
 
@@ -100,7 +100,8 @@ final class NodeSettingsMapping {
                 : fitting;
     }
 
-    private static long configuredQuotaBytes(NodeConfig config) {
+    /** The quota before a small heap lowers it. Negative for no limit. */
+    public static long configuredQuotaBytes(NodeConfig config) {
         long given = config.values().whole("quota-backend-bytes");
         return given == 0 ? SpaceLimits.QUOTA_BYTES_DEFAULT : given;
     }

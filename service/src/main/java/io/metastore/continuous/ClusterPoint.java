@@ -193,6 +193,14 @@ public final class ClusterPoint {
         return roll.getTenantsCount() > 0;
     }
 
+    /** The size of the snapshots with which {@link #load} begins. */
+    public long baseBytes() {
+        return point.chapter().getBase().getBytes()
+                + data.values().stream()
+                        .mapToLong(own -> own.point().chapter().getBase().getBytes())
+                        .sum();
+    }
+
     /** The whole second that includes its moment. */
     public Instant time() {
         return RestorePoint.secondOf(millis);
@@ -212,8 +220,8 @@ public final class ClusterPoint {
         return highest;
     }
 
-    /** Loads "default" and all tenants, like {@link Replay#load}. */
-    public void load(Engine engine, RestoreOptions options, Path room, Replay.Watchers progress) {
+    /** Loads "default" and all tenants, like {@link Replay#load}. Returns the size in use. */
+    public long load(Engine engine, RestoreOptions options, Path room, Replay.Watchers progress) {
         new Replay(catalog, point, room, progress).load(engine, options);
         var loader = new TenantLoader(engine);
         for (TenantInfo tenant : roll.getTenantsList()) {
@@ -239,6 +247,7 @@ public final class ClusterPoint {
         }
         loader.end(roll.getFormerHosts().getValuesList(), 0);
         engine.flush();
+        return engine.sizeInUseBytes();
     }
 
     private static long idOf(RestorePoint point) {

@@ -1,63 +1,59 @@
 package io.metastore.datadir;
 
-import io.metastore.engine.CorruptSnapshotException;
-import io.metastore.engine.SnapshotSizes;
-import io.metastore.engine.SnapshotSource;
-import io.metastore.engine.rocksdb.RocksDbInspection;
-import io.metastore.raft.CorruptLogException;
-import io.metastore.raft.jraft.RestoredLog;
-import io.metastore.raft.jraft.storage.DirectoryInspection;
+import io.metastore.command.DataOwner;
+import io.metastore.command.ExpandedSize;
 import io.metastore.text.ByteSize;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
- * Keeps a member from changing to RocksDB if its history fits into the quota only as deltas. It
- * would raise NOSPACE, which stops the writes at all members. This class writes nothing.
+ * Keeps a member from changing to RocksDB if the cluster or a tenant fits into its quota only
+ * because of deltas. The member would raise NOSPACE, which stops the writes at all members.
+ *
+ * <p>It judges by the sizes that the running member has recorded. A Raft snapshot would lack the
+ * writes and compactions in the log behind it. This class writes nothing.
  */
 public final class EngineChange {
     private EngineChange() {}
 
     /**
-     * Judges by the newest Raft snapshot.
+     * Call it before a member starts with RocksDB.
      *
-     * @param wal the directory with the log of the member
-     * @param state that of its database
-     * @param quotaBytes negative for no limit
+     * @param quotaBytes that of the cluster from now on; negative for no limit
      * @throws DataDirectoryException with the remedies
      */
-    public static void requireRoomInRocksDb(Path wal, Path state, long quotaBytes) {
-        if (quotaBytes < 0 || !Files.isDirectory(wal) || RocksDbInspection.isIn(state)) {
-            return;
+    public static void requireRoomInRocksDb(ClusterFile file, long quotaBytes) {
+        List<String> obstacles = new ArrayList<>();
+        for (ExpandedSize size :
+                file.read().map(DataOwner::getExpandedSizesList).orElse(List.of())) {
+            if (!size.getTenant().isEmpty()) {
+                obstacles.add(ofTenant(size));
+            } else if (quotaBytes >= 0 && size.getBytes() >= quotaBytes) {
+                obstacles.add(ofCluster(size, quotaBytes));
+            }
         }
-        SnapshotSizes sizes = sizes(new DirectoryInspection(wal)).orElse(null);
-        if (sizes != null && sizes.expandedBytes() > quotaBytes) {
+        if (!obstacles.isEmpty()) {
             throw new DataDirectoryException(
-                    "RocksDB keeps no deltas, so the history in %s would grow from %s to %s, and the quota is %s. Nothing was changed. Start with --quota-backend-bytes %d. Or start with --storage memory, run metastore compaction with the current revision, and change the engine after the next Raft snapshot"
-                            .formatted(
-                                    wal,
-                                    ByteSize.text(sizes.storedBytes()),
-                                    ByteSize.text(sizes.expandedBytes()),
-                                    ByteSize.text(quotaBytes),
-                                    sizes.expandedBytes() + quotaBytes));
+                    "RocksDB keeps no deltas, so the history would not fit. Nothing was changed. Start with --storage memory, make room, and then change the engine. "
+                            + String.join(". ", obstacles));
         }
     }
 
-    private static Optional<SnapshotSizes> sizes(DirectoryInspection raft) {
-        try {
-            return raft.newestSnapshot()
-                    .map(newest -> MemberFiles.SNAPSHOTS.open(raft.snapshot(newest).state()))
-                    .filter(EngineChange::isOfRunningCluster)
-                    .flatMap(SnapshotSizes::of);
-        } catch (CorruptLogException | CorruptSnapshotException damaged) {
-            // The start finds this too, and may repair the member.
-            return Optional.empty();
-        }
+    private static String ofCluster(ExpandedSize size, long quotaBytes) {
+        return "The cluster would take %s, and its quota is %s: use --quota-backend-bytes %d, or run \"metastore compaction %d --physical\" and compact the tenants too"
+                .formatted(
+                        ByteSize.text(size.getBytes()),
+                        ByteSize.text(quotaBytes),
+                        size.getBytes() + quotaBytes,
+                        size.getRevision());
     }
 
-    /** A restored backup may come from RocksDB, whose compression has made it fit. */
-    private static boolean isOfRunningCluster(SnapshotSource snapshot) {
-        return snapshot.appliedIndex() > RestoredLog.INDEX;
+    private static String ofTenant(ExpandedSize size) {
+        return "The tenant %1$s would take %2$s, and its quota is %3$s: raise that with metastore tenant set, or run \"metastore compaction %4$d --physical --tenant %1$s\""
+                .formatted(
+                        size.getTenant(),
+                        ByteSize.text(size.getBytes()),
+                        ByteSize.text(size.getQuotaBytes()),
+                        size.getRevision());
     }
 }

@@ -3,6 +3,7 @@ package io.metastore.tests.tools;
 import static io.metastore.tests.client.Requests.compact;
 import static io.metastore.tests.client.Requests.get;
 import static io.metastore.tests.client.Requests.put;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.api.etcdserverpb.HashKVRequest;
@@ -18,10 +19,13 @@ import io.metastore.tests.cluster.Setup;
 import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.junit.OnCluster;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Random;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -33,6 +37,10 @@ final class LongHistoryIT {
     private static final Duration SOON = Duration.ofSeconds(20);
     private static final int VERSIONS = 300;
 
+    /** RocksDB cannot compress it. */
+    private static final String NOISE =
+            new String(new Random(1).ints(20_000, '!', '~').toArray(), 0, 20_000);
+
     private final Launcher launcher;
     private final Path scratch;
 
@@ -42,7 +50,7 @@ final class LongHistoryIT {
     }
 
     private static String value(int version) {
-        return version + "x".repeat(20_000);
+        return version + NOISE;
     }
 
     private static List<Client> tenants(Member member) {
@@ -50,7 +58,10 @@ final class LongHistoryIT {
     }
 
     private Member filled() {
-        Member member = launcher.start(FLAGS).member(0);
+        return filled(launcher.start(FLAGS).member(0));
+    }
+
+    private static Member filled(Member member) {
         new Tenants(member.client())
                 .addOpen("acme", TenantLimits.newBuilder().setQuotaBytes(600_000));
         for (Client client : tenants(member)) {
@@ -87,7 +98,7 @@ final class LongHistoryIT {
     }
 
     @Test
-    void it_fits_after_a_restart_and_a_restore_and_is_kept_from_rocksdb() {
+    void it_fits_after_a_restart_and_a_restore() {
         Member member = filled();
         List<Integer> hashes = hashes(member);
         Path file = scratch.resolve("all.db");
@@ -98,10 +109,6 @@ final class LongHistoryIT {
         member.kill();
 
         Tool.succeed(scratch, "check", member.dataDir().toString());
-        member.start("--storage=rocksdb");
-        assertThat(member.awaitExit()).isNotZero();
-        assertThat(member.log().sinceMark())
-                .contains("RocksDB keeps no deltas", "metastore compaction");
         assertThatItStartsWithRoom(member, hashes);
         member.kill();
 
@@ -117,13 +124,108 @@ final class LongHistoryIT {
                                         "--data-dir=" + scratch.resolve("other"))
                                 .err())
                 .doesNotContain("is full");
+    }
+
+    @Test
+    void a_return_to_rocksdb_is_refused_until_the_printed_commands_have_run() {
+        Member member = launcher.prepare(FLAGS).member(0);
+        startWith(member, "--storage=rocksdb");
+        member.stop();
+        startWith(member);
+        filled(member).stop();
+
+        assertThat(refusal(member, "--quota-backend-bytes=30000000"))
+                .contains("The tenant acme would take 6")
+                .doesNotContain("The cluster would");
+        List<String> remedies =
+                Pattern.compile("metastore (compaction [-\\w ]+)")
+                        .matcher(refusal(member, FLAGS[0]))
+                        .results()
+                        .map(found -> found.group(1))
+                        .toList();
+        assertThat(remedies).hasSize(2);
+        startWith(member);
+        remedies.forEach(command -> succeed(member, command));
+        member.stop();
+
+        startWith(member, "--storage=rocksdb");
+        assertThat(member.log().sinceMark()).contains("this engine keeps no deltas");
+        for (Client client : tenants(member)) {
+            assertThat(client.kv().range(get("k")).getKvs(0).getVersion()).isEqualTo(VERSIONS);
+            client.kv().put(put("k", value(0)));
+            assertThat(client.status().getErrorsList()).isEmpty();
+        }
+    }
+
+    @Test
+    void history_that_is_only_in_the_log_keeps_a_killed_member_from_rocksdb() {
+        Member member = filled(launcher.start(FLAGS[0]).member(0));
+        Await.until("the record of the sizes", SOON, () -> clusterFile(member).contains("acme"));
         member.kill();
 
-        member.start("--storage=rocksdb", "--quota-backend-bytes=30000000");
+        assertThat(refusal(member, FLAGS[0]))
+                .contains("The cluster would", "The tenant acme would");
+    }
+
+    private static String clusterFile(Member member) {
+        try {
+            return Files.readString(member.dataDir().resolve("member/cluster"), ISO_8859_1);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void startWith(Member member, String... flags) {
+        member.start(flags);
         member.awaitReady();
-        assertThat(member.log().sinceMark()).contains("this engine keeps no deltas");
-        assertThat(member.client().kv().range(get("k", 2)).getKvs(0).getValue().toStringUtf8())
-                .isEqualTo(value(1));
+    }
+
+    private static String refusal(Member member, String quota) {
+        member.start("--storage=rocksdb", quota);
+        assertThat(member.awaitExit()).isNotZero();
+        return member.log().sinceMark();
+    }
+
+    @Test
+    void a_restore_to_rocksdb_warns_unless_it_drops_the_history() throws IOException {
+        Member member = launcher.start(FLAGS).member(0);
+        Files.writeString(
+                scratch.resolve("member.yaml"),
+                "storage: rocksdb\nquota-backend-bytes: 3000000\ndata-dir: "
+                        + scratch.resolve("restored"));
+        String location = scratch.resolve("location").toString();
+        try (var unused =
+                RunningTool.start(
+                        scratch,
+                        "backup",
+                        "run",
+                        location,
+                        "--endpoints=" + member.clientUrl(),
+                        "--work-dir=" + scratch.resolve("work"))) {
+            filled(member);
+            Await.until(
+                    "a backup of the history",
+                    SOON,
+                    () ->
+                            restore(location, "--bump-revision=0")
+                                    .err()
+                                    .contains("RocksDB keeps no deltas"));
+        }
+        String file = scratch.resolve("all.db").toString();
+        succeed(member, "snapshot save " + file);
+
+        assertThat(restore(file, "--bump-revision=0").err())
+                .contains("RocksDB keeps no deltas", "a quota of 3");
+        Tool compacted = restore(file, "--bump-revision=1000000000 --mark-compacted");
+        assertThat(compacted.exitCode()).isZero();
+        assertThat(compacted.err()).doesNotContain("RocksDB keeps no deltas");
+    }
+
+    private Tool restore(String source, String flags) {
+        String words =
+                "snapshot restore %s %s --config-file=%s --set-aside"
+                        .formatted(source, flags, scratch.resolve("member.yaml"));
+        return Tool.run(scratch, words.split(" ", -1));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.metastore.cli.tool.restore;
 
 import io.metastore.backup.RestoreOptions;
+import io.metastore.backup.StateSource;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.backup.PointOptions;
@@ -14,6 +15,7 @@ import io.metastore.datadir.RestoredState;
 import io.metastore.feed.RevisionJump;
 import io.metastore.text.Times;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** What {@code snapshot restore} does and says for a continuous backup. Used once. */
 final class ContinuousRestore {
     private final ToolContext context;
+    private final RestoreRoom space;
     private final PointOptions wanted;
     private final @Nullable Long givenBump;
     private final boolean severalMembers;
@@ -39,10 +42,12 @@ final class ContinuousRestore {
      */
     ContinuousRestore(
             ToolContext context,
+            RestoreRoom space,
             PointOptions wanted,
             @Nullable Long givenBump,
             boolean severalMembers) {
         this.context = context;
+        this.space = space;
         this.wanted = wanted;
         this.givenBump = givenBump;
         this.severalMembers = severalMembers;
@@ -84,14 +89,23 @@ final class ContinuousRestore {
                                     .formatted(highest));
         }
         try (var shown = new ReplayProgress(context)) {
-            RestoredDirectory.Source source =
-                    room -> (engine, options) -> all.load(engine, options, room, shown.watchers());
+            RestoredDirectory.Source source = room -> checked(all, room, shown);
             fresh.nameOrigin(catalog.location().origin());
             var restored = fresh.create(source, new RestoreOptions(false, bump), disableAuth);
-            shown.clear();
             all.warnings().forEach(lack -> wanted.warn(lack, context.console()));
             return restored;
         }
+    }
+
+    private StateSource checked(ClusterPoint all, Path room, ReplayProgress shown) {
+        return (engine, options) -> {
+            space.checkDisk(all.baseBytes(), room);
+            space.checkQuota(all.baseBytes(), options);
+            long loadedBytes = all.load(engine, options, room, shown.watchers());
+            shown.clear();
+            // Only the replay shows how much history the segments add.
+            space.checkQuota(loadedBytes, options);
+        };
     }
 
     /**

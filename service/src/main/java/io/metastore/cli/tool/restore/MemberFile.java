@@ -1,5 +1,6 @@
 package io.metastore.cli.tool.restore;
 
+import io.metastore.app.NodeSettingsMapping;
 import io.metastore.app.config.InitialMember;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.sources.ServerSettings;
@@ -55,6 +56,15 @@ final class MemberFile {
         reading.takeMember();
         reading.takeCluster();
         return reading.flags;
+    }
+
+    /** The quota in the file, or else the default one. Negative for no limit. */
+    static long quotaBytes(Arguments flags) {
+        ServerSettings settings =
+                flags.isGiven(FLAG.name())
+                        ? new MemberFile(flags).settings
+                        : SettingsResolver.resolve(List.of(), Map.of(), Map.of());
+        return NodeSettingsMapping.configuredQuotaBytes(settings.node());
     }
 
     private List<String> warnings() {

@@ -37,7 +37,6 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +56,7 @@ public final class SnapshotRestoreCommand {
     private final RestoredMemberOptions member;
     private final LocationOptions location;
     private final PointOptions point;
+    private final RestoreRoom space;
     private final String place;
     private @Nullable Path walDirectory;
     private @Nullable Path sourceWalDirectory;
@@ -70,6 +70,9 @@ public final class SnapshotRestoreCommand {
         member = new RestoredMemberOptions(flags);
         location = new LocationOptions(flags);
         point = new PointOptions(flags);
+        space =
+                new RestoreRoom(
+                        context.console(), isForRocksDb() ? MemberFile.quotaBytes(flags) : -1);
         place = flags.word(0);
         walDirectory = flags.orNull("wal-dir", Path::of);
         sourceWalDirectory = flags.orNull("source-wal-dir", Path::of);
@@ -178,6 +181,10 @@ From a continuous backup (see backup run), it restores any time or revision, wit
         }
     }
 
+    private boolean isForRocksDb() {
+        return Storage.valueOf(flags.text("storage")) == Storage.rocksdb;
+    }
+
     private boolean hasFile() {
         return flags.isGiven(MemberFile.FLAG.name());
     }
@@ -232,7 +239,8 @@ From a continuous backup (see backup run), it restores any time or revision, wit
             MistakenFile.refuseAsSnapshot(Path.of(place), place);
         }
         Long bump = flags.isGiven("bump-revision") ? flags.number("bump-revision") : null;
-        var restore = new ContinuousRestore(context, point, bump, created.peerUrls().size() > 1);
+        var restore =
+                new ContinuousRestore(context, space, point, bump, created.peerUrls().size() > 1);
         continuous = restore;
         var fresh = fresh(created, target);
         boolean noAuth = flags.isOn("disable-auth");
@@ -243,8 +251,7 @@ From a continuous backup (see backup run), it restores any time or revision, wit
     }
 
     private RestoredDirectory fresh(NewMember created, Path target) {
-        boolean checkpoint = Storage.valueOf(flags.text("storage")) == Storage.rocksdb;
-        var directory = new RestoredDirectory(target, walDirectory, created, checkpoint);
+        var directory = new RestoredDirectory(target, walDirectory, created, isForRocksDb());
         if (flags.isOn("set-aside")) {
             replaced = new ReplacedData(target, logOf(target), Instant.now());
             directory.replace(replaced);
@@ -282,9 +289,8 @@ From a continuous backup (see backup run), it restores any time or revision, wit
     private StateSource open(SnapshotPlace snapshot, Path room, Progress shown) throws IOException {
         if (!(snapshot instanceof FilePlace named) || !Files.isDirectory(named.file())) {
             BackupReader backup = location.ofTenant(snapshot.open(room, location.key(), shown));
-            long freeBytes = Objects.requireNonNull(room.getParent()).toFile().getUsableSpace();
-            RestoreWarnings.ofDisk(backup.sizeBytes(), freeBytes)
-                    .ifPresent(warning -> context.console().error("warning: " + warning));
+            space.checkDisk(backup.sizeBytes(), room);
+            space.checkQuota(backup.sizeBytes(), options());
             return backup;
         }
         etcd = EtcdDirectory.open(EtcdFiles.find(named.file(), sourceWalDirectory), shown::at);
