@@ -23,14 +23,17 @@ import org.jspecify.annotations.Nullable;
  * that arrive later wait for the next one. Any thread.
  */
 public final class LinearizableReads {
-    /** Delay before a failed barrier is retried. */
+    /** The longest delay before a failed barrier is retried. */
     static final long RETRY_MILLIS = 500;
+
+    /** The shortest one. A leader that hands over is missing for only a few milliseconds. */
+    static final long FIRST_RETRY_MILLIS = 10;
 
     /** Barriers that take longer are counted as slow. */
     private static final long SLOW_NANOS = RETRY_MILLIS * 1_000_000;
 
     private record WaitingRead(
-            Executor executor, CompletableFuture<Void> answer, long startNanos, long term) {}
+            Executor executor, CompletableFuture<Void> answer, long startNanos) {}
 
     private final Consensus consensus;
     private final Leadership leadership;
@@ -102,12 +105,7 @@ public final class LinearizableReads {
         if (refusal == null && leadership.isSelf() && consensus.answersAlone()) {
             return CompletableFuture.completedFuture(null);
         }
-        WaitingRead read =
-                new WaitingRead(
-                        executor,
-                        new CompletableFuture<>(),
-                        timer.nanoTime(),
-                        leadership.leader().term());
+        WaitingRead read = new WaitingRead(executor, new CompletableFuture<>(), timer.nanoTime());
         synchronized (lock) {
             RuntimeException refused = refusal;
             if (refused != null) {
@@ -176,19 +174,16 @@ public final class LinearizableReads {
     }
 
     /**
-     * Fails the reads that have waited too long or whose leader has changed, and retries the
-     * others.
+     * Fails the reads that have waited too long, and retries the others. Any barrier that begins
+     * after a read serves it, whichever member leads by then.
      */
     private void failed(List<WaitingRead> group) {
         stats.barrierFailed();
         List<WaitingRead> again = new ArrayList<>();
         long now = timer.nanoTime();
-        Leadership.Leader leader = leadership.leader();
+
         for (WaitingRead read : group) {
-            boolean leaderChanged = leader.memberId() != 0 && leader.term() != read.term();
-            if (leaderChanged && read.term() != 0) {
-                complete(List.of(read), EtcdError.LEADER_CHANGED);
-            } else if (now - read.startNanos() >= timeoutNanos) {
+            if (now - read.startNanos() >= timeoutNanos) {
                 complete(List.of(read), leadership.timeoutOf(read.startNanos()));
             } else {
                 again.add(read);
@@ -197,7 +192,10 @@ public final class LinearizableReads {
         if (again.isEmpty()) {
             next(List.of());
         } else {
-            timer.after(RETRY_MILLIS, () -> next(again));
+            long waitedMillis = (now - again.get(0).startNanos()) / 1_000_000;
+            timer.after(
+                    Math.min(RETRY_MILLIS, FIRST_RETRY_MILLIS + waitedMillis / 4),
+                    () -> next(again));
         }
     }
 

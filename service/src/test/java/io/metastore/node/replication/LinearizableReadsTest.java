@@ -156,7 +156,7 @@ final class LinearizableReadsTest {
         CompletableFuture<Void> first = read();
         consensus.barrier().completeExceptionally(new IllegalStateException("no majority"));
         CompletableFuture<Void> meanwhile = read();
-        timer.passMillis(LinearizableReads.RETRY_MILLIS - 1);
+        timer.passMillis(LinearizableReads.FIRST_RETRY_MILLIS - 1);
         assertThat(consensus.barriers).hasSize(1);
 
         timer.passMillis(1);
@@ -187,16 +187,18 @@ final class LinearizableReadsTest {
     }
 
     @Test
-    void a_read_that_has_seen_the_leader_go_is_told_so_and_a_later_one_goes_on() {
+    void a_read_that_has_seen_the_leader_go_asks_the_next_one() {
         CompletableFuture<Void> before = read();
         leadership.set(new Leader(0, 5, false));
         leadership.set(new Leader(2, 6, false));
         CompletableFuture<Void> after = read();
         failBarrier();
 
-        assertThat(error(before)).isEqualTo(EtcdError.LEADER_CHANGED);
+        timer.passMillis(LinearizableReads.FIRST_RETRY_MILLIS);
+        assertThat(before).isNotDone();
         assertThat(after).isNotDone();
         consensus.barrier().complete(1L);
+        assertThat(before).isCompleted();
         assertThat(after).isCompleted();
     }
 
