@@ -16,6 +16,9 @@ import org.jboss.logging.Logger;
 public final class OrderlyStop {
     private static final Logger LOG = Logger.getLogger(OrderlyStop.class);
 
+    /** Time for calls that clients have sent before they heard of the stop. */
+    private static final long NOTICE_MILLIS = 250;
+
     private final Node node;
     private final ClientConnections clients;
     private final CallRules calls;
@@ -47,6 +50,10 @@ public final class OrderlyStop {
     public void run() {
         clients.stopListening();
         node.handOver();
+        clients.announceEnd()
+                .toCompletableFuture()
+                .completeOnTimeout(null, NOTICE_MILLIS, TimeUnit.MILLISECONDS)
+                .join();
         CompletableFuture<Void> left = clients.dismiss(millisMax).toCompletableFuture();
         node.closeWatches();
         calls.endEndless();
