@@ -19,6 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -32,8 +33,8 @@ public final class PeerHealth {
     /** How long a member must have responded without a gap to count as healthy. */
     public static final long HEALTHY_MILLIS = 5000;
 
-    private static final Comparator<Contact> BEST_LAST =
-            Comparator.comparingInt(Contact::preference).thenComparingLong(Contact::appliedIndex);
+    /** After its start, a member takes about this long to compile the code of requests. */
+    static final long WARM_MILLIS = 60_000;
 
     /**
      * @param ownIndex what this member had applied when it asked
@@ -246,17 +247,31 @@ public final class PeerHealth {
 
     /**
      * The other voters that may take over from a leader that has to go, the best one first. A
-     * priority counts only for those that are fit. Members that are corrupt or stopping are left
-     * out, and those that do not respond come last.
+     * priority counts only for those that are fit. Among equals, one that has just started is slow,
+     * and comes later. Members that are corrupt or stopping are left out, and those that do not
+     * respond come last.
      */
     List<Long> successors() {
         // A copy, because the order must not change during the sort.
         Map<Long, Contact> now = new HashMap<>(contacts);
         Function<Long, Contact> contact = id -> now.getOrDefault(id, Contact.NONE);
+        long nowNanos = nanoTime.getAsLong();
+        Map<Long, Long> since = new HashMap<>(respondsSinceNanos);
+        ToLongFunction<Long> warmth =
+                id ->
+                        contact.apply(id).isFit()
+                                ? Math.min(
+                                        WARM_MILLIS,
+                                        (nowNanos - since.getOrDefault(id, nowNanos)) / 1_000_000)
+                                : 0;
+        Comparator<Long> bestLast =
+                Comparator.<Long>comparingInt(id -> contact.apply(id).preference())
+                        .thenComparingLong(warmth)
+                        .thenComparingLong(id -> contact.apply(id).appliedIndex());
         return cluster.soundVoters().stream()
                 .map(Member::getID)
                 .filter(id -> id != cluster.self() && !isStopping(contact.apply(id).progress()))
-                .sorted(Comparator.comparing(contact, BEST_LAST.reversed()))
+                .sorted(bestLast.reversed())
                 .toList();
     }
 

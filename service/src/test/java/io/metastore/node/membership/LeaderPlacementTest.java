@@ -113,6 +113,19 @@ final class LeaderPlacementTest {
     }
 
     @Test
+    void a_member_that_has_just_started_takes_over_last() {
+        three.clearLeaderPriority().setAppliedIndex(APPLIED + 1);
+        responding.remove(3L);
+        pass(100);
+        responding.put(3L, three);
+        pass(10);
+        assertThat(health.successors()).containsExactly(2L, 3L);
+
+        pass(60);
+        assertThat(health.successors()).containsExactly(3L, 2L);
+    }
+
+    @Test
     void an_older_program_counts_as_priority_one() {
         responding.remove(3L);
         pass(100);
