@@ -9,6 +9,7 @@ import java.util.Optional;
  * @param outdated whether it was created before the last change of the join list
  * @param failed whether it keeps crashing
  * @param recovering whether its member runs, but waits for a majority and tells no status
+ * @param warming whether it has only just become ready, and still compiles the code of requests
  */
 public record Pod(
         int ordinal,
@@ -19,6 +20,7 @@ public record Pod(
         boolean outdated,
         boolean failed,
         boolean recovering,
+        boolean warming,
         Optional<Answer> answer,
         Trouble trouble) {
     public Pod withTrouble(Trouble found) {
@@ -31,6 +33,7 @@ public record Pod(
                 outdated,
                 failed,
                 recovering,
+                warming,
                 answer,
                 found);
     }
@@ -50,6 +53,7 @@ public record Pod(
                 outdated,
                 failed,
                 recovering,
+                warming,
                 answer,
                 trouble);
     }

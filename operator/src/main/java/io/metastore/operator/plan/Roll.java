@@ -67,6 +67,16 @@ final class Roll {
                     Reason.CatchingUp,
                     "member %x is catching up after a restart".formatted(behind.get().id()));
         }
+        Optional<Pod> cold =
+                state.pods().stream()
+                        .filter(state::hasCurrentTemplate)
+                        .filter(Pod::warming)
+                        .findFirst();
+        if (cold.isPresent()) {
+            return new Wait(
+                    Reason.CatchingUp,
+                    "pod %d is warming up after a restart".formatted(cold.get().ordinal()));
+        }
         boolean alone = state.voters().size() == 1;
         if (!alone && !Quorum.survivesAbsence(state, member)) {
             return new Wait(

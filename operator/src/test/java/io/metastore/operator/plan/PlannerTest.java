@@ -178,6 +178,14 @@ final class PlannerTest {
     }
 
     @Test
+    void the_next_restart_waits_until_the_last_pod_is_warm() {
+        Scene scene = Scene.settled(3).wantsTemplate("u").warming(1);
+
+        assertThat(step(scene, Step.RestartPod.class).pod().ordinal()).isEqualTo(2);
+        assertThat(waits(scene.pod(2, "u").warming(2))).isEqualTo(Reason.CatchingUp);
+    }
+
+    @Test
     void the_only_member_is_restarted_although_that_interrupts() {
         assertThat(step(Scene.settled(1).wantsTemplate("u"), Step.RestartPod.class).pod().ordinal())
                 .isZero();

@@ -77,6 +77,7 @@ final class Scene {
                 false,
                 false,
                 false,
+                false,
                 Optional.of(answer),
                 Trouble.UNKNOWN);
     }
@@ -165,6 +166,7 @@ final class Scene {
                                 pod.outdated(),
                                 false,
                                 recovering,
+                                false,
                                 Optional.empty(),
                                 Trouble.UNKNOWN));
     }
@@ -192,6 +194,7 @@ final class Scene {
                                 false,
                                 false,
                                 false,
+                                false,
                                 pod.answer(),
                                 new Trouble(Trouble.Kind.Restarting, "")));
     }
@@ -209,6 +212,7 @@ final class Scene {
                                 0,
                                 pod.uid(),
                                 pod.template(),
+                                false,
                                 false,
                                 false,
                                 false,
@@ -235,6 +239,7 @@ final class Scene {
                                 false,
                                 false,
                                 true,
+                                false,
                                 false,
                                 Optional.empty(),
                                 Trouble.UNKNOWN));
@@ -349,5 +354,23 @@ final class Scene {
                 volumes,
                 members,
                 Scene::url);
+    }
+
+    Scene warming(int ordinal) {
+        return replace(
+                ordinal,
+                pod ->
+                        new Pod(
+                                ordinal,
+                                pod.uid(),
+                                pod.template(),
+                                true,
+                                false,
+                                false,
+                                false,
+                                false,
+                                true,
+                                pod.answer(),
+                                pod.trouble()));
     }
 }

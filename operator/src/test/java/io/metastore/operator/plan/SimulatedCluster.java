@@ -205,6 +205,7 @@ final class SimulatedCluster {
                 outdated,
                 pod.failed,
                 false,
+                false,
                 answer,
                 new Trouble(
                         pod.nodeLost ? Trouble.Kind.NodeLost : Trouble.Kind.Other,

@@ -192,7 +192,9 @@ public class ClusterObserver {
         var observed = new ArrayList<io.metastore.operator.plan.Pod>();
         for (var pod : pods.entrySet()) {
             var response = Optional.ofNullable(seen.responses().get(pod.getKey()));
-            var plain = Observations.pod(pod.getKey(), pod.getValue(), joinList, response);
+            var plain =
+                    Observations.pod(
+                            pod.getKey(), pod.getValue(), joinList, response, clock.instant());
             if (plain.answer().isEmpty()) {
                 var claim = Optional.ofNullable(seen.claims().get(pod.getKey()));
                 plain =

@@ -18,6 +18,7 @@ import io.metastore.operator.plan.Planner;
 import io.metastore.operator.plan.Pod;
 import io.metastore.operator.plan.Trouble;
 import io.metastore.operator.plan.Volume;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Map;
@@ -35,6 +36,9 @@ public final class Observations {
 
     private static final String RESTARTED_AT = "kubectl.kubernetes.io/restartedAt";
 
+    /** In this time, clients return to a ready member, and it compiles most of what they need. */
+    private static final Duration WARM_UP = Duration.ofSeconds(20);
+
     private Observations() {}
 
     static JoinList joinList(ConfigMap map) {
@@ -51,7 +55,8 @@ public final class Observations {
             int ordinal,
             io.fabric8.kubernetes.api.model.Pod pod,
             Optional<ConfigMap> joinList,
-            Optional<MemberResponse> response) {
+            Optional<MemberResponse> response,
+            Instant now) {
         Instant written =
                 joinList.map(map -> map.getData().get(JoinLists.WRITTEN))
                         .map(Instant::parse)
@@ -65,8 +70,21 @@ public final class Observations {
                 created(pod).isBefore(written),
                 hasFailed(pod),
                 response.filter(MemberResponse::recovering).isPresent(),
+                isWarming(pod, now),
                 response.flatMap(MemberResponse::report).map(Observations::answer),
                 Trouble.UNKNOWN);
+    }
+
+    /** The time is that of the node, whose clock may be far ahead. */
+    private static boolean isWarming(io.fabric8.kubernetes.api.model.Pod pod, Instant now) {
+        return pod.getStatus().getConditions().stream()
+                .filter(
+                        c ->
+                                c.getType().equals("Ready")
+                                        && c.getStatus().equals("True")
+                                        && c.getLastTransitionTime() != null)
+                .map(c -> Duration.between(Instant.parse(c.getLastTransitionTime()), now))
+                .anyMatch(age -> age.abs().compareTo(WARM_UP) < 0);
     }
 
     private static Answer answer(MemberReport report) {

@@ -14,6 +14,7 @@ import io.metastore.operator.member.MemberEntry;
 import io.metastore.operator.plan.Member;
 import io.metastore.operator.plan.Volume;
 import io.metastore.operator.reconcile.JobState;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,13 +47,20 @@ final class ObservationsTest {
         assertThat(pod("2026-01-01T00:00:04Z").outdated()).isTrue();
     }
 
+    @Test
+    void a_pod_is_warming_up_for_twenty_seconds_after_it_became_ready() {
+        assertThat(pod("2026-01-01T00:00:11Z").warming()).isTrue();
+        assertThat(pod("2026-01-01T00:00:10Z").warming()).isFalse();
+        assertThat(pod("2027-01-01T00:00:00Z").warming()).as("a wrong clock").isFalse();
+    }
+
     private static io.metastore.operator.plan.Pod pod(String created) {
         Pod pod =
                 Serialization.unmarshal(
                         """
                         metadata: {uid: u, creationTimestamp: "%s", annotations: {metastore.io/template: t}}
                         status:
-                          conditions: [{type: Ready, status: "True"}]
+                          conditions: [{type: Ready, status: "True", lastTransitionTime: "%1$s"}]
                           containerStatuses: [{name: m, restartCount: 2, state: {waiting: {}}}]
                         """
                                 .formatted(created),
@@ -60,7 +68,12 @@ final class ObservationsTest {
         ConfigMap list = new ConfigMap();
         list.setData(Map.of(JoinLists.WRITTEN, "2026-01-01T00:00:05Z"));
         io.metastore.operator.plan.Pod seen =
-                Observations.pod(0, pod, Optional.of(list), Optional.empty());
+                Observations.pod(
+                        0,
+                        pod,
+                        Optional.of(list),
+                        Optional.empty(),
+                        Instant.parse("2026-01-01T00:00:30Z"));
         assertThat(seen.ready()).isTrue();
         assertThat(seen.failed()).isTrue();
         assertThat(seen.template()).isEqualTo("t");
