@@ -12,6 +12,7 @@ import io.metastore.log.Occasional;
 import io.metastore.node.disk.Ballast;
 import io.metastore.raft.OtherHistoryException;
 import io.metastore.settings.SettingException;
+import io.metastore.tls.member.CipherWarmUp;
 import io.quarkus.runtime.LaunchMode;
 import java.io.IOException;
 import java.time.Duration;
@@ -37,6 +38,10 @@ public final class QuarkusNode {
             writeLog(settings.node().logging());
         }
         StartLine.of(settings.node()).to(LOG);
+        NodeConfig.Security security = settings.node().security();
+        if (security.clients().areOn() || security.peers().areOn()) {
+            Threads.start("cipher-warm-up", CipherWarmUp::run);
+        }
         for (String warning : settings.warnings()) {
             LOG.warn(warning);
         }

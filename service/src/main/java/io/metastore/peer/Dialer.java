@@ -132,7 +132,6 @@ final class Dialer {
     private Optional<SslHandler> tls(PeerAddress to) {
         return settings.certificates()
                 .filter(certificates -> to.secure())
-                .map(certificates -> certificates.clientEngine(to.host(), to.port()))
-                .map(engine -> new SslHandler(engine, threads));
+                .map(certificates -> certificates.clientHandler(to.host(), to.port(), threads));
     }
 }

@@ -8,6 +8,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
@@ -56,12 +57,13 @@ record Frame(int type, int id, ByteString payload) {
             throw e instanceof IOException io ? new UncheckedIOException(io) : (RuntimeException) e;
         }
         frame.writerIndex(HEADER_BYTES + payload);
-        return frame.setInt(LENGTH_BYTES, checksum(frame, LENGTH_BYTES + CHECKSUM_BYTES, covered));
+        return frame.setInt(
+                LENGTH_BYTES, checksum(frame.nioBuffer(LENGTH_BYTES + CHECKSUM_BYTES, covered)));
     }
 
-    static int checksum(ByteBuf buffer, int index, int length) {
+    static int checksum(ByteBuffer covered) {
         var checksum = new CRC32C();
-        checksum.update(buffer.nioBuffer(index, length));
+        checksum.update(covered);
         return (int) checksum.getValue();
     }
 }

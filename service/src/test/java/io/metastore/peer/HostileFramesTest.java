@@ -156,9 +156,9 @@ final class HostileFramesTest {
                             frame.setInt(
                                     Frame.LENGTH_BYTES,
                                     Frame.checksum(
-                                            frame,
-                                            Frame.LENGTH_BYTES + Frame.CHECKSUM_BYTES,
-                                            covered));
+                                            frame.nioBuffer(
+                                                    Frame.LENGTH_BYTES + Frame.CHECKSUM_BYTES,
+                                                    covered)));
                             channel.writeInbound(frame);
                             channel.checkException();
                             end(channel);

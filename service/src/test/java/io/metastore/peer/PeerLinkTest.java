@@ -152,7 +152,7 @@ final class PeerLinkTest {
         ByteBuf frame = Unpooled.buffer().writeInt(Frame.CHECKSUM_BYTES + covered).writeInt(0);
         frame.writeByte(Frame.ANSWER).writeInt(1).writeBytes(truncated);
         int checked = Frame.LENGTH_BYTES + Frame.CHECKSUM_BYTES;
-        frame.setInt(Frame.LENGTH_BYTES, Frame.checksum(frame, checked, covered));
+        frame.setInt(Frame.LENGTH_BYTES, Frame.checksum(frame.nioBuffer(checked, covered)));
         channel.writeInbound(frame);
 
         assertThat(failures).extracting(RequestFailure::kind).containsExactly(Kind.UNANSWERED);

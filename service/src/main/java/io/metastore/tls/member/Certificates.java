@@ -122,6 +122,15 @@ public final class Certificates implements AutoCloseable {
     }
 
     /**
+     * Encrypts a connection that this program opens.
+     *
+     * @param steps runs the expensive steps of the handshake
+     */
+    public SslHandler clientHandler(String host, int port, Executor steps) {
+        return new RecordHandler(clientEngine(host, port), false, steps);
+    }
+
+    /**
      * A context for servers on Netty, which always uses the current certificates.
      *
      * @param handshakes gives each connection an executor for the expensive steps of its handshake,

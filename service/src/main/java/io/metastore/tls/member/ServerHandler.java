@@ -1,7 +1,6 @@
 package io.metastore.tls.member;
 
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.handler.ssl.SslHandler;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import javax.net.ssl.SSLEngine;
@@ -10,7 +9,7 @@ import javax.net.ssl.SSLEngine;
  * Encrypts a connection that another program has opened. Closes it if a step of the handshake is
  * rejected, or if the other side begins another handshake.
  */
-final class ServerHandler extends SslHandler {
+final class ServerHandler extends RecordHandler {
     private ServerHandler(SSLEngine engine, boolean startTls, OneHandshake handshake) {
         super(engine, startTls, handshake);
         handshakeFuture().addListener(done -> handshake.end());
