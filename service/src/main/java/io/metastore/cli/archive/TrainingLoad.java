@@ -12,6 +12,7 @@ import io.metastore.api.etcdserverpb.DeleteRangeRequest;
 import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.LeaseGrantRequest;
 import io.metastore.api.etcdserverpb.LeaseGrpc;
+import io.metastore.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.RequestOp;
@@ -20,7 +21,6 @@ import io.metastore.api.etcdserverpb.TxnResponse;
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.api.etcdserverpb.WatchGrpc;
 import io.metastore.api.etcdserverpb.WatchRequest;
-import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.jdk.Threads;
 import java.io.File;
 import java.io.IOException;
@@ -37,12 +37,20 @@ import java.util.concurrent.TimeUnit;
  * here, and begins anew with each method that meets others. So variety matters more than number.
  */
 final class TrainingLoad {
-    /** Each has a connection of its own. The first uses TLS, and the last the other member. */
-    private static final int CLIENTS = 4;
+    /** The first has no TLS, and the last leads to the other member. */
+    private static final int CONNECTIONS = 4;
 
-    private static final int KEYS = 100;
+    /** Several share a connection, so that entries and records carry several requests. */
+    private static final int CLIENTS = 3 * CONNECTIONS;
+
+    /** Pods have up to about this size, and most other objects a tenth of it. */
+    private static final int VALUE_BYTES_MAX = 24 << 10;
+
+    private static final int LIST_STEPS = 100;
+
+    private static final int KEYS = 40;
     private static final int PAGE_KEYS = 20;
-    private static final int COMPACTION_STEPS = 250;
+    private static final int COMPACTION_STEPS = 100;
     private static final long TTL_SECONDS = 3600;
 
     /** A slow machine trains less, not longer. */
@@ -53,6 +61,7 @@ final class TrainingLoad {
     private final ByteString end;
     private final Random random;
     private final long[] revisions = new long[KEYS];
+    private final byte[][] values = new byte[KEYS][];
     private final boolean compacts;
     private long lease;
     private long newest;
@@ -68,15 +77,18 @@ final class TrainingLoad {
 
     /** Sends about so many writes, and some reads. */
     static void run(TrainingMember member, TrainingMember partner, int writes) throws IOException {
+        List<ManagedChannel> channels = new ArrayList<>();
+        for (int number = 0; number < CONNECTIONS; number++) {
+            boolean last = number == CONNECTIONS - 1;
+            channels.add(connect(last ? partner : member, number > 0 && !last));
+        }
         List<CompletableFuture<Void>> clients = new ArrayList<>();
         for (int number = 0; number < CLIENTS; number++) {
-            var channel = connect(number == CLIENTS - 1 ? partner : member, number == 0);
-            var load = new TrainingLoad(channel, number);
+            var load = new TrainingLoad(channels.get(number % CONNECTIONS), number);
             clients.add(
                     CompletableFuture.runAsync(
-                                    () -> load.send(writes / CLIENTS),
-                                    task -> Threads.start("training", task))
-                            .whenComplete((done, failure) -> channel.shutdownNow()));
+                            () -> load.send(writes / CLIENTS),
+                            task -> Threads.start("training", task)));
         }
         try {
             clients.forEach(CompletableFuture::join);
@@ -85,6 +97,8 @@ final class TrainingLoad {
                 throw new TrainingFailure("a request has failed: " + failure.getMessage());
             }
             throw e;
+        } finally {
+            channels.forEach(ManagedChannel::shutdownNow);
         }
     }
 
@@ -115,12 +129,17 @@ final class TrainingLoad {
                         .leaseGrant(LeaseGrantRequest.newBuilder().setTTL(TTL_SECONDS).build())
                         .getID();
         watch();
+        var keepAlives = LeaseGrpc.newStub(channel).leaseKeepAlive(new Discarding<>());
         for (int step = 1; step <= writes && System.nanoTime() - deadline < 0; step++) {
             int number = random.nextInt(KEYS);
             ByteString key = prefix.concat(ByteString.copyFromUtf8("object-" + number));
             write(number, key);
             if (step % 4 == 0) {
                 read(key);
+                keepAlives.onNext(LeaseKeepAliveRequest.newBuilder().setID(lease).build());
+            }
+            if (step % LIST_STEPS == 1) {
+                list();
             }
             if (compacts && step % COMPACTION_STEPS == 0) {
                 compact();
@@ -131,13 +150,12 @@ final class TrainingLoad {
     private void watch() {
         var create = WatchCreateRequest.newBuilder().setKey(prefix).setRangeEnd(end);
         WatchGrpc.newStub(channel)
-                .watch(new Discarding())
+                .watch(new Discarding<>())
                 .onNext(WatchRequest.newBuilder().setCreateRequest(create.setPrevKv(true)).build());
     }
 
     private void write(int number, ByteString key) {
-        var value = new byte[1 << (5 + random.nextInt(8))];
-        random.nextBytes(value);
+        byte[] value = nextValue(number);
         var put = PutRequest.newBuilder().setKey(key).setValue(ByteString.copyFrom(value));
         put.setLease(number % 4 == 0 ? lease : 0);
         int kind = random.nextInt(10);
@@ -168,6 +186,27 @@ final class TrainingLoad {
         }
     }
 
+    /** Most updates change only a few bytes. */
+    private byte[] nextValue(int number) {
+        if (values[number] == null || random.nextInt(8) == 0) {
+            values[number] =
+                    new byte[1 + random.nextInt(VALUE_BYTES_MAX >> (3 * random.nextInt(3)))];
+            random.nextBytes(values[number]);
+        }
+        byte[] value = values[number];
+        value[random.nextInt(value.length)]++;
+        return value;
+    }
+
+    /** A page that is large enough to be sent in parts. */
+    private void list() {
+        var all =
+                RangeRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("/load/"))
+                        .setRangeEnd(ByteString.copyFromUtf8("/load0"));
+        var unused = keys().range(all.setLimit(CLIENTS * KEYS * 2 / 3).build());
+    }
+
     private void read(ByteString key) {
         var range = RangeRequest.newBuilder().setKey(key);
         int kind = random.nextInt(8);
@@ -186,9 +225,9 @@ final class TrainingLoad {
         old = newest;
     }
 
-    private static final class Discarding implements StreamObserver<WatchResponse> {
+    private static final class Discarding<T> implements StreamObserver<T> {
         @Override
-        public void onNext(WatchResponse response) {}
+        public void onNext(T response) {}
 
         @Override
         public void onError(Throwable closed) {}

@@ -91,9 +91,8 @@ record TrainingMember(
         return recorded ? "recorded" : "partner";
     }
 
-    /** One direction between the members has TLS. */
     private String peerUrl() {
-        return recorded ? "https://127.0.0.1:" + peerTlsPort : "http://127.0.0.1:" + peerPort;
+        return "https://127.0.0.1:" + peerTlsPort;
     }
 
     /** The command that starts it. */
@@ -101,8 +100,7 @@ record TrainingMember(
         List<String> command = new ArrayList<>(List.of("server"));
         command.add("--data-dir=" + directory.resolve(name()));
         command.add("--name=" + name());
-        // It keeps some rows in the memory engine, so both are trained.
-        command.add("--storage=rocksdb");
+
         // An overloaded machine must not cause an election.
         command.add("--election-timeout=20000");
         command.add("--listen-client-urls=" + plainUrl() + "," + tlsUrl());

@@ -39,7 +39,7 @@ final class TrainingProcess {
     private static final int PROFILED_WRITES = 8000;
 
     /** Enough to load the classes. */
-    private static final int LOADING_WRITES = 40;
+    private static final int LOADING_WRITES = 60;
 
     private TrainingProcess() {}
 
@@ -88,6 +88,11 @@ final class TrainingProcess {
         command.addAll(List.of("-jar", jar.toString()));
         command.addAll(member.command(partner));
         List<String> beside = java();
+        if (AOT) {
+            // The cipher needs the optimizing compiler, which then gets only idle time.
+            beside.addAll(
+                    List.of("-XX:TieredStopAtLevel=4", "-Dio.metastore.compiler.niceness=19"));
+        }
         beside.addAll(List.of("-XX:+UseSerialGC", "-jar", jar.toString()));
         beside.addAll(partner.command(member));
         try (var interrupted = new ExitHook(() -> end(directory))) {
