@@ -82,15 +82,19 @@ final class Segment {
      *
      * @param endIndex where the next segment begins. The last one has {@link Long#MAX_VALUE}, and
      *     only its last write may be incomplete
+     * @param buffer is overwritten if the file fits in it
      */
-    void scan(long endIndex, Consumer<LogEntry> entries) throws IOException {
+    void scan(long endIndex, byte[] buffer, Consumer<LogEntry> entries) throws IOException {
         if (!Files.exists(file)) {
             throw new CorruptLogException(file + " is missing");
         }
         ByteBuffer sectors;
         // A channel would keep a direct buffer of this size for the thread.
         try (var in = new FileInputStream(file.toFile())) {
-            sectors = ByteBuffer.wrap(in.readAllBytes());
+            sectors =
+                    Files.size(file) <= buffer.length
+                            ? ByteBuffer.wrap(buffer, 0, in.readNBytes(buffer, 0, buffer.length))
+                            : ByteBuffer.wrap(in.readAllBytes());
         }
         int total = sectors.limit() / Sectors.BYTES;
         int own = 0;

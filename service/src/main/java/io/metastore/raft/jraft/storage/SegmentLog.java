@@ -87,11 +87,16 @@ final class SegmentLog implements Closeable {
     static SegmentList scan(Path directory, Consumer<LogEntry> entries) throws IOException {
         SegmentList list = SegmentList.read(directory);
         List<Segment> segments = list.segments();
+        // An array for each segment would make the small heap of a start collect again and again.
+        long largest =
+                segments.stream().mapToLong(one -> one.file().toFile().length()).max().orElse(0);
+        var buffer = new byte[Math.toIntExact(largest)];
         for (int next = 1; next <= segments.size(); next++) {
             long end = next < segments.size() ? segments.get(next).firstIndex() : Long.MAX_VALUE;
             segments.get(next - 1)
                     .scan(
                             end,
+                            buffer,
                             entry -> {
                                 if (entry.getId().getIndex() >= list.firstIndex()) {
                                     entries.accept(entry);
