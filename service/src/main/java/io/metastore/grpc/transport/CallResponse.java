@@ -191,7 +191,13 @@ final class CallResponse {
      * The client would receive what others write to this memory. Empty data waits behind it.
      */
     private void releaseAfterWrites(ByteBuf bytes) {
-        channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> bytes.release());
+        // In a task of its own: a flush while the transport closes the stream would try to send the
+        // rest of that stream, and end the whole connection.
+        Runnable flush =
+                () ->
+                        channel.writeAndFlush(Unpooled.EMPTY_BUFFER)
+                                .addListener(written -> bytes.release());
+        channel.eventLoop().execute(flush);
     }
 
     private static ByteBuffer write(Encoded message, ByteBuffer bytes) {
