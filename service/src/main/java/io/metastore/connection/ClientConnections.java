@@ -5,13 +5,10 @@ import io.metastore.log.LogLine;
 import io.metastore.log.Occasional;
 import io.metastore.metrics.Meters;
 import io.metastore.node.limits.MessageMemory;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
-import io.netty.handler.codec.http2.Http2Error;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -188,49 +185,19 @@ public final class ClientConnections {
      */
     public CompletionStage<Void> dismiss(long millisMax) {
         begun.forEach(channel -> channel.eventLoop().execute(() -> dismiss(channel, millisMax)));
-        return allClosed();
-    }
-
-    private CompletionStage<Void> allClosed() {
         var closed = new CompletableFuture<Void>();
         begun.newCloseFuture().addListener(done -> closed.complete(null));
         return closed;
     }
 
-    /**
-     * Asks the clients of HTTP/2 to begin no more calls here, but serves those that are on their
-     * way. A call that met a closed socket would fail, and its client could not tell whether it was
-     * carried out (RFC 9113, 6.8).
-     *
-     * @return completes when all clients have left
-     */
-    public CompletionStage<Void> announceEnd() {
-        begun.forEach(channel -> channel.eventLoop().execute(() -> announceEnd(channel)));
-        return allClosed();
-    }
-
-    /**
-     * Past the transport, which would send no second GOAWAY with the last call that it has taken.
-     */
-    private static void announceEnd(Channel channel) {
-        Http2ConnectionHandler http2 = channel.pipeline().get(Http2ConnectionHandler.class);
-        if (http2 != null && !http2.connection().goAwaySent()) {
-            ChannelHandlerContext transport = channel.pipeline().context(http2);
-            var unused =
-                    http2.encoder()
-                            .frameWriter()
-                            .writeGoAway(
-                                    transport,
-                                    Integer.MAX_VALUE,
-                                    Http2Error.NO_ERROR.code(),
-                                    Unpooled.EMPTY_BUFFER,
-                                    transport.newPromise());
-            transport.flush();
+    private static void dismiss(Channel channel, long millisMax) {
+        Runnable close = () -> closeWhenServed(channel, millisMax);
+        if (!GoAway.send(channel, close)) {
+            close.run();
         }
     }
 
-    /** Over HTTP/2, the client learns which calls are still served. */
-    static void dismiss(Channel channel, long millisMax) {
+    static void closeWhenServed(Channel channel, long millisMax) {
         Http2ConnectionHandler http2 = channel.pipeline().get(Http2ConnectionHandler.class);
         Http1Requests requests = channel.pipeline().get(Http1Requests.class);
         if (http2 != null) {

@@ -3,11 +3,8 @@ package io.metastore.connection;
 import io.metastore.jdk.Background;
 import io.metastore.node.limits.MessageMemory;
 import io.metastore.sharing.Budget;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
-import io.netty.handler.codec.http2.Http2Error;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,12 +22,8 @@ public final class TenantConnections {
     /** Time in which calls may finish. They may have to wait for a rate first. */
     private static final long FINISHING_MILLIS = 5000;
 
-    /**
-     * Time in which a client learns that it is to leave. Calls that it begins before are served.
-     */
-    private static final long NOTICE_MILLIS = 2000;
-
     private final ClientConnections clients;
+
     private final Set<Channel> open = ConcurrentHashMap.newKeySet();
 
     /** Those that have not signed in, with their IP addresses. */
@@ -152,34 +145,10 @@ public final class TenantConnections {
      * balancer would drop the last responses. Event loop of the connection.
      */
     public static void sendAway(Channel channel) {
-        ChannelHandlerContext context = channel.pipeline().context(Http2ConnectionHandler.class);
-        if (context == null) {
-            ClientConnections.dismiss(channel, FINISHING_MILLIS);
-        } else if (context.handler() instanceof Http2ConnectionHandler http2
-                && !http2.connection().goAwaySent()) {
-            // gRPC repeats only a small call that comes too late for the second notice.
-            goAway(context, http2, Integer.MAX_VALUE);
-            Runnable second =
-                    () -> goAway(context, http2, http2.connection().remote().lastStreamCreated());
-            var unused =
-                    channel.eventLoop()
-                            .schedule(
-                                    Background.logged(second),
-                                    NOTICE_MILLIS,
-                                    TimeUnit.MILLISECONDS);
+        if (!GoAway.send(channel, () -> {})) {
+            ClientConnections.closeWhenServed(channel, FINISHING_MILLIS);
         }
         dropAfter(channel, FINISHING_MILLIS);
-    }
-
-    private static void goAway(
-            ChannelHandlerContext context, Http2ConnectionHandler http2, int lastStream) {
-        if (context.channel().isActive()) {
-            long code = Http2Error.NO_ERROR.code();
-            var unused =
-                    http2.goAway(
-                            context, lastStream, code, Unpooled.EMPTY_BUFFER, context.newPromise());
-            context.flush();
-        }
     }
 
     /** Closes them at once, with all their calls. */

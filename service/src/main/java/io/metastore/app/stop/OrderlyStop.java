@@ -16,8 +16,7 @@ import org.jboss.logging.Logger;
 public final class OrderlyStop {
     private static final Logger LOG = Logger.getLogger(OrderlyStop.class);
 
-    /** Time for calls that clients have sent before they heard of the stop. */
-    private static final long NOTICE_MILLIS = 250;
+    private static final long LATE_CALLS_MILLIS = 100;
 
     private final Node node;
     private final ClientConnections clients;
@@ -50,13 +49,11 @@ public final class OrderlyStop {
     public void run() {
         clients.stopListening();
         node.handOver();
-        clients.announceEnd()
-                .toCompletableFuture()
-                .completeOnTimeout(null, NOTICE_MILLIS, TimeUnit.MILLISECONDS)
-                .join();
         CompletableFuture<Void> left = clients.dismiss(millisMax).toCompletableFuture();
         node.closeWatches();
         calls.endEndless();
+        // Such a call may still be on its way.
+        node.parts().environment().timer().every(LATE_CALLS_MILLIS, calls::endEndless);
         try {
             left.get(millisMax, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {

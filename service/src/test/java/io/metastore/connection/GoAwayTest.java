@@ -7,9 +7,10 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http2.Http2ConnectionHandlerBuilder;
 import io.netty.handler.codec.http2.Http2FrameAdapter;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-final class AnnouncedEndTest {
+final class GoAwayTest {
     private static final String GO_AWAY = "000008070000000000";
 
     @Test
@@ -24,10 +25,12 @@ final class AnnouncedEndTest {
         clients.begun.add(channel);
         channel.writeInbound(Frames.start());
 
-        var left = clients.announceEnd();
+        var left = clients.dismiss(60_000);
         assertThat(sent(channel)).endsWith(GO_AWAY + "7fffffff" + "00000000");
         channel.writeInbound(Frames.call(1));
-        var unused = clients.dismiss(60_000);
+        channel.advanceTimeBy(GoAway.QUIET_MILLIS, TimeUnit.MILLISECONDS);
+        assertThat(sent(channel)).as("while calls arrive").isEmpty();
+        channel.advanceTimeBy(GoAway.QUIET_MILLIS, TimeUnit.MILLISECONDS);
 
         assertThat(sent(channel)).isEqualTo(GO_AWAY + "00000001" + "00000000");
         assertThat(left).isNotDone();

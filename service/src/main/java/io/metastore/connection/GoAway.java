@@ -1,0 +1,84 @@
+package io.metastore.connection;
+
+import io.metastore.jdk.Background;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Error;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Sends the client of an HTTP/2 connection away in two steps (RFC 9113, 6.8). The first notice asks
+ * for no more calls, but those on their way are served. The second one names the last call. It
+ * waits until no more arrive, because a later call fails, and its data makes the transport close
+ * the connection with all others. Event loop.
+ */
+final class GoAway {
+    /** After this time without a new call, the client has heard the first notice. */
+    static final long QUIET_MILLIS = 2000;
+
+    private final ChannelHandlerContext context;
+    private final Http2ConnectionHandler http2;
+    private final Runnable afterwards;
+
+    private GoAway(ChannelHandlerContext context, Runnable afterwards) {
+        this.context = context;
+        this.http2 = (Http2ConnectionHandler) context.handler();
+        this.afterwards = afterwards;
+    }
+
+    /**
+     * Returns false, and does nothing, if the connection has another protocol.
+     *
+     * @param afterwards runs after the second notice, unless the client has left by then
+     */
+    static boolean send(Channel channel, Runnable afterwards) {
+        ChannelHandlerContext context = channel.pipeline().context(Http2ConnectionHandler.class);
+        if (context != null) {
+            new GoAway(context, afterwards).begin();
+        }
+        return context != null;
+    }
+
+    private void begin() {
+        if (!http2.connection().goAwaySent()) {
+            notice(Integer.MAX_VALUE);
+        }
+        awaitQuiet();
+    }
+
+    private void awaitQuiet() {
+        int lastCall = lastCall();
+        var unused =
+                context.executor()
+                        .schedule(
+                                Background.logged(() -> look(lastCall)),
+                                QUIET_MILLIS,
+                                TimeUnit.MILLISECONDS);
+    }
+
+    private void look(int lastCallBefore) {
+        if (lastCall() != lastCallBefore) {
+            awaitQuiet();
+        } else if (context.channel().isActive()) {
+            notice(lastCallBefore);
+            afterwards.run();
+        }
+    }
+
+    private int lastCall() {
+        return http2.connection().remote().lastStreamCreated();
+    }
+
+    private void notice(int lastCall) {
+        var unused =
+                http2.goAway(
+                        context,
+                        lastCall,
+                        Http2Error.NO_ERROR.code(),
+                        Unpooled.EMPTY_BUFFER,
+                        context.newPromise());
+        context.flush();
+    }
+}
