@@ -21,7 +21,6 @@ import java.security.interfaces.ECPrivateKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
-import java.util.Optional;
 import javax.crypto.EncryptedPrivateKeyInfo;
 import org.bouncycastle.asn1.sec.SECObjectIdentifiers;
 import org.bouncycastle.asn1.x500.X500Name;
@@ -50,14 +49,16 @@ final class KeyFormatsTest {
         "RSA, SHA256withRSA, PRIVATE KEY",
         "EC, SHA256withECDSA, EC PRIVATE KEY",
         "EC, SHA256withECDSA, PRIVATE KEY",
+        "EC, SHA512withECDSA, PRIVATE KEY",
         "Ed25519, Ed25519, PRIVATE KEY"
     })
     @Tag("slow")
-    void a_server_uses_the_key(String type, String signature, String header) throws Exception {
+    void a_server_and_a_client_use_the_key(String type, String signature, String header)
+            throws Exception {
         KeyPairGenerator generator = KeyPairGenerator.getInstance(type);
         if (type.equals("EC")) {
             // Newer versions of Java choose a longer one.
-            generator.initialize(CURVE_BITS);
+            generator.initialize(signature.startsWith("SHA512") ? 521 : CURVE_BITS);
         }
         KeyPair keys = generator.generateKeyPair();
         Path certificate = directory.resolve("server.crt");
@@ -67,14 +68,15 @@ final class KeyFormatsTest {
         Files.writeString(both, Files.readString(certificate) + pem(section(keys, header)));
         assertThat(Files.readString(both)).contains("-----BEGIN " + header + "-----");
 
-        var settings = TestTls.of(new KeyFiles(certificate, both), TrustSettings.SYSTEM);
+        var settings = TestTls.of(new KeyFiles(certificate, both), TrustSettings.in(certificate));
         try (var certificates =
                 new Certificates("clients", settings, java.time.Clock.systemUTC())) {
             var client =
-                    ClientContext.builder(Optional.empty(), TrustSettings.in(certificate))
+                    ClientContext.builder(settings.server(), TrustSettings.in(certificate))
                             .build()
                             .newEngine(io.netty.buffer.ByteBufAllocator.DEFAULT, "server", 2379);
-            assertThat(Handshake.between(client, certificates.serverEngine()).isValid()).isTrue();
+            assertThat(Handshake.between(client, certificates.serverEngine()).getPeerCertificates())
+                    .hasSize(1);
         }
     }
 
