@@ -61,7 +61,7 @@ final class TrainingLoad {
     private final ByteString end;
     private final Random random;
     private final long[] revisions = new long[KEYS];
-    private final byte[][] values = new byte[KEYS][];
+    private final ByteString[] values = new ByteString[KEYS];
     private final boolean compacts;
     private long lease;
     private long newest;
@@ -155,8 +155,8 @@ final class TrainingLoad {
     }
 
     private void write(int number, ByteString key) {
-        byte[] value = nextValue(number);
-        var put = PutRequest.newBuilder().setKey(key).setValue(ByteString.copyFrom(value));
+
+        var put = PutRequest.newBuilder().setKey(key).setValue(nextValue(number));
         put.setLease(number % 4 == 0 ? lease : 0);
         int kind = random.nextInt(10);
         if (kind == 0) {
@@ -186,16 +186,27 @@ final class TrainingLoad {
         }
     }
 
-    /** Most updates change only a few bytes. */
-    private byte[] nextValue(int number) {
-        if (values[number] == null || random.nextInt(8) == 0) {
+    /** Most updates insert a few fields, so that the store can keep deltas. */
+    private ByteString nextValue(int number) {
+        ByteString last = values[number];
+        if (last == null || random.nextInt(8) == 0) {
+            values[number] = text(1 + random.nextInt(VALUE_BYTES_MAX >> (3 * random.nextInt(3))));
+        } else {
+            int at = random.nextInt(last.size());
             values[number] =
-                    new byte[1 + random.nextInt(VALUE_BYTES_MAX >> (3 * random.nextInt(3)))];
-            random.nextBytes(values[number]);
+                    last.substring(0, at)
+                            .concat(text(random.nextInt(100)))
+                            .concat(last.substring(at));
         }
-        byte[] value = values[number];
-        value[random.nextInt(value.length)]++;
-        return value;
+        return values[number];
+    }
+
+    private ByteString text(int bytesMin) {
+        var text = new StringBuilder();
+        while (text.length() < bytesMin) {
+            text.append("lastTransitionTime: ").append(random.nextInt()).append('\n');
+        }
+        return ByteString.copyFromUtf8(text.toString());
     }
 
     /** A page that is large enough to be sent in parts. */

@@ -23,17 +23,11 @@ import java.util.regex.Pattern;
  * @param directory for its data and certificates
  * @param plainPort for clients without TLS
  * @param tlsPort for clients with TLS
- * @param peerPort for the other member, without TLS
- * @param peerTlsPort for the other member, with TLS
+ * @param peerPort for the other member, with TLS
  * @param recorded whether the archive is made from this one
  */
-record TrainingMember(
-        Path directory,
-        int plainPort,
-        int tlsPort,
-        int peerPort,
-        int peerTlsPort,
-        boolean recorded) {
+record TrainingMember(Path directory, int plainPort, int tlsPort, int peerPort, boolean recorded) {
+
     private static final Duration VALIDITY = Duration.ofDays(1);
     private static final Pattern SETTING =
             Pattern.compile(
@@ -41,10 +35,10 @@ record TrainingMember(
 
     /** The recorded member and its partner, on free local ports. */
     static List<TrainingMember> pairIn(Path directory) throws IOException {
-        int[] ports = FreePorts.find(8);
+        int[] ports = FreePorts.find(6);
         return List.of(
-                new TrainingMember(directory, ports[0], ports[1], ports[2], ports[3], true),
-                new TrainingMember(directory, ports[4], ports[5], ports[6], ports[7], false));
+                new TrainingMember(directory, ports[0], ports[1], ports[2], true),
+                new TrainingMember(directory, ports[3], ports[4], ports[5], false));
     }
 
     /** Issues its certificate. */
@@ -92,7 +86,7 @@ record TrainingMember(
     }
 
     private String peerUrl() {
-        return "https://127.0.0.1:" + peerTlsPort;
+        return "https://127.0.0.1:" + peerPort;
     }
 
     /** The command that starts it. */
@@ -105,11 +99,7 @@ record TrainingMember(
         command.add("--election-timeout=20000");
         command.add("--listen-client-urls=" + plainUrl() + "," + tlsUrl());
         command.add("--advertise-client-urls=" + plainUrl());
-        command.add(
-                "--listen-peer-urls=http://127.0.0.1:"
-                        + peerPort
-                        + ",https://127.0.0.1:"
-                        + peerTlsPort);
+        command.add("--listen-peer-urls=" + peerUrl());
         command.add("--initial-advertise-peer-urls=" + peerUrl());
         command.add(
                 "--initial-cluster=%s=%s,%s=%s"
