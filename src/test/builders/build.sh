@@ -27,11 +27,6 @@ provide_older-etcd() {
     from_go "etcd-$version" "$module" etcd=go.etcd.io/etcd/server/v3
 }
 
-# etcd's load tool
-provide_benchmark() {
-    from_go benchmark-3.6.8 "$tests/go/benchmark-tools" benchmark=go.etcd.io/etcd/v3/tools/benchmark
-}
-
 # An OpenTelemetry Collector that prints the spans it receives
 provide_collector() {
     # Under its own name, the check of Go files would compile the whole collector in every run.
