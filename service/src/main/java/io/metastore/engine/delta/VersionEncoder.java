@@ -29,16 +29,11 @@ public final class VersionEncoder {
     /** A backup has whole values. It is at most so many times as large as what a quota counts. */
     private static final int EXPANSION_MAX = 64;
 
-    private static final int SAMPLE_RUNS = 8;
-    private static final int RUN_BYTES = 32;
-
-    /** A sample of random bytes has about 162 different ones, and one of text has at most 100. */
-    private static final int RANDOM_BYTES_MIN = 136;
-
     /** An encoded version. The buffer fills its array. */
     public record Encoded(ByteString key, ByteBuffer delta) {}
 
     private final DeltaEncoder encoder = new DeltaEncoder();
+    private final ValueSample sample = new ValueSample();
     private final Scratch versions = new Scratch();
     private final Scratch bases = new Scratch();
     private final Scratch results = new Scratch();
@@ -100,63 +95,21 @@ public final class VersionEncoder {
     }
 
     private static boolean mayCompress(ByteBuffer version, RecordHead head) {
-        return hasSize(version, COMPRESSED_BYTES_MIN) && !looksRandom(version, head);
+        return hasSize(version, COMPRESSED_BYTES_MIN) && !ValueSample.looksRandom(version, head);
     }
 
-    private static boolean mayRefer(ByteBuffer version, RecordHead head, ByteBuffer successor) {
+    private boolean mayRefer(ByteBuffer version, RecordHead head, ByteBuffer successor) {
         RecordHead next = RecordHead.of(successor);
         return hasSize(version, RECORD_BYTES_MIN)
                 && hasSize(successor, RECORD_BYTES_MIN)
                 && next.key().equals(head.key())
                 && next.version() == head.version() + 1
                 && head.version() % CHAIN_VERSIONS_MAX != 0
-                && (!looksRandom(version, head)
-                        || sharesRun(
-                                version, head, successor, next.valueOffset() - head.valueOffset())
-                        || sharesRun(
-                                version, head, successor, successor.limit() - version.limit()));
+                && sample.resembles(version, head, successor, next);
     }
 
     private static boolean hasSize(ByteBuffer record, int bytesMin) {
         return record.limit() >= bytesMin && record.limit() <= Delta.VALUE_BYTES_MAX;
-    }
-
-    /** Encrypted and compressed values do. */
-    private static boolean looksRandom(ByteBuffer record, RecordHead head) {
-        if (record.limit() - head.valueOffset() < SAMPLE_RUNS * RUN_BYTES) {
-            return false;
-        }
-        byte[] seen = new byte[256];
-        int different = 0;
-        for (int run = 0; run < SAMPLE_RUNS; run++) {
-            int start = runOffset(record, head, run);
-            for (int at = start; at < start + RUN_BYTES; at++) {
-                int one = record.get(at) & 0xFF;
-                different += 1 - seen[one];
-                seen[one] = 1;
-            }
-        }
-        return different >= RANDOM_BYTES_MIN;
-    }
-
-    /** Whether the other record has the beginning of a sampled run, so many bytes later. */
-    private static boolean sharesRun(
-            ByteBuffer record, RecordHead head, ByteBuffer other, int shift) {
-        for (int run = 0; run < SAMPLE_RUNS; run++) {
-            int at = runOffset(record, head, run);
-            if (at + shift >= 0
-                    && at + shift + Long.BYTES <= other.limit()
-                    && record.getLong(at) == other.getLong(at + shift)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** The runs avoid both ends, where even encrypted values have the name of their key. */
-    private static int runOffset(ByteBuffer record, RecordHead head, int run) {
-        int range = record.limit() - head.valueOffset() - RUN_BYTES;
-        return head.valueOffset() + range * (run + 1) / (SAMPLE_RUNS + 1);
     }
 
     private static ByteBuffer onHeap(ByteBuffer record, Scratch scratch) {

@@ -9,13 +9,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.google.common.primitives.Bytes;
 import com.google.protobuf.ByteString;
 import io.metastore.SeedSource;
 import io.metastore.api.mvccpb.KeyValue;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Random;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 
@@ -147,6 +150,23 @@ final class DeltaTest {
             assertThat(versions.encode(version, null)).isNull();
         }
         assertThat(versions.attempts()).isZero();
+    }
+
+    @Test
+    void unrelated_text_costs_no_attempt_but_text_that_has_moved_is_encoded() {
+        var random = new Random(1);
+        Supplier<byte[]> text = () -> Base64.getEncoder().encode(noise(random, 3000));
+        for (int round = 0; round < 100; round++) {
+            assertThat(versions.encode(record("k", 1, text.get()), record("k", 2, text.get())))
+                    .isNull();
+        }
+        assertThat(versions.attempts()).isZero();
+
+        for (int shift = 1; shift < 100; shift++) {
+            byte[] value = text.get();
+            byte[] moved = Bytes.concat(new byte[shift], value, new byte[shift]);
+            assertThat(versions.encode(record("k", 1, value), record("k", 2, moved))).isNotNull();
+        }
     }
 
     @Test
