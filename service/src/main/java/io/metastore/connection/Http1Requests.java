@@ -90,7 +90,21 @@ final class Http1Requests extends ChannelDuplexHandler {
             refuse(context);
             return;
         }
-        context.fireChannelRead(message);
+        context.fireChannelRead(message instanceof HttpContent part ? unpooled(part) : message);
+    }
+
+    /**
+     * Vert.x would make this copy too, but it never releases what follows a request that has asked
+     * to close the connection.
+     */
+    private static HttpContent unpooled(HttpContent part) {
+        if (!part.content().isReadable()) {
+            return part;
+        }
+        HttpContent copy = part.replace(Unpooled.copiedBuffer(part.content()));
+        copy.setDecoderResult(part.decoderResult());
+        part.release();
+        return copy;
     }
 
     /**

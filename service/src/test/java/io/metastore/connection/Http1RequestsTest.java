@@ -61,6 +61,15 @@ final class Http1RequestsTest {
         assertThat(channel.isOpen()).isFalse();
     }
 
+    @Test
+    void a_body_is_released_whatever_the_server_does_with_it() {
+        HttpContent received = body(10);
+        channel.writeInbound(received);
+
+        assertThat(received.refCnt()).isZero();
+        assertThat(channel.<HttpContent>readInbound().content().readableBytes()).isEqualTo(10);
+    }
+
     private void respond(HttpResponseStatus status) {
         channel.writeOutbound(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status));
     }

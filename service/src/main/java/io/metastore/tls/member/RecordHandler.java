@@ -10,6 +10,9 @@ import javax.net.ssl.SSLEngine;
 
 /** Encrypts a connection of a member, with the buffers in which Java's cipher is fastest. */
 class RecordHandler extends SslHandler {
+    /** More only gathers while a handshake waits for its thread. */
+    private static final int GATHERED_BYTES_MAX = 64 << 10;
+
     /**
      * @param steps runs the expensive steps of the handshake
      */
@@ -28,6 +31,9 @@ class RecordHandler extends SslHandler {
     /** Outside the heap, Java would decrypt a record in small pieces and copy each one twice. */
     private static ByteBuf gatherOnHeap(
             ByteBufAllocator allocator, ByteBuf earlier, ByteBuf received) {
+        if (earlier.readableBytes() > GATHERED_BYTES_MAX) {
+            return MERGE_CUMULATOR.cumulate(allocator, earlier, received);
+        }
         try {
             if (earlier.refCnt() == 1
                     && received.readableBytes() <= earlier.maxFastWritableBytes()) {
