@@ -18,9 +18,13 @@ final class GoAway {
     /** After this time without a new call, the client has heard the first notice. */
     static final long QUIET_MILLIS = 2000;
 
+    /** For a client that ignores the first notice. */
+    private static final int WAITS_MAX = 2;
+
     private final ChannelHandlerContext context;
     private final Http2ConnectionHandler http2;
     private final Runnable afterwards;
+    private int waits;
 
     private GoAway(ChannelHandlerContext context, Runnable afterwards) {
         this.context = context;
@@ -59,10 +63,10 @@ final class GoAway {
     }
 
     private void look(int lastCallBefore) {
-        if (lastCall() != lastCallBefore) {
+        if (lastCall() != lastCallBefore && ++waits < WAITS_MAX) {
             awaitQuiet();
         } else if (context.channel().isActive()) {
-            notice(lastCallBefore);
+            notice(lastCall());
             afterwards.run();
         }
     }

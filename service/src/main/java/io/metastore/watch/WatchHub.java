@@ -8,7 +8,9 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +59,9 @@ public final class WatchHub implements AutoCloseable {
     private long compactRevision;
     private boolean closed;
 
+    /** Streams that were opened after the hub was closed. */
+    private final Queue<WatchStream> late = new ConcurrentLinkedQueue<>();
+
     /** Creates the hub of a store whose current revision is {@code initialRevision}. */
     public WatchHub(WatchEnvironment environment, WatchLimits limits, long initialRevision) {
         this.environment = environment;
@@ -80,8 +85,8 @@ public final class WatchHub implements AutoCloseable {
     }
 
     /**
-     * Opens a stream. Once the hub is closed, new streams stay silent until their connection
-     * closes: clients answer an error by opening the next stream at once.
+     * Opens a stream. Once the hub is closed, new streams stay silent until their connection closes
+     * or the hub is closed again: clients answer an error by opening the next stream at once.
      *
      * @param sink the client's side
      * @param eventLoop runs tasks one at a time, in order. All calls to the stream and the sink
@@ -95,6 +100,8 @@ public final class WatchHub implements AutoCloseable {
         }
         if (opened) {
             stats.addStreams(1);
+        } else {
+            late.add(stream);
         }
         return stream;
     }
@@ -183,6 +190,9 @@ public final class WatchHub implements AutoCloseable {
             closed = true;
         }
         endStreams(EtcdError.STOPPED);
+        for (WatchStream stream = late.poll(); stream != null; stream = late.poll()) {
+            stream.failLater(EtcdError.STOPPED);
+        }
     }
 
     /** Ends the streams that are open now with an error. Called by any thread. */

@@ -55,6 +55,7 @@ final class LimitsPage {
             1. Its readiness checks fail, and it accepts no more connections.
             2. If it leads, another member becomes the leader.
             3. It asks clients to use other connections. Clients of etcd then choose another member.
+               It still serves the calls that are on their way, and gives a client of HTTP/2 two to four seconds to leave.
             4. It ends watches, keepalive streams and calls that wait for a lock with `etcdserver: server stopped` (UNAVAILABLE). Clients
                of etcd try again elsewhere, and watches miss no event.
             5. It waits for all other calls, up to `shutdown-timeout`. Then it exits with code 0.

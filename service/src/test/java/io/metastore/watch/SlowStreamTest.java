@@ -246,6 +246,9 @@ class SlowStreamTest {
 
         assertThat(fixture.sink.error()).isEqualTo(EtcdError.STOPPED);
         assertThat(late.error()).isNull();
+        fixture.hub.close();
+        fixture.settle();
+        assertThat(late.error()).isEqualTo(EtcdError.STOPPED);
         assertThat(fixture.hub.stats().streams()).isZero();
     }
 

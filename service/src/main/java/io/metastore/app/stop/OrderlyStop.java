@@ -4,9 +4,7 @@ import io.metastore.connection.ClientConnections;
 import io.metastore.grpc.interceptor.CallRules;
 import io.metastore.node.Node;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jboss.logging.Logger;
 
 /**
@@ -50,20 +48,17 @@ public final class OrderlyStop {
         clients.stopListening();
         node.handOver();
         CompletableFuture<Void> left = clients.dismiss(millisMax).toCompletableFuture();
-        node.closeWatches();
-        calls.endEndless();
-        // Such a call may still be on its way.
-        node.parts().environment().timer().every(LATE_CALLS_MILLIS, calls::endEndless);
-        try {
-            left.get(millisMax, TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
+        long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millisMax);
+        do {
+            // Again and again, because such a call may have been on its way.
+            node.closeWatches();
+            calls.endEndless();
+            left.copy().completeOnTimeout(null, LATE_CALLS_MILLIS, TimeUnit.MILLISECONDS).join();
+        } while (!left.isDone() && System.nanoTime() - endNanos < 0);
+        if (!left.isDone()) {
             LOG.warnf(
                     "closing %d connections whose calls did not finish within %d s",
                     clients.open(), TimeUnit.MILLISECONDS.toSeconds(millisMax));
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("the end of connections cannot fail", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 }

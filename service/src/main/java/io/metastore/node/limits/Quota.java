@@ -233,8 +233,7 @@ public final class Quota {
     private void endReview(List<Waiting> writes, @Nullable Throwable failure) {
         long now = timer.nanoTime();
         for (Waiting write : writes) {
-            // Unlike a read, a write outlasts a change of the leader.
-            if (failure != null && !Failures.is(failure, EtcdError.LEADER_CHANGED)) {
+            if (failure != null) {
                 write.room().completeExceptionally(Failures.cause(failure));
             } else if (now - write.deadlineNanos() >= 0) {
                 write.room().completeExceptionally(EtcdError.NO_SPACE.exception());
