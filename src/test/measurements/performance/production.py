@@ -15,6 +15,7 @@ PARTS = {
     "full": "pods at full load from the start on; it also runs as the warm-up of all other parts but the last",
     "random": "full load with unrelated values",
     "paced": "300 writes per second",
+    "later": "pods at full load once more, when Java's compiler has done its work",
     "lists": "six clients list pods in pages of 500",
     "fanout": "20 changes per second for 300 clients",
     "keepalives": "1,000 keepalives per second",
@@ -73,7 +74,7 @@ def rows(scale: Scale) -> list[Row]:
         Row("pods-events", f"{full}: p99 from a write to its event, ms"),
         Row("pods-resident", f"{full}: resident memory of a member, MB"),
         Row("pods-own", f"{full}: resident memory without mapped files, at the end, MB", detail=True),
-        *(row for key, label in [("slow-disk", slow), ("random", random)] for row in [
+        *(row for key, label in [("later", "Pods at full load, a minute later"), ("slow-disk", slow), ("random", random)] for row in [
             Row(f"{key}-rate", f"{label}: writes per second"),
             Row(f"{key}-cpu", f"{label}: CPU time for a write, ms", detail=True),
             Row(f"{key}-events", f"{label}: p99 from a write to its event, ms", detail=True)]),
@@ -102,8 +103,8 @@ def rows(scale: Scale) -> list[Row]:
 
 
 def measure(setup: Setup, report: Report, products: Sequence[str], parts: set[str], scale: Scale) -> None:
-    steps = {"random": random, "paced": paced, "lists": lists, "fanout": fanout, "keepalives": keepalives, "past": past,
-             "resume": resume, "restart": rolling_restart}
+    steps = {"random": random, "paced": paced, "later": later, "lists": lists, "fanout": fanout, "keepalives": keepalives,
+             "past": past, "resume": resume, "restart": rolling_restart}
     for product in products if parts - {"slow-disk"} else []:
         with Cluster(setup, report, product, [], tls=True) as cluster:
             cluster.add("pods-start", start(cluster))
@@ -173,6 +174,10 @@ def paced(cluster: Cluster, scale: Scale) -> None:
     cluster.add("paced-median", window.median_millis)
     cluster.add("paced-p99", window.p99_millis)
     cluster.add("paced-cpu", window.cpu_micros / 1000)
+
+
+def later(cluster: Cluster, scale: Scale) -> None:
+    add_writes(cluster, "later", between(cluster, scale.writes, *pods(scale)))
 
 
 def lists(cluster: Cluster, scale: Scale) -> None:
