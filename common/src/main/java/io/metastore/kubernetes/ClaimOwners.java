@@ -1,13 +1,12 @@
 package io.metastore.kubernetes;
 
 import java.util.ArrayDeque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,9 +20,10 @@ final class ClaimOwners {
     private final StoredObjects present;
     private final String prefix;
     private final Set<String> uids = new HashSet<>();
+    private final Function<String, ApiGroup> groups;
 
-    /** By the name of a group, its objects by their UIDs. */
-    private final Map<String, Map<String, StoredObject>> groups = new HashMap<>();
+    /** The key of a claim or an owner whose value does not tell its owners. */
+    private @Nullable String unreadableKey;
 
     private boolean complete;
 
@@ -31,16 +31,25 @@ final class ClaimOwners {
      * Reads the claims, and follows their owners.
      *
      * @param namespace empty for all of them
+     * @param groups returns the API group in a folder
      */
-    ClaimOwners(StoredObjects present, String prefix, String namespace) {
+    ClaimOwners(
+            StoredObjects present,
+            String prefix,
+            String namespace,
+            Function<String, ApiGroup> groups) {
         this.present = present;
         this.prefix = prefix;
+        this.groups = groups;
         Queue<Owner> unread = new ArrayDeque<>();
         String claims = prefix + "persistentvolumeclaims/";
         complete =
                 present.visit(
                         namespace.isEmpty() ? claims : claims + namespace + "/",
                         (key, claim) -> {
+                            if (!claim.isReadable()) {
+                                unreadableKey = key;
+                            }
                             addOwners(
                                     claim,
                                     key.substring(claims.length()).split("/", -1)[0],
@@ -60,6 +69,11 @@ final class ClaimOwners {
     Optional<Conflict> check(StoredObject ending) {
         if (uids.contains(ending.uid)) {
             return conflict("a living claim would lose its owner");
+        }
+        if (unreadableKey != null) {
+            return conflict(
+                    "it may own a claim: %s is encrypted or cannot be decoded"
+                            .formatted(unreadableKey));
         }
         return complete
                 ? Optional.empty()
@@ -85,25 +99,24 @@ final class ClaimOwners {
                 if (found != null && found.uid.equals(owner.uid())) {
                     return found;
                 }
+                if (found != null && !found.isReadable()) {
+                    unreadableKey = key;
+                }
                 denied |= !present.mayRead(key);
             }
         }
         complete &= !denied;
-        return mayBeCustom
-                ? groups.computeIfAbsent(owner.group(), this::readGroup).get(owner.uid())
-                : null;
+        return mayBeCustom ? findInGroup(owner) : null;
     }
 
-    private Map<String, StoredObject> readGroup(String group) {
-        Map<String, StoredObject> byUid = new HashMap<>();
-        complete &=
-                present.visit(
-                        prefix + group + "/",
-                        (key, object) -> {
-                            byUid.put(object.uid, object);
-                            return true;
-                        });
-        return byUid;
+    private @Nullable StoredObject findInGroup(OwnerReference owner) {
+        ApiGroup group = groups.apply(prefix + owner.group() + "/");
+        complete &= group.complete();
+        StoredObject found = group.byUid().get(owner.uid());
+        if (found == null && unreadableKey == null) {
+            unreadableKey = group.unreadableKeys().get(owner.name());
+        }
+        return found;
     }
 
     private static Optional<Conflict> conflict(String reason) {

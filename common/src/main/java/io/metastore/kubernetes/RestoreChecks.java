@@ -40,6 +40,9 @@ public final class RestoreChecks {
     /** By prefix and namespace. */
     private final Map<String, ClaimOwners> claimOwners = new HashMap<>();
 
+    /** By folder. All namespaces share them. */
+    private final Map<String, ApiGroup> groups = new HashMap<>();
+
     /** The UIDs of the objects that stay deleted because of a conflict. */
     private final Set<String> absent = new HashSet<>();
 
@@ -141,8 +144,14 @@ public final class RestoreChecks {
         return claimOwners
                 .computeIfAbsent(
                         place.prefix() + place.namespace(),
-                        unused -> new ClaimOwners(present, place.prefix(), place.namespace()))
+                        unused ->
+                                new ClaimOwners(
+                                        present, place.prefix(), place.namespace(), this::group))
                 .check(ending);
+    }
+
+    private ApiGroup group(String folder) {
+        return groups.computeIfAbsent(folder, unused -> ApiGroup.read(present, folder));
     }
 
     private static Optional<String> harmToVolume(@Nullable StoredObject then, StoredObject now) {

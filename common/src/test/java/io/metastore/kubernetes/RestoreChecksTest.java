@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.metastore.kubernetes.Conflict.Kind;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,6 +23,7 @@ final class RestoreChecksTest {
 
     private static final class Store implements StoredObjects {
         final Map<String, StoredObject> objects = new TreeMap<>();
+        final List<String> visited = new ArrayList<>();
         boolean permitted = true;
 
         void put(String key, String value) {
@@ -40,6 +42,7 @@ final class RestoreChecksTest {
 
         @Override
         public boolean visit(String prefix, BiPredicate<String, StoredObject> visitor) {
+            visited.add(prefix);
             for (String key : objects.keySet()) {
                 if (permitted && key.startsWith(prefix) && !visitor.test(key, get(key))) {
                     break;
@@ -141,6 +144,41 @@ final class RestoreChecksTest {
                 .startsWith("volume");
         assertThat(conflict("/r/b.io/policies/all", "")).startsWith("volume");
         assertThat(conflict("/r/b.io/policies/other", "")).isEmpty();
+    }
+
+    @Test
+    void an_encrypted_claim_or_owner_is_a_conflict_that_names_it() {
+        String claim = "/r/persistentvolumeclaims/shop/data";
+        String set = "/r/statefulsets/shop/set";
+        String cache = "/r/a.io/redis/shop/cache";
+        String other = "/r/configmaps/shop/other";
+        present.put(claim, ownedBy("claim", "apps/v1", "StatefulSet", "set"));
+        present.put(set, ownedBy("set", "a.io/v1", "Redis", "cache"));
+        present.put(other, object("other"));
+        present.put("/r/a.io/redis/shop/unrelated", encrypted("one"));
+        assertThat(conflict(other, "")).isEmpty();
+
+        for (String key : List.of(cache, set, claim)) {
+            present.put(key, encrypted("one"));
+            assertThat(conflict(key, "")).startsWith("volume");
+            assertThat(conflict(other, "")).startsWith("volume").contains(key + " is encrypted");
+            assertThat(conflict(other, "", Kind.VOLUME)).isEmpty();
+        }
+    }
+
+    @Test
+    void an_api_group_is_read_once_for_all_namespaces() {
+        var checks = new RestoreChecks(past, present, Set.of());
+
+        for (String namespace : List.of("shop", "blog")) {
+            present.put(
+                    "/r/persistentvolumeclaims/" + namespace + "/data",
+                    ownedBy("claim", "a.io/v1", "Redis", "cache"));
+            assertThat(checks.check("/r/pods/" + namespace + "/a", null, parse(object("a"), 1)))
+                    .isEmpty();
+        }
+
+        assertThat(present.visited).containsOnlyOnce("/r/a.io/");
     }
 
     @Test

@@ -1,0 +1,30 @@
+package io.metastore.kubernetes;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * All objects of an API group, to find an owner whose key cannot be derived from its kind.
+ *
+ * @param unreadableKeys the keys of the objects without a known UID, by the names of these objects
+ * @param complete false if a missing permission or a limit has left objects out
+ */
+record ApiGroup(
+        Map<String, StoredObject> byUid, Map<String, String> unreadableKeys, boolean complete) {
+    static ApiGroup read(StoredObjects objects, String folder) {
+        Map<String, StoredObject> byUid = new HashMap<>();
+        Map<String, String> unreadableKeys = new HashMap<>();
+        boolean complete =
+                objects.visit(
+                        folder,
+                        (key, object) -> {
+                            if (object.isReadable()) {
+                                byUid.put(object.uid, object);
+                            } else {
+                                unreadableKeys.put(key.substring(key.lastIndexOf('/') + 1), key);
+                            }
+                            return true;
+                        });
+        return new ApiGroup(byUid, unreadableKeys, complete);
+    }
+}
