@@ -87,8 +87,10 @@ def check_replacement() -> None:
     machines.run("s1", "sh m1/install.sh --files-only; cmp m1/m1.key /etc/metastore/m1.key; ! systemctl is-active metastore")
     machines.run("s1", f"grep -x 'initial-cluster-state: existing' {CONFIG}; echo 'max-txn-ops: 64' >>edited/metastore.yaml")
     install_unchanged("s1", "edited/install.sh --files-only", 0, "metastore.yaml differs")
+    install_unchanged("s1", "m1/install.sh --new-cluster", 1, f"'initial-cluster-state: existing' in {CONFIG}")
 
     machines.run("s1", "cp backup/*.key backup/*.crt /etc/metastore; sh backup/install.sh --files-only")
+    install_unchanged("s1", "backup/install.sh --files-only", 0, "systemctl enable --now metastore-backup")
     machines.run("s1", "cmp backup/backup.env /etc/metastore/backup.env; cp -r backup corrected; echo AWS_REGION=a >>corrected/backup.env")
     install_unchanged("s1", "corrected/install.sh", 1, "backup.env differs")
 

@@ -105,6 +105,7 @@ final class InitTest {
 
         assertThat(tool.out())
                 .containsSubsequence(
+                        "Keep a copy of the whole directory",
                         "my files'/m2/backup.env",
                         "sh m1/",
                         "sh m3/",

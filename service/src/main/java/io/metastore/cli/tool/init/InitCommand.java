@@ -102,8 +102,8 @@ public final class InitCommand {
                                                 .formatted(machine.name(), machine.host()))
                         .collect(Collectors.joining("\n"));
         return """
-                Created %1$s. Keep a copy of %1$s/admin in a safe place: it has the keys of the CA, of the
-                user root and of the backup, which cannot be restored without it.
+                Created %1$s. Keep a copy of the whole directory in a safe place. You need its folders to
+                replace a machine, and the backup cannot be restored without its key.
 
                 1. %2$sInstall the Debian package on each machine, and copy its folder from %1$s to it.
                 2. Run these as root, in this order. The last one turns on authentication and the backup:

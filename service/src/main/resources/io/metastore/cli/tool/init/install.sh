@@ -29,6 +29,8 @@ member_is_installed() {
     cmp -s ca.crt $etc/ca.crt && is_installed_setting name && is_installed_setting initial-advertise-peer-urls
 }
 
+member_has_data() { [ -e "$(setting $etc/metastore.yaml data-dir)/member" ]; }
+
 agent_is_installed() { grep -qs '^LOCATION=.' $etc/backup.env; }
 
 refuse_other_keys() {
@@ -50,11 +52,22 @@ refuse_other_member() {
     done
 }
 
+# After --files-only or the loss of its disk, a member would only wait for a cluster to join.
+refuse_joining_member() {
+    if member_is_installed && ! member_has_data && ! systemctl is-active --quiet metastore &&
+        [ "$(setting $etc/metastore.yaml initial-cluster-state)" = existing ]; then
+        fail "this member is set up to join a cluster; nothing was changed. If its cluster has never run, change the line" \
+            "'initial-cluster-state: existing' in $etc/metastore.yaml to 'initial-cluster-state: new', and repeat this." \
+            "Otherwise, see docs/running/lost.md"
+    fi
+}
+
 check_machine() {
     refuse_other_keys
     if [ -f metastore.yaml ]; then
         member_is_installed || refuse_other_member
-        [ -n "$mode" ] || [ -e "$(setting $etc/metastore.yaml data-dir)/member" ] ||
+        [ "$mode" != --new-cluster ] || refuse_joining_member
+        [ -n "$mode" ] || member_has_data ||
             fail "this member has no data; nothing was changed. If its cluster has never run, add --new-cluster." \
                 "If it replaces a lost member, add --files-only, and see docs/running/lost.md"
     fi
@@ -130,4 +143,6 @@ if [ -f backup.env ] && [ "$mode" != --files-only ]; then
     # An agent that runs already would not read a corrected backup.env.
     systemctl restart metastore-backup
     echo "The agent is starting. Its log: journalctl -u metastore-backup"
+elif [ -f backup.env ]; then
+    echo "The backup agent was not started. When the cluster works, run: systemctl enable --now metastore-backup"
 fi
