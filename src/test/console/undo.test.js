@@ -96,3 +96,20 @@ test('a conflict with Kubernetes needs an override, and an object that does not 
   await dialog.getByRole('button', {name: 'Put back 1 key'}).click();
   await dialog.getByText(`${key} was put back, and then deleted again`).waitFor();
 });
+
+test('the objects that were written before a conflict are read again too', async t => {
+  const {page, store, open} = await openConsole(t);
+  const key = '/halted/pods/shop/a';
+  const revision = await store.put(key, JSON.stringify({apiVersion: 'v1', metadata: {uid: 'a'}})) + 1;
+  await store.del(key);
+  const dialog = await openUndo({page, open}, revision, key);
+  await page.route('**/api/v1/restore', async route => {
+    const response = await route.fetch();
+    const json = await response.json();
+    json.data.conflict = '/halted/pods/shop/b';
+    await store.del(key);
+    await route.fulfill({json, headers: {'Metastore-Revision': response.headers()['metastore-revision']}});
+  }, {times: 1});
+  await dialog.getByRole('button', {name: 'Put back 1 key'}).click();
+  await dialog.getByText(/b has changed in the meantime.*a was put back, and then deleted again/).waitFor();
+});

@@ -1,5 +1,5 @@
 import {get, post, Problem} from '../../api/client.js';
-import {t} from '../../i18n/text.js';
+import {sentences, t} from '../../i18n/text.js';
 import {fromEntry, toEntry} from '../../parts/bytes.js';
 import {nameText} from '../../parts/key-name.js';
 import {lostAmong} from './read-back.js';
@@ -63,13 +63,13 @@ export async function carryOut(request) {
     const objects = items.filter(item => item.kubernetes);
     if (objects.length > 0) written.push({objects, revision});
   });
-  if (written.length > 0 && conflict === undefined) {
+  if (written.length > 0) {
     await new Promise(resolve => setTimeout(resolve, SETTLE_MILLIS));
     try {
       for (const {objects, revision} of written) outcome.lost.push(...await lostAmong(objects, revision));
     } catch {
       // Shown as it is, the failure would seem to be that of the write.
-      return {...outcome, unchecked: true};
+      return {...outcome, conflict, unchecked: true};
     }
   }
   return {...outcome, conflict};
@@ -82,10 +82,11 @@ export async function carryOut(request) {
  * @param {LeftOut[]} shown what the plan has left out
  */
 export function shortfall({count, leftOut, lost, unchecked, conflict}, shown) {
-  const problem = detail => new Problem({code: 'CONFLICT', detail});
-  if (conflict !== undefined) return problem(t('keys.restoreConflict', {count, key: nameText(conflict)}));
-  if (lost.length > 0) return problem(t('undo.lost', {count: lost.length, key: nameText(fromEntry(lost[0]))}));
-  if (unchecked) return problem(t('undo.unchecked'));
   const known = new Set(shown.map(item => item.key));
-  return leftOut.every(item => known.has(item.key)) ? null : problem(t('undo.newConflict'));
+  const detail = sentences(
+    conflict !== undefined && t('keys.restoreConflict', {count, key: nameText(conflict)}),
+    lost.length > 0 && t('undo.lost', {count: lost.length, key: nameText(fromEntry(lost[0]))}),
+    unchecked && t('undo.unchecked'),
+  ) || (leftOut.some(item => !known.has(item.key)) && t('undo.newConflict'));
+  return detail ? new Problem({code: 'CONFLICT', detail}) : null;
 }
