@@ -16,6 +16,7 @@ import io.metastore.cli.etcdctl.transfer.ExportedKeys.Entry;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.output.GoQuote;
+import io.metastore.kubernetes.StoredObject;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,6 +53,7 @@ final class KeyImport {
     private long existing;
     private String lastImported = "";
     private String failed = "";
+    private boolean warned;
 
     KeyImport(Invocation call, boolean overwrite) {
         this.call = call;
@@ -82,10 +84,20 @@ final class KeyImport {
                                     .formatted(shown(entry), earlier.line()))
                     .at(ExportedKeys.SOURCE, entry.line());
         }
+        warnOfKubernetes(entry);
         ahead.put(entry.key(), entry);
         aheadBytes += entry.bytes();
         if (ahead.size() >= AHEAD_KEYS_MAX || aheadBytes >= AHEAD_BYTES_MAX) {
             writeAhead();
+        }
+    }
+
+    private void warnOfKubernetes(Entry entry) {
+        if (!warned && StoredObject.of(entry.value(), 0) != null) {
+            warned = true;
+            call.note(
+                    "warning: %s is an object of Kubernetes. import does not check for conflicts with volumes, addresses, owners or encryption keys; undo --namespace does"
+                            .formatted(shown(entry)));
         }
     }
 
