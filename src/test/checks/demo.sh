@@ -69,7 +69,7 @@ suggested 'etcdctl get' '^blue$'
 
 suggested 'top --once --endpoints' '^ *([4-9]|1[0-9])[. ].*jobs/nightly/status'
 [[ $said != *'\x00'* ]] || fail "top lists the key that the agent probes"
-[[ $said == *'grpc (backup agent'* ]] || fail "top does not name the agent"
+[[ $said == *'Not included: '*' polls per second'* ]] || fail "top does not set the agent's polls apart"
 suggested 'tenant list' '│ ci .* at a limit'
 suggested 'tenant set' 'ci'
 

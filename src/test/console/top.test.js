@@ -69,7 +69,7 @@ test('the load names members that are missing, and shows names as text', async t
   const {page, open} = await openConsole(t, {width: 390, height: 844});
   const load = {requests: 812.3, writes: 811, bytes: 90211.5, events: 0};
   await answer(page, /\/api\/v1\/top\?/, 200, envelope({
-    seconds: 3, approximate: false, total: load,
+    seconds: 3, approximate: false, total: load, agentPolls: 17,
     members: [{id: '1', name: 'm1', state: 'counted', load}, {id: '2', name: 'm2', state: 'unsupported'}],
     clients: [{user: '<b>alice</b>', address: '10.0.0.7', load}],
     connections: [{user: '<b>alice</b>', address: '10.0.0.7:51234', api: 'grpc', load}],
@@ -77,6 +77,7 @@ test('the load names members that are missing, and shows names as text', async t
   }));
   await open('top');
   await page.getByText('m2 runs an older program.').waitFor();
+  await page.getByText('Not included: 17 polls per second').waitFor();
   for (const name of ['<b>alice</b>', '10.0.0.7:51234', /^\\xff ?\*$/]) await page.getByRole('link', {name}).waitFor();
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
   await checkAccessibility(page);

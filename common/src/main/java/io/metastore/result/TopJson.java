@@ -25,6 +25,10 @@ public final class TopJson {
             double seconds,
             boolean approximate,
             TopLoad total,
+            @Schema(
+                            description =
+                                    "Polls per second of backup agents and followers; in no other figure.")
+                    double agentPolls,
             List<TopMember> members,
             List<TopClient> clients,
             List<TopClient> connections,
@@ -67,13 +71,7 @@ public final class TopJson {
 
     @JsonInclude(NON_NULL)
     @Schema(description = "Only a connection has a port and an interface.")
-    public record TopClient(
-            String user,
-            String address,
-            @Nullable String api,
-            @Schema(description = "Only present if it seems to be a backup agent or a follower.")
-                    @Nullable Boolean agent,
-            TopLoad load) {}
+    public record TopClient(String user, String address, @Nullable String api, TopLoad load) {}
 
     @JsonInclude(NON_NULL)
     public record TopPrefix(
@@ -114,6 +112,7 @@ public final class TopJson {
                 top.getIntervalMillis() / 1000.0,
                 top.getApproximate(),
                 load(top.getTotal()),
+                rounded(top.getAgentPolls()),
                 top.getMembersList().stream().map(TopJson::member).toList(),
                 top.getClientsList().stream().map(TopJson::client).toList(),
                 top.getConnectionsList().stream().map(TopJson::client).toList(),
@@ -158,12 +157,7 @@ public final class TopJson {
 
     private static TopClient client(TopRow row) {
         String api = row.getApi().isEmpty() ? null : row.getApi();
-        return new TopClient(
-                row.getUser(),
-                row.getAddress(),
-                api,
-                row.getAgent() ? true : null,
-                load(row.getLoad()));
+        return new TopClient(row.getUser(), row.getAddress(), api, load(row.getLoad()));
     }
 
     private static TopPrefix prefix(TopRow row) {

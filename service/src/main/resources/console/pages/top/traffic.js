@@ -16,10 +16,10 @@ import {More} from './more.js';
 /**
  * @typedef {import('../top.js').View} View
  * @typedef {{requests: number, writes: number, bytes: number, events: number}} Load
- * @typedef {{user: string, address: string, api?: string, agent?: boolean, load: Load}} Client
+ * @typedef {{user: string, address: string, api?: string, load: Load}} Client
  * @typedef {{range?: boolean, tenant?: string, load: Load}} Keys a key or a prefix
  * @typedef {{seconds: number, approximate: boolean, total: Load, members: import('./members.js').Member[],
- *   clients: Client[], connections: Client[], prefixes: Keys[], keys: Keys[], cut?: string[]}} Top
+ *   clients: Client[], connections: Client[], prefixes: Keys[], keys: Keys[], cut?: string[], agentPolls?: number}} Top
  * @typedef {{name: unknown, load: Load, nested?: boolean}} Row
  */
 
@@ -88,7 +88,7 @@ export function Traffic({view}) {
 
 /** @param {{top: Top, view: View}} props */
 function Lists({top, view}) {
-  const {total, cut = []} = top;
+  const {total, cut = [], agentPolls = 0} = top;
   const tenant = useTenant();
   /** @param {string[]} lists */
   const more = (...lists) => lists.some(list => cut.includes(list)) && html`<${More} view=${view} />`;
@@ -107,6 +107,7 @@ function Lists({top, view}) {
       ${!tenant && html`<p>${sentences(...missing.map(member =>
         t(`top.member.${member.state}`, {name: memberText(member)})))}</p>`}<//>`}
     ${!tenant && html`<${Members} members=${top.members} />`}
+    ${agentPolls > 0 && html`<p class="quiet">${t('top.agentPolls', {polls: rate(agentPolls)})}</p>`}
     ${total.requests + total.bytes + total.events === 0
       ? html`<${Empty} title=${t('top.idle')}><p class="quiet">${t('top.idleHint')}</p><//>`
       : html`
@@ -134,8 +135,7 @@ function clientRows({clients, connections}, view) {
   return clients.flatMap(({user, address, load}) => [
     {load, name: html`${user && html`${to(user)} `}${address ? to(address) : t('top.socket')}`},
     ...connections.filter(one => address && one.user === user && host(one.address) === address.replace(/^\[|\]$/g, ''))
-      .map(one => ({load: one.load, nested: true, name: html`${to(one.address)}
-        <span class="quiet"> ${one.api}${one.agent && ` (${t('top.agent')})`}</span>`})),
+      .map(one => ({load: one.load, nested: true, name: html`${to(one.address)} <span class="quiet">${one.api}</span>`})),
   ]);
 }
 

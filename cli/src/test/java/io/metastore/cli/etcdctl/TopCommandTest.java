@@ -320,4 +320,13 @@ final class TopCommandTest {
         assertThat(admin.requests).isEmpty();
         assertThat(admin.rounds).hasValue(0);
     }
+
+    @Test
+    void the_polls_of_agents_have_one_line() {
+        admin.response = TOP.toBuilder().setAgentPolls(17).build();
+
+        assertThat(script.run("", List.of("top", "--once"))).isZero();
+
+        assertThat(script.out()).containsOnlyOnce("Not included: 17 polls per second");
+    }
 }

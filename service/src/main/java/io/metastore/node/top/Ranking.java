@@ -33,6 +33,7 @@ final class Ranking {
         var ranking = new Ranking(results, order, limit);
         return TopResponse.newBuilder()
                 .setTotal(ranking.total)
+                .setAgentPolls(results.stream().mapToDouble(TopResponse::getAgentPolls).sum())
                 .addAllClients(ranking.busiest("clients", TopResponse::getClientsList))
                 .addAllConnections(ranking.busiest("connections", TopResponse::getConnectionsList))
                 .addAllPrefixes(ranking.busiest("prefixes", TopResponse::getPrefixesList))

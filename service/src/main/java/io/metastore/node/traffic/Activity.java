@@ -2,9 +2,13 @@ package io.metastore.node.traffic;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.metastore.api.admin.HistoryRequest;
+import io.metastore.api.admin.ListIndexesRequest;
+import io.metastore.api.etcdserverpb.AuthStatusRequest;
 import io.metastore.api.etcdserverpb.Compare;
 import io.metastore.api.etcdserverpb.DeleteRangeRequest;
 import io.metastore.api.etcdserverpb.LeaseKeepAliveRequest;
+import io.metastore.api.etcdserverpb.LeaseLeasesRequest;
 import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.RequestOp;
@@ -13,6 +17,7 @@ import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.etcdserverpb.TxnResponse;
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.api.mvccpb.Event;
+import io.metastore.api.tenant.ListTenantsRequest;
 import io.metastore.command.IdentifiedAnswer;
 import java.util.HashMap;
 import java.util.List;
@@ -29,6 +34,7 @@ public final class Activity {
     private final Map<Target, Amount> parts = new HashMap<>();
     private Amount whole;
     private boolean probesRevision;
+    private boolean poll;
 
     private Activity(Amount whole) {
         this.whole = whole;
@@ -41,6 +47,7 @@ public final class Activity {
         var activity = new Activity(Amount.ofRequest(writes, request.getSerializedSize()));
         activity.addRequest(request);
         activity.probesRevision = request instanceof RangeRequest range && isRevisionProbe(range);
+        activity.poll = isPollRequest(request);
         return activity;
     }
 
@@ -48,6 +55,7 @@ public final class Activity {
         Message sent = response instanceof IdentifiedAnswer named ? named.getAnswer() : response;
         var activity = new Activity(Amount.ofBytes(sent.getSerializedSize()));
         activity.addResponse(request, sent);
+        activity.poll = isPollRequest(request);
         return activity;
     }
 
@@ -83,6 +91,10 @@ public final class Activity {
 
     boolean probesRevision() {
         return probesRevision;
+    }
+
+    boolean isPoll() {
+        return poll;
     }
 
     Amount whole() {
@@ -153,10 +165,19 @@ public final class Activity {
                 : null;
     }
 
+    /** What backup agents and followers ask each second. None returns or changes a key. */
+    private static boolean isPollRequest(Message request) {
+        return (request instanceof RangeRequest range && isRevisionProbe(range))
+                || request instanceof LeaseLeasesRequest
+                || request instanceof AuthStatusRequest
+                || request instanceof ListIndexesRequest
+                || request instanceof HistoryRequest
+                || (request instanceof ListTenantsRequest list && list.getBrief());
+    }
+
     /**
-     * Backup agents and followers learn the revision of each tenant by counting the lowest key.
-     * Such a read counts for its client, but a row for that key in each tenant would displace real
-     * keys.
+     * Backup agents and followers learn the revision of each tenant by counting the lowest key. A
+     * row for that key in each tenant would displace real keys.
      */
     private static boolean isRevisionProbe(RangeRequest range) {
         return range.getCountOnly()

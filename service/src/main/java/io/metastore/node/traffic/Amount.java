@@ -21,6 +21,14 @@ record Amount(long requests, long writes, long bytes, long events) {
                 events + other.events);
     }
 
+    Amount plus(Amount other) {
+        return new Amount(
+                requests + other.requests,
+                writes + other.writes,
+                bytes + other.bytes,
+                events + other.events);
+    }
+
     long[] figures() {
         return new long[] {requests, writes, bytes, events};
     }

@@ -25,7 +25,10 @@ public final class Measurement {
     private final HeavyHitters<Target> prefixes = new HeavyHitters<>(ROWS_MAX, Target::detached);
     private final HeavyHitters<Target> keys = new HeavyHitters<>(ROWS_MAX, Target::detached);
 
-    /** The connections that seem to be those of backup agents and followers. */
+    /** By connection. They wait here, because an agent may be recognized only by a later poll. */
+    private final Map<Client, Amount> polls = new HashMap<>();
+
+    /** The connections that have probed the revision, as backup agents and followers do. */
     private final Set<Client> agents = new HashSet<>();
 
     /**
@@ -41,8 +44,9 @@ public final class Measurement {
         if (!client.isEmpty() && !sender.isNamed(client)) {
             return;
         }
-        if (activity.probesRevision()) {
-            addAgent(sender);
+        if (activity.isPoll() && prefix.isEmpty() && client.isEmpty()) {
+            addPoll(sender, activity);
+            return;
         }
         Map<Target, Amount> byKey = new HashMap<>();
         Map<Target, Amount> byPrefix = new HashMap<>();
@@ -76,19 +80,36 @@ public final class Measurement {
         byPrefix.forEach((group, amount) -> prefixes.add(group, amount.figures()));
     }
 
-    private synchronized void addAgent(Client connection) {
-        if (agents.size() < ROWS_MAX) {
-            agents.add(connection);
+    private synchronized void addPoll(Client sender, Activity poll) {
+        if (polls.size() == ROWS_MAX && !polls.containsKey(sender)) {
+            add(sender, poll.whole(), Map.of(), Map.of());
+            return;
         }
+        polls.merge(sender, poll.whole(), Amount::plus);
+        if (poll.probesRevision()) {
+            agents.add(sender);
+        }
+    }
+
+    /** Moves the polls of all clients that are no agents into the rows. */
+    private void countOtherPolls() {
+        polls.forEach(
+                (sender, amount) -> {
+                    if (!agents.contains(sender)) {
+                        add(sender, amount, Map.of(), Map.of());
+                    }
+                });
+        polls.keySet().retainAll(agents);
     }
 
     /** All rows, in no order, with their figures per second. */
     public synchronized TopResponse result(double seconds) {
+        countOtherPolls();
         return TopResponse.newBuilder()
                 .setTotal(load(total, seconds))
+                .setAgentPolls(polls.values().stream().mapToLong(Amount::requests).sum() / seconds)
                 .addAllClients(rows(clients, Measurement::row, seconds))
-                .addAllConnections(
-                        rows(connections, one -> row(one).setAgent(agents.contains(one)), seconds))
+                .addAllConnections(rows(connections, Measurement::row, seconds))
                 .addAllPrefixes(rows(prefixes, Measurement::row, seconds))
                 .addAllKeys(rows(keys, Measurement::row, seconds))
                 .setApproximate(

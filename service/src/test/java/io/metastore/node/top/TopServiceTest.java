@@ -205,4 +205,13 @@ final class TopServiceTest {
                 .containsExactly(
                         State.COUNTED, State.UNREACHABLE, State.UNREACHABLE, State.UNREACHABLE);
     }
+
+    @Test
+    void the_polls_of_agents_at_all_members_are_added_up() {
+        var report = TopResponse.newBuilder().setAgentPolls(7).build();
+
+        var sum = Ranking.of(List.of(report, report), TopRequest.Order.SHARE, 1);
+
+        assertThat(sum.getAgentPolls()).isEqualTo(14);
+    }
 }

@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.google.protobuf.ByteString;
+import io.metastore.api.admin.HistoryRequest;
+import io.metastore.api.admin.ListIndexesRequest;
 import io.metastore.api.admin.TopRequest;
 import io.metastore.api.admin.TopResponse;
 import io.metastore.api.admin.TopRow;
+import io.metastore.api.etcdserverpb.AuthStatusRequest;
 import io.metastore.api.etcdserverpb.Compare;
+import io.metastore.api.etcdserverpb.LeaseLeasesRequest;
 import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.RangeResponse;
@@ -17,6 +21,7 @@ import io.metastore.api.etcdserverpb.ResponseOp;
 import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.etcdserverpb.TxnResponse;
 import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.api.tenant.ListTenantsRequest;
 import io.metastore.copy.ClusterClient;
 import java.util.HashMap;
 import java.util.List;
@@ -189,27 +194,40 @@ final class TrafficTest {
     }
 
     @Test
-    void the_agents_probe_of_the_revision_counts_for_its_client_but_for_no_key() {
+    void only_the_polls_of_an_agent_are_left_out_unless_it_is_asked_for() {
         Measurement measurement = begin("", "");
-        var response = RangeResponse.getDefaultInstance();
+        Measurement ofAgent = begin("", "bob");
+        var response = RangeResponse.newBuilder().setCount(1).build();
 
+        for (var poll :
+                List.of(
+                        LeaseLeasesRequest.getDefaultInstance(),
+                        AuthStatusRequest.getDefaultInstance(),
+                        ListIndexesRequest.getDefaultInstance(),
+                        HistoryRequest.getDefaultInstance(),
+                        ListTenantsRequest.newBuilder().setBrief(true).build())) {
+            traffic.count(ALICE, Activity.ofRequest(poll, false), false);
+            traffic.count(BOB, Activity.ofRequest(poll, false), false);
+        }
         traffic.count(BOB, Activity.ofRequest(ClusterClient.CURRENT, false), false);
         traffic.count(BOB, Activity.ofResponse(ClusterClient.CURRENT, response), false);
 
         TopResponse top = measurement.result(1);
-        assertThat(top.getConnections(0).getAgent()).isTrue();
+        assertThat(top.getAgentPolls()).isEqualTo(6);
+        assertThat(top.getTotal().getRequests()).isEqualTo(5);
         assertThat(top.getKeysList()).isEmpty();
         assertThat(top.getPrefixesList()).isEmpty();
-        assertThat(top.getClientsList())
-                .extracting(TopRow::getUser, row -> row.getLoad().getRequests())
-                .containsExactly(tuple("bob", 1.0));
+        assertThat(top.getClientsList()).map(TopRow::getUser).containsExactly("alice");
+        assertThat(ofAgent.result(1).getTotal().getRequests()).isEqualTo(6);
     }
 
     @Test
-    void reads_that_only_resemble_that_probe_keep_their_rows() {
+    void a_probe_of_the_revision_hides_no_other_read_and_no_write() {
         Measurement measurement = begin("", "");
         RangeRequest probe = ClusterClient.CURRENT;
 
+        traffic.count(BOB, Activity.ofRequest(probe, false), false);
+        put(BOB, "written");
         for (var read :
                 List.of(
                         probe.toBuilder().setCountOnly(false),
@@ -220,7 +238,7 @@ final class TrafficTest {
 
         assertThat(measurement.result(1).getKeysList())
                 .map(TrafficTest::key)
-                .containsExactlyInAnyOrder("\0", "", "k");
-        assertThat(measurement.result(1).getConnections(0).getAgent()).isFalse();
+                .containsExactlyInAnyOrder("\0", "", "k", "written");
+        assertThat(measurement.result(1).getClients(0).getLoad().getRequests()).isEqualTo(4);
     }
 }

@@ -63,7 +63,16 @@ record TopText(TopResponse message, List<String> ofTenants) implements Answer {
         String total =
                 "Per second: %s requests, %s writes, %s, %s events"
                         .formatted(row(message.getTotal(), "").toArray());
-        return message.getApproximate() ? List.of(total, Cells.APPROXIMATE) : List.of(total);
+        List<String> lines = new ArrayList<>(List.of(total));
+        if (message.getAgentPolls() > 0) {
+            lines.add(
+                    "Not included: %s polls per second by backup agents and followers"
+                            .formatted(Cells.number(message.getAgentPolls())));
+        }
+        if (message.getApproximate()) {
+            lines.add(Cells.APPROXIMATE);
+        }
+        return lines;
     }
 
     private List<String> notes(MemberRows members) {
@@ -140,8 +149,7 @@ record TopText(TopResponse message, List<String> ofTenants) implements Answer {
 
     private static String address(TopRow row) {
         String address = row.getAddress().isEmpty() ? "Unix socket" : Cells.name(row.getAddress());
-        String api = row.getApi().isEmpty() ? "" : " " + Cells.name(row.getApi());
-        return address + api + (row.getAgent() ? " (backup agent or follower)" : "");
+        return row.getApi().isEmpty() ? address : address + " " + Cells.name(row.getApi());
     }
 
     private static String key(TopRow row) {
