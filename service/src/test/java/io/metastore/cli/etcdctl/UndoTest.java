@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.metastore.Eventually;
+import io.metastore.engine.delta.SimilarValues;
 import io.metastore.grpc.SoloServer;
 import io.metastore.kubernetes.Samples;
 import io.metastore.node.SoloMember;
@@ -13,8 +14,10 @@ import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,6 +30,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** The way back, with a real member. */
 @Tag("slow")
 final class UndoTest {
+    /** It does not repeat itself, so a deleted key takes as much of the quota as a live one. */
+    private static final String LARGE_VALUE =
+            HexFormat.of().formatHex(SimilarValues.noise(new Random(1), 2000));
+
     private static final String MARKED =
             "{\"metadata\":{\"deletionTimestamp\":\"2020-01-05T09:41:03Z\"}}";
 
@@ -187,7 +194,7 @@ final class UndoTest {
 
     /** Returns the revision of the deletion. */
     private int deleteLargeFolder() {
-        IntStream.range(0, 250).forEach(i -> ok("put /large/%d %s".formatted(i, "x".repeat(4000))));
+        IntStream.range(0, 250).forEach(i -> ok("put /large/%d %s".formatted(i, LARGE_VALUE)));
         ok("del --prefix /large/");
         return 254;
     }
@@ -221,7 +228,7 @@ final class UndoTest {
         assertThat(run("get /large/1 --rev 253")).isOne();
         assertThat(ok("get --prefix /large/ --print-value-only").lines())
                 .hasSize(250)
-                .containsOnly("x".repeat(4000));
+                .containsOnly(LARGE_VALUE);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.metastore.grpc.transport;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -27,7 +28,7 @@ final class PlainClient implements AutoCloseable {
     private int lastStream = -1;
 
     /** A frame from the server. */
-    record Received(byte type, Http2Flags flags, byte[] payload) {}
+    record Received(byte type, Http2Flags flags, ByteString payload) {}
 
     /** Connects to a port of this machine. */
     void connect(int port) throws IOException {
@@ -73,9 +74,9 @@ final class PlainClient implements AutoCloseable {
         int bytes = 0;
         while (true) {
             Received frame = receive();
-            if (frame.type() == Http2FrameTypes.DATA && frame.payload().length > 0) {
-                bytes += frame.payload().length;
-                add(Http2FrameTypes.WINDOW_UPDATE, 0, 0, Unpooled.copyInt(frame.payload().length));
+            if (frame.type() == Http2FrameTypes.DATA && frame.payload().size() > 0) {
+                bytes += frame.payload().size();
+                add(Http2FrameTypes.WINDOW_UPDATE, 0, 0, Unpooled.copyInt(frame.payload().size()));
             } else if (frame.type() == Http2FrameTypes.HEADERS && frame.flags().endOfStream()) {
                 return bytes;
             }
@@ -90,7 +91,8 @@ final class PlainClient implements AutoCloseable {
         int lengthAndType = header.getInt();
         var payload = new byte[lengthAndType >>> Byte.SIZE];
         input.readFully(payload);
-        return new Received((byte) lengthAndType, new Http2Flags(header.get()), payload);
+        return new Received(
+                (byte) lengthAndType, new Http2Flags(header.get()), ByteString.copyFrom(payload));
     }
 
     @Override

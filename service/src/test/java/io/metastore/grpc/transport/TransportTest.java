@@ -18,7 +18,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.ext.web.Router;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -85,7 +84,7 @@ final class TransportTest {
                 frame.type() != Http2FrameTypes.PING;
                 frame = client.receive()) {
             assertThat(frame.type())
-                    .as("%s", new String(frame.payload(), StandardCharsets.US_ASCII))
+                    .as("%s", frame.payload().toStringUtf8())
                     .isNotEqualTo(Http2FrameTypes.GO_AWAY);
         }
     }
