@@ -188,9 +188,9 @@ final class TenantLimitsIT {
 
     @Test
     void the_administrator_watches_a_tenant_that_is_at_its_limits() {
-        Client client = add("full", TenantLimits.newBuilder().setWatchers(1).setConnections(1));
+        Client client = add("most", TenantLimits.newBuilder().setWatchers(1).setConnections(1));
         try (WatchStream own = client.watch();
-                WatchStream agent = cluster.member(0).client().inTenant("full").watch()) {
+                WatchStream agent = cluster.member(0).client().inTenant("most").watch()) {
             for (WatchStream stream : List.of(agent, own, agent)) {
                 assertThat(stream.create(watchPrefix("k").build()).getCanceled()).isFalse();
             }
