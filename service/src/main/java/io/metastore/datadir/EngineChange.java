@@ -34,13 +34,13 @@ public final class EngineChange {
         }
         if (!obstacles.isEmpty()) {
             throw new DataDirectoryException(
-                    "RocksDB keeps no deltas, so the history would not fit. Nothing was changed. Start with --storage memory, make room, and then change the engine. "
+                    "RocksDB keeps no deltas, so the history would not fit. Nothing was changed. To compact, which drops all old versions, or to change a tenant, start with --storage memory once more. "
                             + String.join(". ", obstacles));
         }
     }
 
     private static String ofCluster(ExpandedSize size, long quotaBytes) {
-        return "The cluster would take %s, and its quota is %s: use --quota-backend-bytes %d, or run \"metastore compaction %d --physical\" and compact the tenants too"
+        return "The cluster would take %s, and its quota is %s: use --quota-backend-bytes %d, or run \"metastore compaction %d --physical\" and compact any tenants too"
                 .formatted(
                         ByteSize.text(size.getBytes()),
                         ByteSize.text(quotaBytes),
