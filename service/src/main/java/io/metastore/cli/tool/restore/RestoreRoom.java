@@ -4,6 +4,7 @@ import io.metastore.backup.RestoreOptions;
 import io.metastore.cli.tool.Console;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.OptionalLong;
 
 /**
  * Warns if the whole values of a backup may not fit. It refuses nothing, because they may compress.
@@ -12,7 +13,7 @@ import java.util.Objects;
 final class RestoreRoom {
     private final Console console;
     private final long quotaBytes;
-    private boolean warnedOfQuota;
+    private OptionalLong neededQuotaBytes = OptionalLong.empty();
 
     /** Takes the quota that whole values must fit into, or a negative number if there is none. */
     RestoreRoom(Console console, long quotaBytes) {
@@ -27,14 +28,21 @@ final class RestoreRoom {
                 .ifPresent(warning -> console.error("warning: " + warning));
     }
 
+    /** Warns again if the data has turned out larger than at the last warning. */
     void checkQuota(long bytes, RestoreOptions options) {
         // A raised revision comes with a compaction of the whole history.
-        if (!warnedOfQuota
-                && options.bumpRevision() == 0
-                && quotaBytes >= 0
-                && bytes >= quotaBytes) {
-            warnedOfQuota = true;
-            console.error("warning: " + RestoreWarnings.ofQuota(bytes, quotaBytes));
+        if (options.bumpRevision() > 0 || quotaBytes < 0 || bytes < quotaBytes) {
+            return;
         }
+        long neededBytes = bytes + quotaBytes;
+        if (neededBytes > neededQuotaBytes.orElse(0)) {
+            neededQuotaBytes = OptionalLong.of(neededBytes);
+            console.error("warning: " + RestoreWarnings.ofQuota(bytes, quotaBytes, neededBytes));
+        }
+    }
+
+    /** A quota with room for the data and for new writes. Empty if the member's own is enough. */
+    OptionalLong neededQuotaBytes() {
+        return neededQuotaBytes;
     }
 }

@@ -41,12 +41,9 @@ final class RestoreWarnings {
                                 .formatted(ByteSize.text(backupBytes), ByteSize.text(freeBytes)));
     }
 
-    static String ofQuota(long backupBytes, long quotaBytes) {
+    static String ofQuota(long backupBytes, long quotaBytes, long neededQuotaBytes) {
         return "RocksDB keeps no deltas, so the data may take %s, and a member with a quota of %s would refuse writes. Start it with --quota-backend-bytes %d or more, or drop the history by restoring with --bump-revision 1000000000 --mark-compacted"
-                .formatted(
-                        ByteSize.text(backupBytes),
-                        ByteSize.text(quotaBytes),
-                        backupBytes + quotaBytes);
+                .formatted(ByteSize.text(backupBytes), ByteSize.text(quotaBytes), neededQuotaBytes);
     }
 
     private static String ofAlarm(AlarmType alarm) {

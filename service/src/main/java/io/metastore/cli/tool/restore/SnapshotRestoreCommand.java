@@ -168,8 +168,8 @@ From a continuous backup (see backup run), it restores any time or revision, wit
                 printJson(created, target, restored);
             } else {
                 print(created, target, restored);
-                context.console()
-                        .print(new StartAdvice(flags, created, target, walDirectory).text(user));
+                var advice = new StartAdvice(flags, created, target, walDirectory, space);
+                context.console().print(advice.text(user));
             }
             RestoreWarnings.of(restored, continuous == null)
                     .forEach(warning -> context.console().error("warning: " + warning));

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param wal null if the log is in the data directory
  */
-record StartAdvice(Arguments flags, NewMember member, Path data, @Nullable Path wal) {
+record StartAdvice(
+        Arguments flags, NewMember member, Path data, @Nullable Path wal, RestoreRoom room) {
     private static final String NEXT_LINE = " \\\n    ";
     private static final Path PACKAGE_FILE = Path.of("/etc/metastore/metastore.yaml");
     private static final Path PACKAGE_SERVICE =
@@ -35,8 +37,9 @@ record StartAdvice(Arguments flags, NewMember member, Path data, @Nullable Path 
      */
     String text(Optional<String> user) {
         if (flags.isGiven(MemberFile.FLAG.name())) {
-            return "The members of the new cluster, which must be the same in each restore: %s%nNext:%n  %s%n"
-                    .formatted(flags.text("initial-cluster"), commandWithFile(user));
+            return "The members of the new cluster, which must be the same in each restore: %s%n%sNext:%n  %s%n"
+                    .formatted(
+                            flags.text("initial-cluster"), changeOfFile(), commandWithFile(user));
         }
         if (member.peerUrls().values().stream()
                 .flatMap(List::stream)
@@ -47,6 +50,15 @@ record StartAdvice(Arguments flags, NewMember member, Path data, @Nullable Path 
         }
         return "Add the member's settings for clients, the engine, the quota and compaction, if it had any.%nNext:%n  %s server %s%s%n"
                 .formatted(ShellWord.program(), memberFlags(), clientFlags());
+    }
+
+    /** A member with a configuration file ignores flags, so the command cannot raise its quota. */
+    private String changeOfFile() {
+        OptionalLong quotaBytes = room.neededQuotaBytes();
+        return quotaBytes.isEmpty()
+                ? ""
+                : "First make room for the data with this setting in %s:%n  quota-backend-bytes: %d%n"
+                        .formatted(flags.text(MemberFile.FLAG.name()), quotaBytes.getAsLong());
     }
 
     private String commandWithFile(Optional<String> user) {
@@ -70,6 +82,7 @@ record StartAdvice(Arguments flags, NewMember member, Path data, @Nullable Path 
         if (flags.isGiven("storage")) {
             text.append(' ').append(flag("storage", flags.text("storage")));
         }
+        room.neededQuotaBytes().ifPresent(bytes -> text.append(" --quota-backend-bytes " + bytes));
         text.append(NEXT_LINE)
                 .append(
                         flag(
