@@ -7,9 +7,12 @@ import io.metastore.cli.tool.transfer.PartialFile;
 import io.metastore.cli.tool.transfer.SnapshotTarget;
 import io.metastore.continuous.BackupKey;
 import io.metastore.continuous.EncryptedSnapshot;
+import io.metastore.text.ByteSize;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A snapshot in a file. */
@@ -21,7 +24,20 @@ public record FilePlace(Path file) implements SnapshotPlace {
 
     @Override
     public SnapshotTarget write(long bytesExpected) throws IOException {
+        requireRoom(bytesExpected);
         return new PartialFile(file);
+    }
+
+    /** A snapshot that does not fit would first fill the disk, which a member may share. */
+    private void requireRoom(long bytes) throws IOException {
+        File disk = Objects.requireNonNull(file.toAbsolutePath().getParent()).toFile();
+        long freeBytes = disk.getUsableSpace();
+        // Some file systems tell no sizes.
+        if (disk.getTotalSpace() > 0 && bytes > freeBytes) {
+            throw new IOException(
+                    "the snapshot takes %s, and %s are free; make room, or choose another disk"
+                            .formatted(ByteSize.text(bytes), ByteSize.text(freeBytes)));
+        }
     }
 
     @Override
