@@ -26,6 +26,10 @@ public final class JobTroubles {
     private static final String JOB_LABEL = "batch.kubernetes.io/job-name";
     private static final int MESSAGE_LENGTH_MAX = 500;
     private static final Pattern ERROR = Pattern.compile("(?m)^metastore: (?!warning)");
+    private static final Comparator<Pod> BY_CREATION =
+            Comparator.comparing(
+                    pod -> pod.getMetadata().getCreationTimestamp(),
+                    Comparator.nullsFirst(Comparator.<String>naturalOrder()));
 
     private final KubernetesClient client;
 
@@ -54,6 +58,29 @@ public final class JobTroubles {
             return Optional.of("it was killed for lack of memory; raise its memory limit");
         }
         return firstText(Stream.of(lastOutput(pod))).map(JobTroubles::end);
+    }
+
+    /**
+     * Why the kubelet last evicted a pod that had the same template as this pod of a deployment. A
+     * program cannot see the limit of its ephemeral storage, so no log tells when it exceeds that.
+     */
+    public Optional<String> earlierEviction(Pod pod) {
+        var pods = client.pods().inNamespace(pod.getMetadata().getNamespace());
+        // The labels include the hash of the template.
+        return pods.withLabels(pod.getMetadata().getLabels()).list().getItems().stream()
+                .filter(JobTroubles::isEvicted)
+                .max(BY_CREATION)
+                .map(JobTroubles::eviction);
+    }
+
+    private static boolean isEvicted(Pod pod) {
+        return "Evicted".equals(pod.getStatus().getReason());
+    }
+
+    private static String eviction(Pod pod) {
+        String cause = Objects.requireNonNullElse(pod.getStatus().getMessage(), "no reason given");
+        return start(
+                "pod %s was evicted (%s)".formatted(pod.getMetadata().getName(), cause.strip()));
     }
 
     /** What a pod has printed before it last ended; empty if it has not. */
@@ -89,7 +116,10 @@ public final class JobTroubles {
         return firstText(Stream.concat(unscheduled, waiting)).or(() -> warning(pod));
     }
 
-    /** The last lines that a pod of a failed job has printed, or else what Kubernetes says. */
+    /**
+     * Why a job has failed: the eviction of its last pod, the last lines that a pod has printed, or
+     * else what Kubernetes says.
+     */
     public String lastWords(Job job) {
         return words(job, JobTroubles::end);
     }
@@ -105,7 +135,14 @@ public final class JobTroubles {
                 firstText(said).map(text -> text + "; ").orElse("")
                         + "see job "
                         + job.getMetadata().getName();
-        return printed(pods(job).stream().flatMap(JobTroubles::states)).map(part).orElse(hint);
+        List<Pod> pods = pods(job);
+        var ends = pods.stream().filter(pod -> !isEvicted(pod)).flatMap(JobTroubles::states);
+        return pods.stream()
+                .max(BY_CREATION)
+                .filter(JobTroubles::isEvicted)
+                .map(JobTroubles::eviction)
+                .or(() -> printed(ends).map(part))
+                .orElse(hint);
     }
 
     private static Optional<String> printed(Stream<ContainerState> states) {

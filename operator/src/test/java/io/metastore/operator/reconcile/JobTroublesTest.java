@@ -45,11 +45,7 @@ final class JobTroublesTest extends ReconcilerFixture {
 
     @Test
     void a_failed_restore_shows_the_error_of_the_tool_but_not_its_java_options() {
-        Job job = beginRestore();
-        job.setStatus(
-                Serialization.unmarshal(
-                        "conditions: [{type: Failed, status: 'True'}]", JobStatus.class));
-        client.resource(job).serverSideApply();
+        fail(beginRestore());
         createPodOfRestore(
                 """
                 {phase: Failed, containerStatuses: [{state: {terminated:
@@ -59,6 +55,21 @@ final class JobTroublesTest extends ReconcilerFixture {
         reconcile();
 
         assertThat(cluster.getStatus().step()).contains("no such object").doesNotContain("hush");
+    }
+
+    @Test
+    void a_job_whose_pod_was_evicted_shows_the_reason_of_the_kubelet() {
+        fail(beginRestore());
+        createPodOfRestore(
+                """
+                {phase: Failed, reason: Evicted, message: 'low on ephemeral-storage ',
+                 containerStatuses: [{state: {terminated: {message: loaded 1 MB}}}]}
+                """);
+
+        reconcile();
+
+        assertThat(cluster.getStatus().step())
+                .contains("pod demo-restore-x was evicted (low on ephemeral-storage)");
     }
 
     @Test
@@ -74,6 +85,13 @@ final class JobTroublesTest extends ReconcilerFixture {
                 .startsWith("loaded 1 MB")
                 .endsWith("killed")
                 .hasSizeLessThanOrEqualTo(500);
+    }
+
+    private void fail(Job job) {
+        job.setStatus(
+                Serialization.unmarshal(
+                        "conditions: [{type: Failed, status: 'True'}]", JobStatus.class));
+        client.resource(job).serverSideApply();
     }
 
     private Job beginRestore() {

@@ -67,8 +67,14 @@ public final class AgentObserver {
     }
 
     private Continuous observe(MetaStoreCluster cluster, String location) {
-        String agent = "deployment/" + Names.of(cluster).backupAgent();
         Optional<Pod> pod = pod(cluster, location);
+        Continuous found = ask(cluster, location, pod);
+        // An agent that is evicted during each base can be current in between.
+        return pod.flatMap(troubles::earlierEviction).map(found::withNote).orElse(found);
+    }
+
+    private Continuous ask(MetaStoreCluster cluster, String location, Optional<Pod> pod) {
+        String agent = "deployment/" + Names.of(cluster).backupAgent();
         Optional<Matcher> metric =
                 pod.flatMap(running -> get(running, "/metrics"))
                         .map(response -> RESTORABLE.matcher(response.text()))

@@ -35,5 +35,9 @@ public record BackupState(
         public Finding finding() {
             return new Finding(CONDITION, current, reason, message, current.equals("False"));
         }
+
+        Continuous withNote(String note) {
+            return new Continuous(status, current, reason, message + "; " + note);
+        }
     }
 }

@@ -94,7 +94,7 @@ public class SiteKeeper {
     private Optional<String> followerTrouble(MetaStoreCluster cluster) {
         return AgentObserver.pods(client, cluster, Standbys.selector(cluster))
                 .findFirst()
-                .flatMap(troubles::of);
+                .flatMap(pod -> troubles.of(pod).or(() -> troubles.earlierEviction(pod)));
     }
 
     private Promotions.Progress promote(

@@ -130,6 +130,24 @@ final class ContinuousStatusTest extends ReconcilerFixture {
     }
 
     @Test
+    void the_eviction_of_an_earlier_agent_is_named_whether_or_not_the_backup_is_current() {
+        create(
+                """
+                {apiVersion: v1, kind: Pod, metadata: {name: demo-backup-agent-old},
+                 status: {phase: Failed, reason: Evicted, message: low on ephemeral-storage}}
+                """);
+        String eviction = "pod demo-backup-agent-old was evicted (low on ephemeral-storage)";
+
+        reconcile();
+        assertThat(condition().getStatus()).isEqualTo("True");
+        assertThat(condition().getMessage()).endsWith(eviction);
+
+        ready = false;
+        reconcile();
+        assertThat(warnings()).singleElement().asString().endsWith(eviction);
+    }
+
+    @Test
     void nothing_can_be_restored_before_the_first_base() {
         restorable = "0.0";
 

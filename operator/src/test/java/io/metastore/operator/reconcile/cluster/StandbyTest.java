@@ -85,6 +85,22 @@ final class StandbyTest extends ReconcilerFixture {
     }
 
     @Test
+    void a_follower_that_was_evicted_during_the_first_copy_is_reported() {
+        follow();
+        is(Mode.Loading, Stage.Idle, 0);
+        String pod =
+                "{apiVersion: v1, kind: Pod, metadata: {name: demo-follower-%s}, status: {%s}}";
+        create(pod.formatted("old", "phase: Failed, reason: Evicted, message: no disk"));
+        create(pod.formatted("new", "phase: Running"));
+
+        twice();
+
+        assertThat(conditionOf("Following").getStatus()).isEqualTo("False");
+        assertThat(conditionOf("Following").getMessage())
+                .contains("pod demo-follower-old was evicted (no disk)");
+    }
+
+    @Test
     void a_switch_that_stays_in_the_spec_does_not_undo_the_way_back() {
         follow();
         promote("Switch");
