@@ -7,7 +7,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.api.etcdserverpb.HashKVRequest;
+import io.metastore.api.etcdserverpb.MemberAddRequest;
 import io.metastore.api.tenant.TenantLimits;
+import io.metastore.api.tenant.TenantSettings;
 import io.metastore.tests.client.Await;
 import io.metastore.tests.client.Client;
 import io.metastore.tests.client.Tenants;
@@ -73,13 +75,11 @@ final class LongHistoryIT {
     }
 
     private static List<Integer> hashes(Member member) {
-        return tenants(member).stream()
-                .map(
-                        client ->
-                                client.maintenance()
-                                        .hashKV(HashKVRequest.getDefaultInstance())
-                                        .getHash())
-                .toList();
+        return tenants(member).stream().map(LongHistoryIT::hash).toList();
+    }
+
+    private static int hash(Client client) {
+        return client.maintenance().hashKV(HashKVRequest.getDefaultInstance()).getHash();
     }
 
     private Tool succeed(Member member, String words) {
@@ -90,11 +90,14 @@ final class LongHistoryIT {
         member.start();
         member.awaitReady();
         assertThat(hashes(member)).isEqualTo(hashes);
-        for (Client client : tenants(member)) {
-            assertThat(client.kv().range(get("k", 2)).getKvs(0).getValue().toStringUtf8())
-                    .isEqualTo(value(1));
-            client.kv().put(put("k", value(0)));
-        }
+        tenants(member).forEach(LongHistoryIT::assertThatItHasHistoryAndRoom);
+    }
+
+    private static void assertThatItHasHistoryAndRoom(Client client) {
+        assertThat(client.kv().range(get("k", 2)).getKvs(0).getValue().toStringUtf8())
+                .isEqualTo(value(1));
+        client.kv().put(put("k", value(0)));
+        assertThat(client.status().getErrorsList()).isEmpty();
     }
 
     @Test
@@ -124,6 +127,41 @@ final class LongHistoryIT {
                                         "--data-dir=" + scratch.resolve("other"))
                                 .err())
                 .doesNotContain("is full");
+    }
+
+    @Test
+    void it_fits_on_a_new_member() {
+        Member first = filled();
+        List<Integer> hashes = hashes(first);
+        Member second = launcher.prepareJoiner("second", List.of(first), FLAGS);
+
+        first.client()
+                .cluster()
+                .memberAdd(MemberAddRequest.newBuilder().addPeerURLs(second.peerUrl()).build());
+
+        assertThatItStartsWithRoom(second, hashes);
+        assertThat(second.log().sinceMark()).contains("took over the state of another member");
+    }
+
+    @Test
+    void a_nearly_full_tenant_fits_after_a_move_with_equal_settings() throws IOException {
+        Member source = filled();
+        Client original = source.client().inTenant("acme");
+        int hash = hash(original);
+        long storedBytes = original.status().getDbSizeInUse();
+        var limits = TenantLimits.newBuilder().setQuotaBytes(storedBytes + NOISE.length() + 2000);
+        new Tenants(source.client()).set("acme", TenantSettings.newBuilder().setLimits(limits));
+        try (var other = new Launcher(launcher.setup(), "LongHistoryIT-memory-target")) {
+            Member target = other.start(FLAGS).member(0);
+
+            Tool move = move(source, target);
+
+            assertThat(move.out()).as(move.err()).contains("Moved the tenant acme from a to b");
+            Client moved = target.client().inTenant("acme");
+            assertThat(hash(moved)).isEqualTo(hash);
+            assertThat(moved.status().getDbSizeQuota()).isEqualTo(limits.getQuotaBytes());
+            assertThatItHasHistoryAndRoom(moved);
+        }
     }
 
     @Test
@@ -187,7 +225,8 @@ final class LongHistoryIT {
     }
 
     @Test
-    void a_restore_to_rocksdb_warns_unless_it_drops_the_history() throws IOException {
+    void a_restore_to_rocksdb_names_a_quota_that_fits_unless_it_drops_the_history()
+            throws IOException {
         Member member = launcher.start(FLAGS).member(0);
         Files.writeString(
                 scratch.resolve("member.yaml"),
@@ -214,11 +253,20 @@ final class LongHistoryIT {
         String file = scratch.resolve("all.db").toString();
         succeed(member, "snapshot save " + file);
 
-        assertThat(restore(file, "--bump-revision=0").err())
-                .contains("RocksDB keeps no deltas", "a quota of 3");
+        Tool whole = restore(file, "--bump-revision=0");
+        assertThat(whole.err()).contains("RocksDB keeps no deltas", "a quota of 3");
         Tool compacted = restore(file, "--bump-revision=1000000000 --mark-compacted");
         assertThat(compacted.exitCode()).isZero();
         assertThat(compacted.err()).doesNotContain("RocksDB keeps no deltas");
+        assertThat(compacted.out()).doesNotContain("quota-backend-bytes");
+
+        var advice = Pattern.compile("quota-backend-bytes: (\\d+)\nNext:").matcher(whole.out());
+        assertThat(advice.find()).as(whole.out()).isTrue();
+        member.kill();
+        Folders.delete(member.dataDir());
+        member.restore(Path.of(file), "--storage=rocksdb");
+        startWith(member, "--storage=rocksdb", "--quota-backend-bytes=" + advice.group(1));
+        assertThatItHasHistoryAndRoom(member.client());
     }
 
     private Tool restore(String source, String flags) {
@@ -259,21 +307,7 @@ final class LongHistoryIT {
                         new Setup(Product.METASTORE, Storage.ROCKSDB, 1),
                         "LongHistoryIT-rocksdb-standby")) {
             Member target = other.start(FLAGS).member(0);
-            Path pool =
-                    Files.writeString(
-                            scratch.resolve("pool.yaml"),
-                            "clusters:\n  a:\n    endpoints: %s\n  b:\n    endpoints: %s\n"
-                                    .formatted(primary.clientUrl(), target.clientUrl()));
-            assertThat(
-                            Tool.run(
-                                            scratch,
-                                            "tenant",
-                                            "move",
-                                            "acme",
-                                            "--to=b",
-                                            "--await-address",
-                                            "--pool=" + pool)
-                                    .err())
+            assertThat(move(primary, target).err())
                     .contains("b keeps no deltas", "metastore compaction 301 --tenant acme");
             assertThat(new Tenants(target.client()).list()).isEmpty();
 
@@ -292,6 +326,24 @@ final class LongHistoryIT {
                         () -> target.client().status().getHeader().getRevision() > VERSIONS);
             }
         }
+    }
+
+    /** The tenant's address leads to the target from the start. */
+    private Tool move(Member from, Member to) throws IOException {
+        Path pool =
+                Files.writeString(
+                        scratch.resolve("pool.yaml"),
+                        """
+                        address: 127.0.0.1:%d
+                        clusters:
+                          a:
+                            endpoints: %s
+                          b:
+                            endpoints: %s
+                        """
+                                .formatted(to.clientPort(), from.clientUrl(), to.clientUrl()));
+        return Tool.run(
+                scratch, "tenant", "move", "acme", "--to=b", "--await-address", "--pool=" + pool);
     }
 
     private RunningTool follow(Member from, Member to) {
