@@ -106,6 +106,7 @@ final class InitTest {
         assertThat(tool.out())
                 .containsSubsequence(
                         "Keep a copy of the whole directory",
+                        "agent will run on the member m2.",
                         "my files'/m2/backup.env",
                         "sh m1/",
                         "sh m3/",
@@ -118,7 +119,8 @@ final class InitTest {
     void agent_that_is_no_member_is_pointed_out() {
         assertThat(init(MIXED + " --agent m22")).isZero();
 
-        assertThat(tool.err()).contains("--agent m22 is none of the members");
+        assertThat(tool.out()).contains("agent will run on a separate machine, m22.");
+        assertThat(tool.err()).isEmpty();
     }
 
     @Test
@@ -145,6 +147,8 @@ final class InitTest {
             textBlock =
 """
 p | a,b | s3://b | expected 3, 5 or 7 machines
+p | a, b, c | s3://b | values of --members with commas and no spaces
+p | a b c | s3://b | values of --members with commas and no spaces
 p | a,b,A | s3://b | two machines have the host a
 p | a,b=fd00::1,c=fd00:0::1 | s3://b | two machines have the host fd00::1
 p | a,db.east,db.west | s3://b | two machines are called db

@@ -12,6 +12,7 @@ import io.metastore.text.ExplainedFailure;
 import io.metastore.text.NearestName;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -89,7 +90,8 @@ public final class ToolRunner {
         List<String> words = arguments.words();
         if (words.size() > names.size()) {
             throw CommandFailure.arguments(
-                    "unknown argument \"%s\"".formatted(words.get(names.size())));
+                    "unknown argument \"%s\"%s"
+                            .formatted(words.get(names.size()), listHint(command, arguments)));
         }
         var missingWords = names.stream().skip(words.size()).filter(name -> name.startsWith("<"));
         Stream<String> missingFlags =
@@ -101,6 +103,23 @@ public final class ToolRunner {
             throw CommandFailure.arguments("missing " + String.join(" and ", missing));
         }
         return arguments;
+    }
+
+    /**
+     * The shell splits {@code --members a, b} at the space, so {@code b} arrives as an argument.
+     */
+    private static String listHint(Command command, Arguments arguments) {
+        String lists =
+                command.flags().stream()
+                        .filter(
+                                flag ->
+                                        flag.kind() == Flag.Kind.LIST
+                                                && arguments.isGiven(flag.name()))
+                        .map(flag -> "--" + flag.name())
+                        .collect(Collectors.joining(" and "));
+        return lists.isEmpty()
+                ? ""
+                : "; separate the values of %s with commas and no spaces".formatted(lists);
     }
 
     /** The error for a name that is none of these commands. */

@@ -62,12 +62,7 @@ public final class InitCommand {
             throw new ToolFailure("cannot create " + Reasons.of(directory, e), e);
         }
         call.console().print(remainingSteps(plan, directory));
-        if (!plan.members().contains(plan.agent())) {
-            call.console()
-                    .error(
-                            "note: --agent %s is none of the members, so it needs a machine of its own. If you meant a member, delete %s and repeat this"
-                                    .formatted(plan.agent().host(), directory));
-        } else if (!plan.usesS3()) {
+        if (plan.members().contains(plan.agent()) && !plan.usesS3()) {
             call.console()
                     .error(
                             "warning: the backup would be lost together with the member %s; mount another machine's disk at %s there"
@@ -101,9 +96,14 @@ public final class InitCommand {
                                         "     sh %s/install.sh --new-cluster    # on %s"
                                                 .formatted(machine.name(), machine.host()))
                         .collect(Collectors.joining("\n"));
+        String agent =
+                plan.members().contains(plan.agent())
+                        ? "the member " + plan.agent().name()
+                        : "a separate machine, " + plan.agent().host();
         return """
                 Created %1$s. Keep a copy of the whole directory in a safe place. You need its folders to
                 replace a machine, and the backup cannot be restored without its key.
+                The backup agent will run on %5$s.
 
                 1. %2$sInstall the Debian package on each machine, and copy its folder from %1$s to it.
                 2. Run these as root, in this order. The last one turns on authentication and the backup:
@@ -114,6 +114,6 @@ public final class InitCommand {
                      . %1$s/admin/env
                      %4$s diagnose --production
                 """
-                .formatted(place, credentials, installations, ShellWord.program());
+                .formatted(place, credentials, installations, ShellWord.program(), agent);
     }
 }
