@@ -43,7 +43,7 @@ public final class RestoreChecks {
     /** By folder. All namespaces share them. */
     private final Map<String, ApiGroup> groups = new HashMap<>();
 
-    /** The UIDs of the objects that stay deleted because of a conflict. */
+    /** The UIDs of the objects that stay deleted because they are left out. */
     private final Set<String> absent = new HashSet<>();
 
     public RestoreChecks(StoredObjects past, StoredObjects present, Set<Kind> overridden) {
@@ -75,10 +75,22 @@ public final class RestoreChecks {
         conflict =
                 conflict.or(() -> encryption.check(resource, then, now).filter(this::counts))
                         .or(() -> addresses.check(resource, key, then, now).filter(this::counts));
-        if (conflict.isPresent() && (now == null || !then.isSameAs(now))) {
-            absent.add(then.uid);
+        if (conflict.isPresent()) {
+            skip(then, now);
         }
         return conflict;
+    }
+
+    /** Records that an object is not written, so that {@link #orphans} finds what it owns. */
+    public void skip(StoredObject then, @Nullable StoredObject now) {
+        if (now == null || !then.isSameAs(now)) {
+            absent.add(then.uid);
+        }
+    }
+
+    /** Whether an object that is left out counts as a missing owner. */
+    public boolean staysAbsent(StoredObject object) {
+        return absent.contains(object.uid);
     }
 
     /**
@@ -117,6 +129,11 @@ public final class RestoreChecks {
     private Optional<Conflict> ofLiving(String key, @Nullable StoredObject then, StoredObject now) {
         if (VOLUME.matcher(key).matches()) {
             return harmToVolume(then, now).map(reason -> new Conflict(Kind.VOLUME, reason));
+        }
+        if (then != null && !then.isComparableTo(now)) {
+            return Optional.of(
+                    new Conflict(
+                            Kind.RECREATED, "it cannot be read, and may have been created again"));
         }
         if (then != null) {
             return then.isSameAs(now) ? Optional.empty() : Optional.of(RECREATED);
@@ -158,7 +175,7 @@ public final class RestoreChecks {
         if (then == null) {
             return Optional.of("a living claim or volume would be deleted");
         }
-        if (!then.isSameAs(now)) {
+        if (then.isComparableTo(now) && !then.isSameAs(now)) {
             return Optional.of("another claim or volume has this name now");
         }
         if (!then.isReadable() || !now.isReadable()) {

@@ -80,7 +80,11 @@ public final class StoredObject {
         addresses = addresses(spec);
     }
 
-    /** Returns null if the value is no object of Kubernetes. */
+    /**
+     * Returns null if the value is no object of Kubernetes.
+     *
+     * @param createRevision 0 if it is unknown, as in an export
+     */
     public static @Nullable StoredObject of(ByteString value, long createRevision) {
         if (KubernetesValues.isEncrypted(value)) {
             ByteString head = value.substring(0, Math.min(value.size(), ENCRYPTION_BYTES_MAX));
@@ -112,6 +116,18 @@ public final class StoredObject {
         return !uid.isEmpty();
     }
 
+    public String uid() {
+        return uid;
+    }
+
+    public List<String> owners() {
+        return owners;
+    }
+
+    public boolean isBeingDeleted() {
+        return beingDeleted;
+    }
+
     public boolean hasNodePort() {
         return addresses.stream().anyMatch(address -> address.startsWith(NODE_PORT));
     }
@@ -124,6 +140,11 @@ public final class StoredObject {
         return now == null
                 || (now.beingDeleted && !beingDeleted)
                 || (isReadable() && now.isReadable() && !uid.equals(now.uid));
+    }
+
+    /** Whether {@link #isSameAs} has UIDs or create revisions to compare. */
+    boolean isComparableTo(StoredObject other) {
+        return (isReadable() && other.isReadable()) || createRevision != 0;
     }
 
     /** Without UIDs, a key that was deleted and created again counts as another object. */

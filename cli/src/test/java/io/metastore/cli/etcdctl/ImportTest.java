@@ -184,17 +184,4 @@ final class ImportTest {
                 .startsWith(
                         "50 keys written, 0 existed already, up to \"k50\" in line 50; " + outcome);
     }
-
-    @Test
-    void objects_of_kubernetes_are_written_with_one_warning() {
-        String json =
-                "{'key':'a','value':'1'} {'key':'b','value':'k8s:enc:'} {'key':'c','value':'k8s:enc:'}";
-
-        assertThat(script.run(json.replace('\'', '"'), IMPORT)).isZero();
-
-        assertThat(script.err())
-                .contains("\"b\" is an object")
-                .containsOnlyOnce("undo --namespace");
-        assertThat(stored).hasSize(3);
-    }
 }

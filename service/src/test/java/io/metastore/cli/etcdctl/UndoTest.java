@@ -363,6 +363,18 @@ final class UndoTest {
     }
 
     @Test
+    void only_deleted_leaves_out_a_volume_whose_claim_was_created_again() {
+        ok("put /r/persistentvolumeclaims/shop/a " + Samples.object("old"));
+        ok("put /r/persistentvolumes/a " + Samples.withSpec("a", "'claimRef':{'uid':'old'}"));
+        ok("del --prefix /r/");
+        ok("put /r/persistentvolumeclaims/shop/a " + Samples.object("new"));
+
+        assertThat(run("undo /r/ --before 6 -y --only-deleted")).isOne();
+
+        assertThat(script.out()).startsWith("! /r/persistentvolumes/a (owner:");
+    }
+
+    @Test
     void a_port_that_is_taken_during_the_question_stops_the_plan() {
         ok("put /r/services/specs/shop/web " + Samples.service("a", "10.0.0.1", 30080));
         ok("del --prefix /r/");

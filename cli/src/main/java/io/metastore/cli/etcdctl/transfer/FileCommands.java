@@ -7,6 +7,7 @@ import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.KeyPages;
 import io.metastore.cli.etcdctl.kv.KeyRange;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
+import io.metastore.cli.etcdctl.undo.ObjectImport;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.flags.Flag;
@@ -47,11 +48,14 @@ public final class FileCommands {
                         "Writes the keys of an export, also one of Consul, from standard input."
                                 + " Existing keys stay unchanged.",
                         FileCommands::read)
+                .explained(
+                        "Where Kubernetes has objects already, those of the export get the checks of undo.\nOne that would do harm is left out and shown with !, and the exit code is 1.")
                 .with(
                         Flag.bool("overwrite", "Replace the values of existing keys."),
                         Flag.bool(
                                 "ignore-flags",
                                 "Import keys of Consul that have flags, without the flags."))
+                .with(ObjectImport.FLAGS)
                 .examples("import < config.json", "import --ignore-flags < consul.json");
     }
 
@@ -92,7 +96,9 @@ public final class FileCommands {
             call.neverAskForPassword();
         }
         var keys = new ExportedKeys(call.terminal().in(), call.arguments().isOn("ignore-flags"));
-        new KeyImport(call, call.arguments().isOn("overwrite")).run(keys);
-        return ExitCodes.OK;
+        boolean overwrite = call.arguments().isOn("overwrite");
+        try (var objects = new ObjectImport(call, overwrite)) {
+            return new KeyImport(call, overwrite, objects).run(keys);
+        }
     }
 }

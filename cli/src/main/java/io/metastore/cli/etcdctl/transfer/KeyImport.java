@@ -13,10 +13,10 @@ import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.etcdserverpb.TxnResponse;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.transfer.ExportedKeys.Entry;
+import io.metastore.cli.etcdctl.undo.ObjectImport;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.output.GoQuote;
-import io.metastore.kubernetes.StoredObject;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +25,8 @@ import java.util.Set;
 
 /**
  * Writes the keys of an export in their order, and tells how far it has come. Reads far ahead, so
- * that a mistake in a file of the usual size is found before anything is written.
+ * that a mistake in a file of the usual size is found before anything is written. Objects that
+ * could harm Kubernetes are passed to an {@link ObjectImport}, and come last.
  */
 final class KeyImport {
     private static final int AHEAD_KEYS_MAX = 100_000;
@@ -47,32 +48,43 @@ final class KeyImport {
 
     private final Invocation call;
     private final boolean overwrite;
+    private final ObjectImport objects;
     private final Map<ByteString, Entry> ahead = new LinkedHashMap<>();
     private long aheadBytes;
     private long written;
     private long existing;
     private String lastImported = "";
     private String failed = "";
-    private boolean warned;
 
-    KeyImport(Invocation call, boolean overwrite) {
+    KeyImport(Invocation call, boolean overwrite, ObjectImport objects) {
         this.call = call;
         this.overwrite = overwrite;
+        this.objects = objects;
     }
 
-    void run(ExportedKeys keys) {
+    /** Returns the exit code. */
+    int run(ExportedKeys keys) {
         try {
             keys.forEach(this::add);
             writeAhead();
+            objects.write();
         } catch (CommandFailure | StatusRuntimeException e) {
-            call.note(counts() + lastImported + failed);
+            call.note(counts() + lastImported + failed + missingObjects());
             throw e;
         }
-        call.note(counts());
+        call.note(counts() + missingObjects());
+        return objects.missing() == 0 ? ExitCodes.OK : ExitCodes.ERROR;
     }
 
     private String counts() {
-        return "%d keys written, %d existed already".formatted(written, existing);
+        return "%d keys written, %d existed already"
+                .formatted(written + objects.written(), existing + objects.existing());
+    }
+
+    private String missingObjects() {
+        return objects.missing() == 0
+                ? ""
+                : "; %d of Kubernetes' objects not imported".formatted(objects.missing());
     }
 
     private void add(Entry entry) {
@@ -84,7 +96,6 @@ final class KeyImport {
                                     .formatted(shown(entry), earlier.line()))
                     .at(ExportedKeys.SOURCE, entry.line());
         }
-        warnOfKubernetes(entry);
         ahead.put(entry.key(), entry);
         aheadBytes += entry.bytes();
         if (ahead.size() >= AHEAD_KEYS_MAX || aheadBytes >= AHEAD_BYTES_MAX) {
@@ -92,19 +103,13 @@ final class KeyImport {
         }
     }
 
-    private void warnOfKubernetes(Entry entry) {
-        if (!warned && StoredObject.of(entry.value(), 0) != null) {
-            warned = true;
-            call.note(
-                    "warning: %s is an object of Kubernetes. import does not check for conflicts with volumes, addresses, owners or encryption keys; undo --namespace does"
-                            .formatted(shown(entry)));
-        }
-    }
-
     private void writeAhead() {
         List<Entry> batch = new ArrayList<>();
         long bytes = 0;
         for (Entry entry : ahead.values()) {
+            if (objects.offer(entry.key(), entry.value())) {
+                continue;
+            }
             if (batch.size() == TXN_KEYS_MAX || bytes + entry.bytes() > TXN_BYTES_MAX) {
                 write(batch);
                 batch.clear();

@@ -44,8 +44,7 @@ final class Conflicts {
     private final List<Service> services = new ArrayList<>();
     private boolean unreadableOwners;
 
-    Conflicts(Invocation call, Past past, History history) {
-        Set<Conflict.Kind> overridden = overridden(call);
+    Conflicts(Invocation call, Past past, History history, Set<Conflict.Kind> overridden) {
         this.call = call;
         this.history = history;
         this.newChecks =
@@ -57,7 +56,7 @@ final class Conflicts {
         this.checks = newChecks.get();
     }
 
-    private static Set<Conflict.Kind> overridden(Invocation call) {
+    static Set<Conflict.Kind> overridden(Invocation call) {
         try {
             return Conflict.Kind.parse(String.join(",", call.arguments().texts(OVERRIDE.name())));
         } catch (IllegalArgumentException e) {
@@ -81,6 +80,17 @@ final class Conflicts {
         unreadableOwners |=
                 then != null && now == null && !then.isReadable() && !key.contains("/secrets/");
         return true;
+    }
+
+    /** Records a change that the user does not want. What its object owns may then be an orphan. */
+    void skip(Difference change) {
+        change.before()
+                .map(KubernetesObjects::of)
+                .ifPresent(
+                        then ->
+                                checks.skip(
+                                        then,
+                                        change.after().map(KubernetesObjects::of).orElse(null)));
     }
 
     /** Removes the steps whose owners are left out. */
@@ -139,7 +149,7 @@ final class Conflicts {
         if (unreadableOwners) {
             call.terminal()
                     .alert(
-                            "Some objects cannot be read, so owners may come back after what they own, and Kubernetes may delete that again. Stop kube-controller-manager during the undo.");
+                            "Some objects cannot be read, so owners may come back after what they own, and Kubernetes may delete that again. Stop kube-controller-manager while they are written.");
         }
     }
 

@@ -1,6 +1,5 @@
 package io.metastore.cli.etcdctl.undo;
 
-import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.etcdserverpb.LeaseGrpc;
 import io.metastore.api.etcdserverpb.LeaseTimeToLiveRequest;
@@ -23,7 +22,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -45,8 +43,11 @@ final class Plan {
                     Conflicts.OVERRIDE,
                     BackupFlags.WORK_DIR);
 
-    /** The time that Kubernetes gets to see owners before what they own. */
-    private static final long WAVE_PAUSE_MILLIS = 2_000;
+    private static final String UNFINISHED =
+"""
+%s
+Some keys are not back yet. Do not compact: the history may have their only copy.
+If the quota is full, raise it and run metastore alarm disarm.""";
 
     private final Invocation call;
     private final History history;
@@ -67,7 +68,7 @@ final class Plan {
         this.history = history;
         this.scope = scope;
         this.past = past;
-        this.conflicts = new Conflicts(call, past, history);
+        this.conflicts = new Conflicts(call, past, history, Conflicts.overridden(call));
     }
 
     /**
@@ -106,8 +107,13 @@ final class Plan {
                             .formatted(GoQuote.of(scope.prefix())));
         }
         for (Difference pair : Difference.pairs(then, now)) {
-            if (!pair.isNone() && chosen.test(pair)) {
+            if (pair.isNone()) {
+                continue;
+            }
+            if (chosen.test(pair)) {
                 consider(pair, file);
+            } else {
+                conflicts.skip(pair);
             }
         }
         conflicts.removeOrphans(steps, file);
@@ -222,17 +228,15 @@ final class Plan {
     }
 
     private int write(PlanFile file) throws IOException {
-        var writer = new PlanWriter(call, conflicts, conflicts.requireAddressesStillFree());
+        var writer =
+                new PlanWriter(
+                        call, conflicts, conflicts.requireAddressesStillFree(), this::askAgain);
         long lost = 0;
         try {
-            for (List<Step> wave : Step.waves(steps)) {
-                call.pause(writer.done.equals(RestoreCount.NONE) ? 0 : WAVE_PAUSE_MILLIS);
-                for (Step step : wave) {
-                    writer.add(file.read(step.place()));
-                }
-                writer.flush();
-            }
-            lost = reportLost(file, writer.skipped);
+            writer.writeInWaves(steps, file);
+            lost =
+                    new ReadBack(call, steps, file)
+                            .reportLost(() -> scope.keysIn(history.current()), writer.skipped);
         } finally {
             var kept = new RestoreCount(writer.done.restored() - lost, writer.done.deleted());
             call.note(kept.summary(false) + conflicts.summary());
@@ -242,25 +246,13 @@ final class Plan {
                 : ExitCodes.ERROR;
     }
 
-    /**
-     * Names the keys that were written and have not stayed, and returns how many of them are
-     * objects of Kubernetes. Other keys may be meant to go at once, like the jobs in a queue.
-     */
-    private int reportLost(PlanFile file, Set<ByteString> skipped) throws IOException {
-        int objects = 0;
-        for (Step step :
-                new ReadBack(call, steps, file).lost(() -> scope.keysIn(history.current()))) {
-            ByteString key = file.read(step.place()).key();
-            if (!skipped.contains(key)) {
-                call.note(GoQuote.of(key) + " was written, and then deleted again");
-                objects += step.object() == null ? 0 : 1;
-            }
+    private void askAgain(StatusRuntimeException failure) {
+        String problem = UNFINISHED.formatted(RpcErrors.message(failure));
+        String question = problem + " The plan is kept while this command waits. Try again?";
+        boolean asks = call.terminal().interaction().answers() && !call.arguments().isOn("yes");
+        if (!asks || !call.terminal().confirm(question)) {
+            // Without a cause, for which the usual remedy would be a compaction.
+            throw new CommandFailure(problem + " Then run this command again.");
         }
-        if (objects > 0) {
-            call.terminal()
-                    .alert(
-                            "Stop the program that deletes these keys, and run this command again. Kubernetes deletes an object whose owner is missing.");
-        }
-        return objects;
     }
 }

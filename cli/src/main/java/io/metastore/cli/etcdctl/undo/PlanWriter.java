@@ -9,17 +9,18 @@ import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.etcdserverpb.TxnResponse;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.command.Invocation;
-import io.metastore.cli.command.RpcErrors;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.output.GoQuote;
 import io.metastore.client.grpc.Failover;
 import io.metastore.kubernetes.Conflict;
 import io.metastore.undo.AddressGuard;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Writes the changes of a plan in transactions, each only if its key is still as it was read. Used
@@ -36,14 +37,12 @@ final class PlanWriter {
     private static final Set<String> TOO_LARGE =
             Set.of(EtcdError.TOO_MANY_OPS.message(), EtcdError.REQUEST_TOO_LARGE.message());
 
-    private static final String UNFINISHED =
-"""
-%s
-Some keys are not back yet. Do not compact: the history may have their only copy.
-If the quota is full, raise it and run metastore alarm disarm.""";
+    /** The time that Kubernetes gets to see owners before what they own. */
+    private static final long WAVE_PAUSE_MILLIS = 2_000;
 
     private final Invocation call;
     private final Conflicts conflicts;
+    private final Consumer<StatusRuntimeException> onFailure;
     private Conflicts.ServiceCheck services;
     private final List<Difference> waiting = new ArrayList<>();
     private long waitingBytes;
@@ -55,13 +54,33 @@ If the quota is full, raise it and run metastore alarm disarm.""";
      */
     final Set<ByteString> skipped = new HashSet<>();
 
-    PlanWriter(Invocation call, Conflicts conflicts, Conflicts.ServiceCheck services) {
+    /**
+     * @param onFailure gets each failure that waiting has not cured. If it returns, the write is
+     *     repeated
+     */
+    PlanWriter(
+            Invocation call,
+            Conflicts conflicts,
+            Conflicts.ServiceCheck services,
+            Consumer<StatusRuntimeException> onFailure) {
         this.call = call;
         this.conflicts = conflicts;
         this.services = services;
+        this.onFailure = onFailure;
     }
 
-    void add(Difference next) {
+    /** Writes owners before what they own. */
+    void writeInWaves(List<Step> steps, PlanFile file) throws IOException {
+        for (List<Step> wave : Step.waves(steps)) {
+            call.pause(done.equals(RestoreCount.NONE) ? 0 : WAVE_PAUSE_MILLIS);
+            for (Step step : wave) {
+                add(file.read(step.place()));
+            }
+            flush();
+        }
+    }
+
+    private void add(Difference next) {
         long size =
                 3L * next.key().size() + next.before().map(old -> old.getValue().size()).orElse(0);
         if (!waiting.isEmpty()
@@ -73,7 +92,7 @@ If the quota is full, raise it and run metastore alarm disarm.""";
         waitingBytes += size;
     }
 
-    void flush() {
+    private void flush() {
         write(waiting);
         waiting.clear();
         waitingBytes = 0;
@@ -118,7 +137,7 @@ If the quota is full, raise it and run metastore alarm disarm.""";
                 } else if (isBusy(e) && Instant.now().isBefore(end)) {
                     call.pause(1000);
                 } else {
-                    askAgain(UNFINISHED.formatted(RpcErrors.message(e)));
+                    onFailure.accept(e);
                 }
             }
         }
@@ -152,15 +171,6 @@ If the quota is full, raise it and run metastore alarm disarm.""";
     private static boolean isBusy(StatusRuntimeException e) {
         return e.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED
                 && !EtcdError.NO_SPACE.message().equals(e.getStatus().getDescription());
-    }
-
-    private void askAgain(String problem) {
-        String question = problem + " The plan is kept while this command waits. Try again?";
-        boolean asks = call.terminal().interaction().answers() && !call.arguments().isOn("yes");
-        if (!asks || !call.terminal().confirm(question)) {
-            // Without a cause, for which the usual remedy would be a compaction.
-            throw new CommandFailure(problem + " Then run this command again.");
-        }
     }
 
     private static TxnRequest txn(List<Difference> batch) {
