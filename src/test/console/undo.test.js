@@ -113,3 +113,83 @@ test('the objects that were written before a conflict are read again too', async
   await dialog.getByRole('button', {name: 'Put back 1 key'}).click();
   await dialog.getByText(/b has changed in the meantime.*a was put back, and then deleted again/).waitFor();
 });
+
+const object = (uid, ...owners) =>
+  JSON.stringify({apiVersion: 'v1', metadata: {uid, ownerReferences: owners.map(owner => ({uid: owner}))}});
+
+/** Deletes a folder, and opens the dialog that puts it back. */
+async function openPutBack({page, store, open}, prefix, meanwhile) {
+  const {revision} = await store.status();
+  await store.post('/v3/kv/deleterange', {key: btoa(prefix), range_end: btoa(`${prefix}~`)});
+  await meanwhile?.();
+  await open('keys', prefix);
+  await page.getByRole('button', {name: 'Put back to a time'}).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByLabel('Revision or time').fill(String(revision));
+  return dialog;
+}
+
+test('owners count across the steps of a large deletion', async t => {
+  const {page, store, open} = await openConsole(t);
+  await store.put('/steps/a/shop/owned', object('owned', 'owner'));
+  await store.put('/steps/a/shop/orphan', object('orphan', 'middle'));
+  await store.put('/steps/a/shop/recreated', object('old'));
+  await store.putAll(Array.from({length: 1100}, (_, number) => `/steps/between/${number}`));
+  await store.put('/steps/z/shop/middle', object('middle', 'old'));
+  await store.put('/steps/z/shop/owner', object('owner'));
+  const dialog = await openPutBack({page, store, open}, '/steps/', () => store.put('/steps/a/shop/recreated', object('new')));
+  await dialog.getByText('3 keys are left out').waitFor();
+  await dialog.getByLabel('without their owners').check();
+  await dialog.getByText('1,104 keys change.').waitFor();
+  await dialog.getByLabel('without their owners').click();
+  await dialog.getByRole('button', {name: 'Put back 1,102 keys'}).click();
+  await dialog.waitFor({state: 'detached'});
+  const {kvs} = await store.post('/v3/kv/range', {key: btoa('/steps/'), range_end: btoa('/steps0')});
+  const revisions = new Map(kvs.map(kv => [atob(kv.key), Number(kv.mod_revision)]));
+  assert.equal(revisions.size, 1103);
+  assert.ok(!revisions.has('/steps/a/shop/orphan'));
+  assert.ok(revisions.get('/steps/z/shop/owner') < revisions.get('/steps/a/shop/owned'));
+});
+
+test('what an object owns is not written if that gets a conflict after the plan', async t => {
+  const {page, store, open} = await openConsole(t);
+  const service = uid => JSON.stringify({apiVersion: 'v1', metadata: {uid}, spec: {clusterIP: '10.0.0.1'}});
+  await store.put('/late/endpointslices/shop/web', object('slice', 'web'));
+  await store.put('/late/services/specs/shop/web', service('web'));
+  const dialog = await openPutBack({page, store, open}, '/late/');
+  await dialog.getByText('2 keys change.').waitFor();
+  await store.put('/late/services/specs/blog/web', service('rival'));
+  await dialog.getByRole('button', {name: 'Put back 2 keys'}).click();
+  await dialog.getByText('Not everything was put back.').waitFor();
+  assert.equal(await store.get('/late/endpointslices/shop/web'), null);
+});
+
+test('a plan warns of objects that cannot be read or were being deleted', async t => {
+  const {page, store, open} = await openConsole(t);
+  await store.put('/warned/apps/shop/a', 'k8s:enc:aescbc:v1:one:data');
+  await store.put('/warned/pods/shop/a', JSON.stringify({apiVersion: 'v1', metadata: {uid: 'a', deletionTimestamp: '2026-01-05T09:41:03Z'}}));
+  const dialog = await openPutBack({page, store, open}, '/warned/');
+  await dialog.getByText('already deleting /warned/pods/shop/a').waitFor();
+  await dialog.getByLabel('can still decrypt').check();
+  await dialog.getByText('Stop kube-controller-manager').waitFor();
+});
+
+test('objects of Kubernetes are imported only into an empty folder', async t => {
+  const {page, store, open} = await openConsole(t);
+  await open('keys', '/imported/');
+  await page.getByText('More', {exact: true}).click();
+  await page.getByRole('button', {name: 'Import'}).click();
+  const dialog = page.getByRole('dialog');
+  const values = {json: object('a'), protobuf: 'k8s\0', encrypted: 'k8s:enc:', cbor: '\xd9\xd9\xf7'};
+  for (const [name, value] of Object.entries(values)) {
+    await store.put(`/import-${name}/namespaces/blog`, object('blog'));
+    const lines = [{key: '/imported/plain', value: '1'}, {key: `/import-${name}/pods/shop/a`, value64: btoa(value)}];
+    const buffer = Buffer.from(lines.map(line => JSON.stringify(line)).join('\n'));
+    await dialog.getByLabel('File').setInputFiles({name, mimeType: 'text/plain', buffer});
+    await dialog.getByRole('button', {name: 'Import'}).click();
+    await dialog.getByText(`may conflict with those in /import-${name}/`).waitFor();
+  }
+  await store.del('/import-cbor/namespaces/blog');
+  await dialog.getByRole('button', {name: 'Import'}).click();
+  await dialog.getByText('2 keys written.').waitFor();
+});

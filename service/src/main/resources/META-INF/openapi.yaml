@@ -441,6 +441,15 @@ paths:
                 seen: { type: integer, minimum: 0, description: From the step before. }
                 deletedBy: { type: integer, minimum: 0, description: As for GET. }
                 partial: { type: boolean, description: Leaves out the keys that have a conflict instead of failing with 409. }
+                only:
+                  type: array
+                  description: Puts back only these keys of the range, so that a client can write owners first.
+                  items:
+                    type: object
+                    additionalProperties: false
+                    properties:
+                      key: { type: string }
+                      key64: { type: string }
                 override: { type: string, pattern: "^((recreated|volume|address|encryption|owner)(,|$))*$" }
                 continue: { type: string }
             example: { prefix: team/, revision: 2 }

@@ -21,7 +21,7 @@ final class RestoreChecksTest {
     private static final String WEB = "/r/services/specs/shop/web";
     private static final String CARD = "/r/secrets/shop/card";
 
-    private static final class Store implements StoredObjects {
+    static final class Store implements StoredObjects {
         final Map<String, StoredObject> objects = new TreeMap<>();
         final List<String> visited = new ArrayList<>();
         boolean permitted = true;
@@ -252,41 +252,6 @@ final class RestoreChecksTest {
         assertThat(conflict(CARD, object("plain"))).startsWith("encryption");
         present.put("/r/secrets/c/a", encrypted("one"));
         assertThat(conflict(CARD, encrypted("one"))).isEmpty();
-    }
-
-    @Test
-    void an_object_is_left_out_with_its_last_owner() {
-        var checks = new RestoreChecks(past, present, Set.of());
-        assertThat(
-                        checks.check(
-                                "/r/deployments/shop/a",
-                                parse(object("old"), 1),
-                                parse(object("new"), 2)))
-                .isPresent();
-        var values =
-                List.of(
-                        object("pod", "set"),
-                        object("set", "old"),
-                        object("shared", "old", "other"),
-                        object("free"));
-        assertThat(checks.orphans(values, value -> parse(value, 1)))
-                .hasSameElementsAs(values.subList(0, 2));
-    }
-
-    @Test
-    void all_owners_come_first_and_unreadable_values_last() {
-        String adopted = object("adopted", "app", "db");
-        var values =
-                List.of(encrypted("one"), adopted, object("db", "app"), object("app"), "plain");
-        assertThat(OwnersFirst.waves(values, value -> parse(value, 1)))
-                .isEqualTo(
-                        List.of(
-                                values.subList(3, 5),
-                                List.of(object("db", "app")),
-                                List.of(adopted),
-                                List.of(encrypted("one"))));
-        var circle = List.of(object("a", "b"), object("b", "a"));
-        assertThat(OwnersFirst.waves(circle, value -> parse(value, 1))).isEqualTo(List.of(circle));
     }
 
     @Test

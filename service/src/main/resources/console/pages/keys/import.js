@@ -4,6 +4,7 @@ import {sentences, t} from '../../i18n/text.js';
 import {toEntry} from '../../parts/bytes.js';
 import {AsCommand} from '../../parts/command.js';
 import {Confirm} from '../../parts/dialog.js';
+import {kubernetesFolder, requireEmpty} from './import-guard.js';
 import {EncodingError, eachLine, encodingOf, readKeyLine} from './key-lines.js';
 
 /** Limits of one transaction, well below those of the store. */
@@ -15,6 +16,16 @@ function operation({key, value}, overwrite) {
   const put = {op: 'put', ...toEntry(key), ...toEntry(value, 'value')};
   const compare = overwrite ? [] : [{...toEntry(key), createRevision: 0}];
   return {op: 'txn', compare, success: [put]};
+}
+
+/** Reads the whole file before anything is written. */
+async function check(file) {
+  const folders = new Set();
+  await eachLineOfFile(file, (line, number) => {
+    const folder = kubernetesFolder(readLine(line, number));
+    if (folder !== null) folders.add(folder);
+  });
+  for (const folder of folders) await requireEmpty(folder);
 }
 
 /** Writes the keys of a file. @returns {Promise<{written: number, existing: number}>} */
@@ -70,6 +81,7 @@ export function ImportKeys({onClose, onDone}) {
   const read = async () => {
     if (finished) return onClose();
     try {
+      await check(file);
       await write(file, overwrite, setDone);
       setFinished(true);
     } finally {

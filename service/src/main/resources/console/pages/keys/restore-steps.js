@@ -6,10 +6,12 @@ import {lostAmong} from './read-back.js';
 
 /**
  * @typedef {{prefix: Uint8Array}|{key: Uint8Array}|{start: Uint8Array, end: Uint8Array}} Range
- * @typedef {{range: Range, revision: number, seen?: number, deletedBy?: number, override?: string[]}} Request `seen` is
- *   the revision that the user has looked at: keys that have changed since are conflicts
- * @typedef {{type: string, key?: string, key64?: string, leaseEnded?: boolean, kubernetes?: {lost: boolean, nodePort: boolean}}} Item
- * @typedef {Item & {conflict: string, reason: string}} LeftOut
+ * @typedef {{range: Range, revision: number, seen?: number, deletedBy?: number, override?: string[], waves?: Item[][]}} Request
+ *   `seen` is the revision that the user has looked at: keys that have changed since are conflicts. With `waves`, only
+ *   those keys are written, in that order
+ * @typedef {{lost: boolean, nodePort: boolean, beingDeleted: boolean, uid: string, owners: string[]}} KubernetesObject
+ * @typedef {{type: string, key?: string, key64?: string, leaseEnded?: boolean, kubernetes?: KubernetesObject}} Item
+ * @typedef {Item & {conflict: string, reason: string, absent: boolean}} LeftOut
  * @typedef {{items: Item[], leftOut: LeftOut[], restricted: boolean, revision: number}} Step what one request has put
  *   back, and what not
  * @typedef {{count: number, leftOut: LeftOut[], lost: Item[], unchecked?: boolean, conflict?: Uint8Array}} Outcome
@@ -17,6 +19,15 @@ import {lostAmong} from './read-back.js';
 
 /** The time that Kubernetes' controllers get to react. */
 const SETTLE_MILLIS = 3000;
+
+/** The time that Kubernetes gets to see owners before what they own. */
+const WAVE_PAUSE_MILLIS = 2000;
+
+/** The total length of the keys that one request names. It is well below the limits of a body. */
+const NAMED_LENGTH_MAX = 16 << 10;
+
+/** @param {number} millis */
+const pause = millis => new Promise(resolve => setTimeout(resolve, millis));
 
 /** @param {Request} request */
 const optionsOf = ({revision, deletedBy, override}) => ({revision, deletedBy, override: override?.join(',') || undefined});
@@ -28,7 +39,7 @@ export const bodyOf = request =>
 /**
  * Puts keys back to a revision, step by step, until all is done or somebody else has changed a key.
  *
- * @param {Request & {dryRun?: boolean}} request
+ * @param {Request & {dryRun?: boolean, only?: object[]}} request
  * @param {(step: Step) => void} onStep
  * @param {AbortSignal} [signal]
  * @returns {Promise<{seen: number, conflict?: Uint8Array}>}
@@ -39,13 +50,51 @@ export async function restore(request, onStep, signal) {
   do {
     const {data, revision} = request.dryRun
       ? await get('api/v1/restore', {...request.range, ...optionsOf(request), seen, continue: next}, {signal})
-      : await post('api/v1/restore', {...bodyOf(request), seen, continue: next}, {signal});
+      : await post('api/v1/restore', {...bodyOf(request), only: request.only, seen, continue: next}, {signal});
     onStep({items: data.items, leftOut: data.leftOut ?? [], restricted: data.restricted ?? false, revision});
     seen = data.seen;
     next = data.continue;
     if ('conflict' in data || 'conflict64' in data) return {seen, conflict: fromEntry(data, 'conflict')};
   } while (next);
   return {seen};
+}
+
+/**
+ * Like `restore`, wave by wave. It also stops at a conflict that the plan did not have, because the object that is left
+ * out may own later ones.
+ *
+ * @param {Request} request
+ * @param {(step: Step) => void} onStep
+ * @returns {Promise<{conflict?: Uint8Array}>}
+ */
+async function restoreInWaves(request, onStep) {
+  let complete = true;
+  for (const [index, wave] of request.waves.entries()) {
+    if (index > 0) await pause(WAVE_PAUSE_MILLIS);
+    for (const only of keyLists(wave)) {
+      const {conflict} = await restore({...request, only}, step => {
+        complete &&= step.leftOut.length === 0;
+        onStep(step);
+      });
+      if (conflict || !complete) return {conflict};
+    }
+  }
+  return {};
+}
+
+/** Splits the keys of some items into lists that each fit into a request. @param {Item[]} items */
+function keyLists(items) {
+  const lists = [];
+  let room = 0;
+  for (const {key, key64} of items) {
+    if (room <= 0) {
+      lists.push([]);
+      room = NAMED_LENGTH_MAX;
+    }
+    lists[lists.length - 1].push({key, key64});
+    room -= (key ?? key64).length;
+  }
+  return lists;
 }
 
 /**
@@ -57,14 +106,15 @@ export async function restore(request, onStep, signal) {
 export async function carryOut(request) {
   const outcome = {count: 0, leftOut: [], lost: []};
   const written = [];
-  const {conflict} = await restore(request, ({items, leftOut, revision}) => {
+  const write = request.waves ? restoreInWaves : restore;
+  const {conflict} = await write(request, ({items, leftOut, revision}) => {
     outcome.count += items.length;
     outcome.leftOut.push(...leftOut);
     const objects = items.filter(item => item.kubernetes);
     if (objects.length > 0) written.push({objects, revision});
   });
   if (written.length > 0) {
-    await new Promise(resolve => setTimeout(resolve, SETTLE_MILLIS));
+    await pause(SETTLE_MILLIS);
     try {
       for (const {objects, revision} of written) outcome.lost.push(...await lostAmong(objects, revision));
     } catch {

@@ -9,13 +9,11 @@ import {KeyName} from '../../parts/key-name.js';
 import {State, useResource} from '../../parts/state.js';
 import {Conflicts} from './conflicts.js';
 import {folderOf, wholeDeletion} from './deletion.js';
+import {NAMESPACE} from './owners.js';
 import {actionOf, Plan, planOf} from './plan.js';
 import {bodyOf, carryOut, shortfall} from './restore-steps.js';
 
 /** @typedef {{keyBytes: Uint8Array, revision: number, deletion: boolean, onDone?: () => void}} Change */
-
-/** The key of a namespace of Kubernetes, with the API server's prefix and the name. */
-const NAMESPACE = /^(\/(?:.*\/)?)namespaces\/([a-z0-9][a-z0-9-]*)$/;
 
 /**
  * A button that takes back a whole deletion, a change of a key, or everything in its folder since then.
@@ -62,6 +60,6 @@ function Question({keyBytes: key, revision, deletion, onDone, onClose}) {
     <${State} of=${found}>${() => plan && html`<${Plan} plan=${plan} />`}<//>
     <${Conflicts} leftOut=${plan?.leftOut} override=${override}
       onOverride=${(/** @type {string[]} */ kinds) => choose({scope, override: kinds})} />
-    ${plan && html`<${AsCommand} commands=${{curl: {method: 'POST', path: 'api/v1/restore', body: bodyOf(plan)}}} />`}
+    ${plan && !plan.waves && html`<${AsCommand} commands=${{curl: {method: 'POST', path: 'api/v1/restore', body: bodyOf(plan)}}} />`}
   <//>`;
 }

@@ -29,7 +29,12 @@ record Difference(
                 past != null && past.getLease() != 0 && lease == 0,
                 then == null
                         ? null
-                        : new Restored.Kubernetes(then.isLost(now), then.hasNodePort()));
+                        : new Restored.Kubernetes(
+                                then.isLost(now),
+                                then.hasNodePort(),
+                                then.isBeingDeleted(),
+                                then.uid(),
+                                then.owners()));
     }
 
     /** The approximate size of the operation that puts the key back. */

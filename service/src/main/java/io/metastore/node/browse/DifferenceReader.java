@@ -56,6 +56,9 @@ final class DifferenceReader {
             ReadAccess.requireAll(range, caller);
         }
         ReadableKeys keys = ReadAccess.within(range, caller);
+        if (request.only() != null) {
+            keys = keys.among(request.only());
+        }
         restricted = keys.restricted();
         long seen = txn.resolve(request.seen());
         try (ReadableWalk present = new ReadableWalk(txn, keys, seen, ROWS_MAX);
@@ -149,7 +152,8 @@ final class DifferenceReader {
 
     private void leaveOut(Difference difference, Conflict conflict) {
         budget.show(conflict.reason().length());
-        leftOut.add(new Restored.LeftOut(difference.shown(), conflict));
+        boolean absent = difference.then() != null && checks.staysAbsent(difference.then());
+        leftOut.add(new Restored.LeftOut(difference.shown(), conflict, absent));
     }
 
     /** Compares keys; null is greater than all of them. */

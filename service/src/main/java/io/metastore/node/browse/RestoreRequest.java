@@ -2,7 +2,9 @@ package io.metastore.node.browse;
 
 import com.google.protobuf.ByteString;
 import io.metastore.kubernetes.Conflict;
+import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Puts keys back to what they were at an earlier revision: changed and deleted keys get their old
@@ -17,6 +19,7 @@ import java.util.Set;
  * @param deletedBy if not 0, only the keys that were deleted after {@code revision} and missing at
  *     this revision come back
  * @param overridden the conflicts that leave no key out
+ * @param only if not null, the other keys of the range stay as they are
  */
 public record RestoreRequest(
         ByteString key,
@@ -26,7 +29,8 @@ public record RestoreRequest(
         ByteString from,
         Mode mode,
         long deletedBy,
-        Set<Conflict.Kind> overridden) {
+        Set<Conflict.Kind> overridden,
+        @Nullable List<ByteString> only) {
     /** What a step writes. */
     public enum Mode {
         /** Nothing; it only shows the differences. */

@@ -52,9 +52,21 @@ public record Restored(
      *
      * @param lost whether it had been deleted or marked for deletion, and not just changed
      * @param nodePort whether it has a node port, which Kubernetes counts as free for a while
+     * @param beingDeleted whether Kubernetes had already begun to delete it at the earlier revision
+     * @param uid empty if the object cannot be read
+     * @param owners their UIDs
      */
-    public record Kubernetes(boolean lost, boolean nodePort) {}
+    public record Kubernetes(
+            boolean lost,
+            boolean nodePort,
+            boolean beingDeleted,
+            String uid,
+            List<String> owners) {}
 
-    /** A change that is not made. */
-    public record LeftOut(Key change, Conflict conflict) {}
+    /**
+     * A change that is not made.
+     *
+     * @param absent whether its object counts as a missing owner
+     */
+    public record LeftOut(Key change, Conflict conflict, boolean absent) {}
 }

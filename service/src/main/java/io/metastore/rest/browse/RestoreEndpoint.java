@@ -1,6 +1,8 @@
 package io.metastore.rest.browse;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.google.protobuf.ByteString;
+import io.metastore.input.JsonInput;
 import io.metastore.input.Range;
 import io.metastore.kubernetes.Conflict;
 import io.metastore.node.browse.BrowseService;
@@ -16,6 +18,8 @@ import io.metastore.rest.json.BytesFormat;
 import io.metastore.rest.json.JsonContent;
 import io.metastore.rest.problem.ProblemCode;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -40,7 +44,8 @@ public final class RestoreEndpoint {
                         Range.required(parameters::bytes),
                         name -> parameters.number(name, 0),
                         parameters::text,
-                        Mode.DRY_RUN));
+                        Mode.DRY_RUN,
+                        null));
     }
 
     public CompletionStage<Reply> post(Call call) {
@@ -52,7 +57,8 @@ public final class RestoreEndpoint {
                                             Range.required(input::bytes),
                                             name -> input.number(name, 0),
                                             input::text,
-                                            input.flag("partial") ? Mode.PARTIAL : Mode.COMPLETE);
+                                            input.flag("partial") ? Mode.PARTIAL : Mode.COMPLETE,
+                                            input.has("only") ? keys(input.objects("only")) : null);
                             input.end();
                             return request;
                         })
@@ -90,7 +96,8 @@ public final class RestoreEndpoint {
             Range range,
             ToLongFunction<String> numbers,
             Function<String, @Nullable String> texts,
-            Mode mode) {
+            Mode mode,
+            @Nullable List<ByteString> only) {
         long revision = numbers.applyAsLong("revision");
         if (revision == 0) {
             throw ProblemCode.INVALID_ARGUMENT.exception(
@@ -109,7 +116,17 @@ public final class RestoreEndpoint {
                 ContinueToken.parse(texts.apply("continue")),
                 mode,
                 deletedBy,
-                overridden(texts.apply("override")));
+                overridden(texts.apply("override")),
+                only);
+    }
+
+    private static List<ByteString> keys(List<JsonInput> items) {
+        List<ByteString> keys = new ArrayList<>();
+        for (JsonInput item : items) {
+            keys.add(item.requiredBytes("key"));
+            item.end();
+        }
+        return keys;
     }
 
     private static Set<Conflict.Kind> overridden(@Nullable String names) {
@@ -137,6 +154,7 @@ public final class RestoreEndpoint {
                         writeFields(json, left.change());
                         json.writeStringField("conflict", left.conflict().kind().toString());
                         json.writeStringField("reason", left.conflict().reason());
+                        json.writeBooleanField("absent", left.absent());
                         json.writeEndObject();
                     }
                     json.writeEndArray();
@@ -165,6 +183,13 @@ public final class RestoreEndpoint {
             json.writeObjectFieldStart("kubernetes");
             json.writeBooleanField("lost", object.lost());
             json.writeBooleanField("nodePort", object.nodePort());
+            json.writeBooleanField("beingDeleted", object.beingDeleted());
+            json.writeStringField("uid", object.uid());
+            json.writeArrayFieldStart("owners");
+            for (String owner : object.owners()) {
+                json.writeString(owner);
+            }
+            json.writeEndArray();
             json.writeEndObject();
         }
     }

@@ -107,7 +107,8 @@ final class PermissionsTest {
     @Test
     void putting_back_needs_the_right_to_write() {
         RestoreRequest request =
-                new RestoreRequest(bytes("a/"), bytes("a0"), 1, 0, ALL, Mode.COMPLETE, 0, Set.of());
+                new RestoreRequest(
+                        bytes("a/"), bytes("a0"), 1, 0, ALL, Mode.COMPLETE, 0, Set.of(), null);
         assertDenied(member.service.restore(request, alice));
     }
 
@@ -122,7 +123,8 @@ final class PermissionsTest {
 
     private CompletionStage<Restored> undoDeletion(Mode mode) {
         return member.service.restore(
-                new RestoreRequest(bytes("a"), bytes("c"), 2, 0, ALL, mode, 3, Set.of()), alice);
+                new RestoreRequest(bytes("a"), bytes("c"), 2, 0, ALL, mode, 3, Set.of(), null),
+                alice);
     }
 
     @Test

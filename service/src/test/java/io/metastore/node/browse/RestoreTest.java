@@ -151,7 +151,8 @@ final class RestoreTest {
                         first.next(),
                         Mode.COMPLETE,
                         0,
-                        Set.of());
+                        Set.of(),
+                        null);
         Restored second = member.await(member.service.restore(rest, ALICE));
         assertThat(second.keys()).hasSize(1);
         assertThat(second.next()).isNull();
@@ -179,7 +180,8 @@ final class RestoreTest {
                         ByteString.EMPTY,
                         Mode.COMPLETE,
                         0,
-                        Set.of());
+                        Set.of(),
+                        null);
         Differences checked;
         try (ReadTxn txn = member.member.store.read()) {
             checked = new DifferenceReader(txn, request, ALICE, AnswerRoom.UNBOUNDED).read();
@@ -216,7 +218,8 @@ final class RestoreTest {
                         ByteString.EMPTY,
                         dryRun ? Mode.DRY_RUN : Mode.COMPLETE,
                         0,
-                        Set.of());
+                        Set.of(),
+                        null);
         return member.await(member.service.restore(request, ALICE));
     }
 

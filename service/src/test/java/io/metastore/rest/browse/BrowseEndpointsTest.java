@@ -238,6 +238,26 @@ final class BrowseEndpointsTest {
         assertThat(REST.get(path + before).statusCode()).isEqualTo(400);
     }
 
+    @Test
+    void only_the_named_keys_of_the_range_are_put_back() throws Exception {
+        long before = revision(REST.put("/kv/only/a", "old"));
+        for (String key : List.of("only/a", "only/b", "only/c", "only2")) {
+            REST.put("/kv/" + key, "new");
+        }
+        String body = "{'prefix':'only/','revision':" + before + ",'only':[%s]}";
+        String keys =
+                "{'key':'only2'},{'key':'only/c'},{'key':'only/a'},{'key':'only/c'},{'key':''}";
+
+        JsonNode none =
+                data(REST.json("POST", "/api/v1/restore", body.formatted("").replace('\'', '"')));
+        JsonNode some =
+                data(REST.json("POST", "/api/v1/restore", body.formatted(keys).replace('\'', '"')));
+
+        assertThat(none.get("items")).isEmpty();
+        assertThat(some.get("items").findValuesAsText("key")).containsExactly("only/a", "only/c");
+        assertThat(REST.get("/kv/only/b").body()).isEqualTo("new");
+    }
+
     private static JsonNode data(HttpResponse<String> response) throws Exception {
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
         return RestFixture.json(response).get("data");

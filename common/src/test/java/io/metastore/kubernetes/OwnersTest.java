@@ -1,0 +1,58 @@
+package io.metastore.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.protobuf.ByteString;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The console's tests have the same cases. */
+final class OwnersTest {
+    record Case(
+            String name,
+            Map<String, List<String>> owners,
+            List<List<String>> waves,
+            List<String> orphans) {
+        StoredObject object(String uid) {
+            String value =
+                    switch (uid) {
+                        case "plain" -> "plain";
+                        case "encrypted" -> Samples.encrypted("one");
+                        default ->
+                                Samples.object(
+                                        uid,
+                                        owners.getOrDefault(uid, List.of()).toArray(String[]::new));
+                    };
+            return StoredObject.of(ByteString.copyFromUtf8(value), 1);
+        }
+    }
+
+    static Case[] cases() throws IOException {
+        try (var json = OwnersTest.class.getResourceAsStream("/owner-cases.json")) {
+            return new ObjectMapper().readValue(json, Case[].class);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("cases")
+    void owners_decide_the_order_and_what_is_left_out(Case given) {
+        List<String> uids = List.copyOf(given.owners.keySet());
+        var empty = new RestoreChecksTest.Store();
+        var checks = new RestoreChecks(empty, empty, Set.of());
+
+        assertThat(
+                        checks.check(
+                                "/r/deployments/shop/a",
+                                given.object("left-out"),
+                                given.object("new")))
+                .isPresent();
+
+        assertThat(checks.orphans(uids, given::object)).hasSameElementsAs(given.orphans);
+        assertThat(OwnersFirst.waves(uids, given::object)).isEqualTo(given.waves);
+    }
+}
