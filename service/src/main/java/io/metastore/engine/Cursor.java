@@ -30,8 +30,9 @@ public interface Cursor extends AutoCloseable {
     ByteBuffer borrowValue();
 
     /**
-     * The value of the current row, for a caller that skips most of it. An engine that has it in
-     * memory makes no copy, so the buffer may have no array. Callers must not modify the bytes.
+     * The value of the current row, for a caller that skips most of it or only passes it on. An
+     * engine that has it in memory makes no copy, so the buffer may have no array. Callers must not
+     * modify the bytes.
      */
     ByteBuffer peekValue();
 

@@ -65,6 +65,11 @@ final class LatestRows implements StoredVersion, AutoCloseable {
     }
 
     @Override
+    public KeyValue peek() {
+        return values ? Records.parse(cursor.peekValue()) : read();
+    }
+
+    @Override
     public int bytes() {
         return values ? cursor.valueBytes() : read().getSerializedSize();
     }

@@ -57,6 +57,11 @@ final class PastRows implements StoredVersion, AutoCloseable {
     }
 
     @Override
+    public KeyValue peek() {
+        return keys.isUnchanged() ? latest().peek() : read();
+    }
+
+    @Override
     public int bytes() {
         return keys.isUnchanged() ? latest().bytes() : read().getSerializedSize();
     }

@@ -95,7 +95,8 @@ final class RangeEvaluator {
                     behind(rest.after()),
                     !request.getKeysOnly(),
                     stored -> {
-                        add(stored.read());
+                        // A later piece is only read when its client is ready for it.
+                        add(stored.peek());
                         return accepted < rest.keys() && !budget.isSpent();
                     });
         } else {

@@ -10,6 +10,7 @@ import io.metastore.engine.Cursor;
 import io.metastore.engine.Snapshot;
 import java.lang.reflect.Proxy;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,6 +21,7 @@ final class RangePiecesTest {
 
     private final StoreFixture fixture = new StoreFixture();
     private long valuesRead;
+    private long valuesPeeked;
     private long rowsRead;
 
     @BeforeEach
@@ -31,10 +33,12 @@ final class RangePiecesTest {
 
     @ParameterizedTest
     @CsvSource({"false,ASCEND", "false,DESCEND", "true,ASCEND", "true,DESCEND"})
-    void each_value_is_read_once_and_each_row_a_few_times(boolean past, SortOrder order) {
+    void each_value_is_read_once_and_copied_only_for_the_first_piece(
+            boolean past, SortOrder order) {
         assertThat(readInPieces(request(past).setSortOrder(order))).isEqualTo(KEYS);
 
-        assertThat(valuesRead).isEqualTo(KEYS);
+        assertThat(valuesRead + valuesPeeked).isEqualTo(KEYS);
+        assertThat(valuesRead).isLessThanOrEqualTo(10);
         assertThat(rowsRead).isLessThan(5L * KEYS);
     }
 
@@ -45,6 +49,28 @@ final class RangePiecesTest {
                 .isEqualTo(KEYS);
 
         assertThat(valuesRead).isZero();
+    }
+
+    @Test
+    void a_piece_that_refers_to_slabs_keeps_its_bytes_when_its_keys_are_overwritten() {
+        RangePiece piece;
+        try (var txn = new ReadTxn(fixture.engine.snapshot())) {
+            piece =
+                    txn.nextPiece(
+                            txn.firstPiece(request(false).build(), budget()).rest(), budget());
+        }
+        byte[] before = piece.response().toByteArray();
+
+        for (int i = 0; i < 20 * KEYS; i++) {
+            fixture.put("%03d".formatted(i % KEYS), i + "v".repeat(VALUE_BYTES));
+            if (i == 10 * KEYS) {
+                System.gc();
+            }
+        }
+
+        assertThat(piece.response().getKvs(0).getValue().asReadOnlyByteBuffer().isDirect())
+                .isTrue();
+        assertThat(piece.response().toByteArray()).isEqualTo(before);
     }
 
     private RangeRequest.Builder request(boolean past) {
@@ -85,6 +111,7 @@ final class RangePiecesTest {
                                     result instanceof byte[] row && row.length > VALUE_BYTES
                                             ? 1
                                             : 0;
+                            valuesPeeked += method.getName().equals("peekValue") ? 1 : 0;
                             return result instanceof Cursor cursor
                                     ? counting(Cursor.class, cursor)
                                     : result;
