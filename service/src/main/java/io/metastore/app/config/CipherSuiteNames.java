@@ -29,9 +29,9 @@ public final class CipherSuiteNames {
 
     /** Those that are known, but that this Java has disabled. */
     public static List<String> disabled(List<String> given) {
-        List<String> supported = CipherSuites.supported();
+        // Asking Java reads all its root certificates, which most starts can do without.
         return given.stream()
-                .filter(suite -> WEAK.contains(suite) && !supported.contains(suite))
+                .filter(suite -> WEAK.contains(suite) && !CipherSuites.supported().contains(suite))
                 .toList();
     }
 
