@@ -13,8 +13,8 @@ import org.jboss.logging.Logger;
  * minute. The JVM's own option would also slow the quick compiler, which requests do wait for.
  */
 final class CompilerPriority {
-    /** A tenth of the weight of other threads. With less, it would starve under full load. */
-    static final int NICENESS = Integer.getInteger("io.metastore.compiler.niceness", 10);
+    /** Two fifths of the weight of other threads. With less, it would starve under full load. */
+    static final int NICENESS = Integer.getInteger("io.metastore.compiler.niceness", 4);
 
     private static final Logger LOG = Logger.getLogger(CompilerPriority.class);
     private static final Path THREADS = Path.of("/proc/self/task");
