@@ -54,7 +54,7 @@ tests:
           - exp_labels: {job: prod, instance: m1, severity: warning}
             exp_annotations:
               summary: The disk of this member is almost full. Enlarge it before the member rejects writes.
-              runbook_url: running/limits.md#data
+              runbook_url: running/disk.md#make-room
   - interval: 1m
     input_series:
       - {series: 'metastore_client_refusals_total{job="prod", instance="m1", limit="max-connections"}', values: 5+0x20 6+1x70}

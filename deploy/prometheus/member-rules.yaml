@@ -97,7 +97,7 @@ groups:
           severity: warning
         annotations:
           summary: The disk of this member is almost full. Enlarge it before the member rejects writes.
-          runbook_url: "{{ $externalLabels.metastore_docs }}running/limits.md#data"
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/disk.md#make-room"
       - alert: MetaStoreRefusesConnections
         expr: sum by (namespace, job, limit) (rate(metastore_client_refusals_total[5m])) > 0
         for: 15m
