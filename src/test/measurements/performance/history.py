@@ -18,6 +18,7 @@ ROWS = [
     Row("history-versions", "Versions of pods that fit into the default quota", "≥ 10 ×"),
     Row("history-VmRSS", "Ten minutes of 200 pod writes per second: resident memory of a member, MB", "≤ 0.333 ×"),
     Row("history-RssAnon", "Ten minutes of 200 pod writes per second: the same without mapped files, MB"),
+    Row("history-size", "Ten minutes of 200 pod writes per second: size of the store, MB"),
     Row("history-writes", "Ten minutes of 200 pod writes per second: writes that were made", detail=True),
 ]
 
@@ -60,5 +61,6 @@ def resident(clusters: Sequence[Cluster], scale: Scale) -> None:
                     values.append(cluster.mean_memory_bytes(field))
         for cluster, line in lines.items():
             cluster.add("history-writes", line()["count"])
+            cluster.add("history-size", cluster.status()["dbSize"] / 1e6)
             for field, values in samples[cluster].items():
                 cluster.add(f"history-{field}", statistics.mean(values) / 1e6)

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import java.util.function.LongUnaryOperator;
 
 /**
  * Lets the collector mark the heap before that is needed. By itself, G1 waits until garbage has
@@ -24,11 +23,22 @@ final class HeapMarking {
     /** Less garbage is not worth a marking. */
     private static final long GROWTH_BYTES_MIN = 64 << 20;
 
+    /** Fewer slabs are not worth a marking. */
+    private static final long GIVEN_UP_BYTES_MIN = 16 << 20;
+
     /**
-     * With deltas, each write gives up the room of a value. A large heap marks less often for that.
+     * With deltas, each write gives up the room of a value, so a busy member would mark at each
+     * look. For so many looks after a marking, it waits for more, as far as its memory allows.
      */
-    private static final long GIVEN_UP_BYTES_MIN =
-            Math.max(16 << 20, Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 32));
+    private static final int EARLY_LOOKS = 5;
+
+    /** How much garbage is worth a marking. */
+    private interface Threshold {
+        /**
+         * @param looks since the last marking
+         */
+        long bytes(long aliveBytes, long looks);
+    }
 
     private HeapMarking() {}
 
@@ -51,7 +61,8 @@ final class HeapMarking {
                         .filter(pool -> pool.getName().equals("direct"))
                         .findFirst()
                         .orElseThrow();
-        BooleanSupplier givenUp = givenUp(direct::getMemoryUsed, slabBytes);
+        BooleanSupplier givenUp =
+                givenUp(direct::getMemoryUsed, slabBytes, Runtime.getRuntime().maxMemory());
         for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
             if (pool.getName().equals("G1 Old Gen")) {
                 BooleanSupplier grown = grown(() -> pool.getUsage().getUsed());
@@ -61,25 +72,33 @@ final class HeapMarking {
     }
 
     static BooleanSupplier grown(LongSupplier usedBytes) {
-        return grownBy(usedBytes, alive -> Math.max(alive / 2, GROWTH_BYTES_MIN));
+        return grownBy(usedBytes, (alive, looks) -> Math.max(alive / 2, GROWTH_BYTES_MIN));
     }
 
     /** Direct buffers that are no slabs of the engine are mostly those that it has given up. */
-    static BooleanSupplier givenUp(LongSupplier directBytes, LongSupplier slabBytes) {
+    static BooleanSupplier givenUp(
+            LongSupplier directBytes, LongSupplier slabBytes, long heapBytes) {
+        long earlyBytesMin =
+                Math.max(GIVEN_UP_BYTES_MIN, Math.min(GROWTH_BYTES_MIN, heapBytes / 32));
         return grownBy(
                 () -> directBytes.getAsLong() - slabBytes.getAsLong(),
-                others -> Math.max(slabBytes.getAsLong() / 4, GIVEN_UP_BYTES_MIN));
+                (others, looks) ->
+                        Math.max(
+                                slabBytes.getAsLong() / 4,
+                                looks <= EARLY_LOOKS ? earlyBytesMin : GIVEN_UP_BYTES_MIN));
     }
 
     /** The least use since the last marking stands for what is alive. */
-    private static BooleanSupplier grownBy(LongSupplier usedBytes, LongUnaryOperator growth) {
+    private static BooleanSupplier grownBy(LongSupplier usedBytes, Threshold growth) {
+        var looks = new AtomicLong();
         var least = new AtomicLong(Long.MAX_VALUE);
         return () -> {
             long used = usedBytes.getAsLong();
             long alive = least.accumulateAndGet(used, Math::min);
-            boolean due = used - alive >= growth.applyAsLong(alive);
+            boolean due = used - alive >= growth.bytes(alive, looks.incrementAndGet());
             if (due) {
                 least.set(used);
+                looks.set(0);
             }
             return due;
         };

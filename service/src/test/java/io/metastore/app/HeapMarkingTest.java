@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
@@ -98,7 +99,7 @@ final class HeapMarkingTest {
     void the_heap_is_marked_when_slabs_have_been_given_up_and_not_because_there_are_more() {
         var direct = new AtomicLong(5 << 20);
         var slabs = new AtomicLong();
-        var due = HeapMarking.givenUp(direct::get, slabs::get);
+        var due = HeapMarking.givenUp(direct::get, slabs::get, 8L << 30);
         assertThat(due.getAsBoolean()).isFalse();
 
         direct.addAndGet(500 << 20);
@@ -110,5 +111,23 @@ final class HeapMarkingTest {
         assertThat(due.getAsBoolean()).isTrue();
         // A reader may keep them beyond the marking.
         assertThat(due.getAsBoolean()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8192, 1, 16", "8192, 4, 24", "8192, 16, 64", "256, 16, 16"})
+    void only_a_busy_member_with_much_memory_lets_many_slabs_wait(
+            long heapMebibytes, long mebibytesPerLook, long waitingMebibytes) {
+        var direct = new AtomicLong();
+        var due = HeapMarking.givenUp(() -> direct.get() << 20, () -> 0, heapMebibytes << 20);
+        List<Long> marked = new ArrayList<>();
+
+        while (marked.size() < 2) {
+            direct.addAndGet(mebibytesPerLook);
+            if (due.getAsBoolean()) {
+                marked.add(direct.get());
+            }
+        }
+
+        assertThat(marked.get(1) - marked.get(0)).isEqualTo(waitingMebibytes);
     }
 }
