@@ -37,6 +37,7 @@ class SnapshotSaveTest {
     private final ToolRun tool = new ToolRun();
     private byte[] snapshot;
     private int failAfterBytes = Integer.MAX_VALUE;
+    private long overstatedBytes;
     private Server server;
     private int port;
     private Path file;
@@ -91,6 +92,17 @@ class SnapshotSaveTest {
         assertThat(save()).isZero();
         assertThat(Modes.of(file)).isEqualTo("600");
         assertThat(opened).isEmptyFile();
+    }
+
+    /** As on a file system that compresses, the file takes less than the announced size. */
+    @Test
+    void a_snapshot_that_seems_too_large_is_saved_with_a_warning() {
+        overstatedBytes = directory.toFile().getTotalSpace();
+
+        assertThat(save()).isZero();
+
+        assertThat(file).hasBinaryContent(snapshot);
+        assertThat(tool.err()).containsPattern("warning: .* takes .+, and .+ are free");
     }
 
     private String key(String digit) throws IOException {
@@ -266,7 +278,7 @@ class SnapshotSaveTest {
                 answers.onNext(
                         SnapshotResponse.newBuilder()
                                 .setBlob(UnsafeByteOperations.unsafeWrap(snapshot, at, length))
-                                .setRemainingBytes(snapshot.length - at - length)
+                                .setRemainingBytes(overstatedBytes + snapshot.length - at - length)
                                 .setVersion("3.7.0")
                                 .build());
             }

@@ -15,6 +15,7 @@ import io.metastore.tests.cluster.Cluster;
 import io.metastore.tests.cluster.Launcher;
 import io.metastore.tests.cluster.Member;
 import io.metastore.tests.cluster.Product;
+import io.metastore.tests.cluster.SmallDisk;
 import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.junit.OnCluster;
 import java.io.IOException;
@@ -72,6 +73,7 @@ final class BackupIT {
                         Tool.succeed(directory, "snapshot", "status", file.toString(), "-w", "json")
                                 .out())
                 .contains("\"revision\":" + last + ",\"totalKey\":2,");
+        checkSaveToFullDisk(endpoint);
         String oldCluster = clusterId(client);
         old.close();
 
@@ -102,6 +104,24 @@ final class BackupIT {
                     .contains("key1", "key3", "leased1");
         }
         checkStopped(restored);
+    }
+
+    private void checkSaveToFullDisk(String endpoint) {
+        try (var disk = new SmallDisk(launcher.newDirectory(), 1)) {
+            disk.fillUpTo(50_000);
+            Path folder = disk.seen(disk.mountPoint());
+            Tool failed =
+                    Tool.run(
+                            directory,
+                            "snapshot",
+                            "save",
+                            folder + "/backup.db",
+                            "--endpoints",
+                            endpoint);
+            assertThat(failed.err())
+                    .containsPattern("cannot write .+; the snapshot takes .+, and .+ are free");
+            assertThat(folder.toFile().list()).containsExactly("ballast");
+        }
     }
 
     /** The check is rejected while the member runs. After it has stopped, the directory passes. */

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A snapshot in a file. */
@@ -24,20 +25,20 @@ public record FilePlace(Path file) implements SnapshotPlace {
 
     @Override
     public SnapshotTarget write(long bytesExpected) throws IOException {
-        requireRoom(bytesExpected);
         return new PartialFile(file);
     }
 
-    /** A snapshot that does not fit would first fill the disk, which a member may share. */
-    private void requireRoom(long bytes) throws IOException {
+    @Override
+    public Optional<String> shortage(long bytes) {
         File disk = Objects.requireNonNull(file.toAbsolutePath().getParent()).toFile();
         long freeBytes = disk.getUsableSpace();
         // Some file systems tell no sizes.
-        if (disk.getTotalSpace() > 0 && bytes > freeBytes) {
-            throw new IOException(
-                    "the snapshot takes %s, and %s are free; make room, or choose another disk"
-                            .formatted(ByteSize.text(bytes), ByteSize.text(freeBytes)));
+        if (disk.getTotalSpace() == 0 || bytes <= freeBytes) {
+            return Optional.empty();
         }
+        return Optional.of(
+                "the snapshot takes %s, and %s are free"
+                        .formatted(ByteSize.text(bytes), ByteSize.text(freeBytes)));
     }
 
     @Override

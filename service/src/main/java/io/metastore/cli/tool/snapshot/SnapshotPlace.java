@@ -8,6 +8,7 @@ import io.metastore.continuous.BackupKey;
 import io.metastore.s3.ObjectLocation;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The location of a snapshot: a file or an object in S3. Used by one thread. */
@@ -41,6 +42,14 @@ public sealed interface SnapshotPlace extends AutoCloseable permits FilePlace, O
      * @param bytesExpected approximate size
      */
     SnapshotTarget write(long bytesExpected) throws IOException;
+
+    /**
+     * Names both sizes if a snapshot exceeds the free space. It may still fit, with compression or
+     * in root's reserve.
+     */
+    default Optional<String> shortage(long bytes) {
+        return Optional.empty();
+    }
 
     /**
      * Opens an existing snapshot.

@@ -154,6 +154,9 @@ public final class SnapshotSaveCommand {
         // The first part contains the total size.
         SnapshotResponse part = next(parts, member);
         long totalBytes = part.getBlob().size() + part.getRemainingBytes();
+        target.shortage(totalBytes)
+                .map(sizes -> "warning: the disk may fill up: " + sizes)
+                .ifPresent(context.console()::error);
         try (SnapshotTarget writer =
                         key == null
                                 ? target.write(totalBytes)
@@ -167,6 +170,11 @@ public final class SnapshotSaveCommand {
             }
             received.verify();
             writer.complete();
+        } catch (IOException e) {
+            // The partial file is deleted by now, so its space counts as free.
+            String sizes = target.shortage(totalBytes).orElseThrow(() -> e);
+            throw new IOException(
+                    "%s; %s; make room, or choose another disk".formatted(Reasons.of(e), sizes), e);
         }
         print(received);
         return ExitCode.OK;
