@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import {checkAccessibility, openConsole, test} from './harness.js';
+import {answer, checkAccessibility, openConsole, test} from './harness.js';
 import {until} from './members.js';
 
 const timeOf = async (store, revision) =>
@@ -129,7 +129,7 @@ async function openPutBack({page, store, open}, prefix, meanwhile) {
   return dialog;
 }
 
-test('owners count across the steps of a large deletion', async t => {
+test('owners count across the steps of a large deletion, and its dialog stays open until the end', async t => {
   const {page, store, open} = await openConsole(t);
   await store.put('/steps/a/shop/owned', object('owned', 'owner'));
   await store.put('/steps/a/shop/orphan', object('orphan', 'middle'));
@@ -143,7 +143,13 @@ test('owners count across the steps of a large deletion', async t => {
   await dialog.getByText('1,104 keys change.').waitFor();
   await dialog.getByLabel('without their owners').click();
   await dialog.getByRole('button', {name: 'Put back 1,102 keys'}).click();
+  const mayLeave = () => page.evaluate(() => globalThis.dispatchEvent(new Event('beforeunload', {cancelable: true})));
+  await dialog.getByRole('button', {name: 'Cancel', disabled: true}).waitFor();
+  await page.keyboard.press('Escape');
+  assert.equal(await mayLeave(), false);
+  assert.ok(await dialog.isVisible());
   await dialog.waitFor({state: 'detached'});
+  assert.equal(await mayLeave(), true);
   const {kvs} = await store.post('/v3/kv/range', {key: btoa('/steps/'), range_end: btoa('/steps0')});
   const revisions = new Map(kvs.map(kv => [atob(kv.key), Number(kv.mod_revision)]));
   assert.equal(revisions.size, 1103);
@@ -174,22 +180,29 @@ test('a plan warns of objects that cannot be read or were being deleted', async 
   await dialog.getByText('Stop kube-controller-manager').waitFor();
 });
 
-test('objects of Kubernetes are imported only into an empty folder', async t => {
+test('objects of Kubernetes are not imported below an API server', async t => {
   const {page, store, open} = await openConsole(t);
+  const forbidden = Buffer.from('/imported/pods/namespaces/kube-system').toString('base64url');
+  await answer(page, new RegExp(forbidden), 403, {code: 'PERMISSION_DENIED'});
   await open('keys', '/imported/');
   await page.getByText('More', {exact: true}).click();
   await page.getByRole('button', {name: 'Import'}).click();
   const dialog = page.getByRole('dialog');
-  const values = {json: object('a'), protobuf: 'k8s\0', encrypted: 'k8s:enc:', cbor: '\xd9\xd9\xf7'};
+  const values = {json: object('a'), protobuf: 'k8s\0', encrypted: 'k8s:enc:', cbor: '\xd9\xd9\xf7\xa2JapiVersionBv1Hmetadata\xa1CuidAa'};
   for (const [name, value] of Object.entries(values)) {
-    await store.put(`/import-${name}/namespaces/blog`, object('blog'));
+    await store.put(`/import-${name}/namespaces/kube-system`, object('system'));
     const lines = [{key: '/imported/plain', value: '1'}, {key: `/import-${name}/pods/shop/a`, value64: btoa(value)}];
     const buffer = Buffer.from(lines.map(line => JSON.stringify(line)).join('\n'));
     await dialog.getByLabel('File').setInputFiles({name, mimeType: 'text/plain', buffer});
     await dialog.getByRole('button', {name: 'Import'}).click();
     await dialog.getByText(`may conflict with those in /import-${name}/`).waitFor();
   }
-  await store.del('/import-cbor/namespaces/blog');
+  await store.put('/imported/pods/shop/b', object('b'));
+  await store.put('/imported/namespaces/kube-system', 'no object');
+  const harmless = [{key: '/imported/pods/shop/a', value: object('a')}, {key: '/import-cbor/pods/shop/a', value64: btoa('\xd9\xd9\xf7\xa0')}];
+  const buffer = Buffer.from(harmless.map(line => JSON.stringify(line)).join('\n'));
+  await dialog.getByLabel('File').setInputFiles({name: 'harmless', mimeType: 'text/plain', buffer});
   await dialog.getByRole('button', {name: 'Import'}).click();
   await dialog.getByText('2 keys written.').waitFor();
+  await dialog.getByText('were not checked').waitFor();
 });

@@ -408,6 +408,7 @@ export default {
   'keys.importAction': 'Import',
   'keys.importEncoding': 'The file is not in UTF-8 or UTF-16. Nothing was written.',
   'keys.importLine': 'Line {number} is not a key with a value. Nothing was written.',
+  'keys.importUnchecked': 'The objects of Kubernetes were not checked, because you may not read the keys that the check needs.',
   'keys.importKubernetes': 'Nothing was written. The file has objects of Kubernetes, which may conflict with those in {folder}. Use “metastore import”, which checks them.',
   'keys.file': 'File',
   'keys.overwrite': 'Replace existing keys',

@@ -386,6 +386,7 @@ export default {
   'keys.importAction': '导入',
   'keys.importEncoding': '文件不是 UTF-8 或 UTF-16 编码。未写入任何内容。',
   'keys.importLine': '第 {number} 行不是带值的键。未写入任何内容。',
+  'keys.importUnchecked': '由于无权读取检查所需的键，Kubernetes 对象未经检查。',
   'keys.importKubernetes': '未写入任何内容。文件包含 Kubernetes 对象，可能与 {folder} 中的对象冲突。请使用会检查冲突的“metastore import”。',
   'keys.file': '文件',
   'keys.overwrite': '替换已有的键',

@@ -48,11 +48,12 @@ export function Dialog({title, onClose, wide = false, footer, children}) {
 }
 
 /**
- * Asks before something happens. Stays open with the problem if it fails, and with `stay` always.
+ * Asks before something happens. Stays open with the problem if it fails, and with `stay` always. With `uninterruptible`, it
+ * cannot be closed while the action runs, and the browser asks before it leaves the page.
  *
  * @param {{title: any, action: string, danger?: boolean, typeToConfirm?: string,
  *   onConfirm: () => Promise<void>, onClose: () => void, disabled?: boolean, stay?: boolean,
- *   wide?: boolean, children?: any}} props
+ *   uninterruptible?: boolean, wide?: boolean, children?: any}} props
  */
 export function Confirm(props) {
   const {title, action, danger, typeToConfirm, onConfirm, onClose, disabled, stay, children} = props;
@@ -60,6 +61,12 @@ export function Confirm(props) {
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState(null);
   const ready = !disabled && !busy && (!typeToConfirm || typed === typeToConfirm);
+  const locked = busy && props.uninterruptible;
+  useLayoutEffect(() => {
+    const warn = event => event.preventDefault();
+    if (locked) addEventListener('beforeunload', warn);
+    return () => removeEventListener('beforeunload', warn);
+  }, [locked]);
   const confirm = async event => {
     event.preventDefault();
     if (!ready) return;
@@ -80,10 +87,10 @@ export function Confirm(props) {
   };
   const form = useId();
   const footer = html`
-    <${Button} onClick=${onClose}>${t('parts.cancel')}<//>
+    <${Button} onClick=${onClose} disabled=${locked}>${t('parts.cancel')}<//>
     <${Button} type="submit" form=${form} kind=${danger ? 'danger' : 'primary'}
       disabled=${!ready}>${action}<//>`;
-  return html`<${Dialog} title=${title} onClose=${onClose} footer=${footer} wide=${props.wide}>
+  return html`<${Dialog} title=${title} onClose=${locked ? undefined : onClose} footer=${footer} wide=${props.wide}>
     <form id=${form} onSubmit=${confirm}>
       <${WhichTenant} />
       ${children}

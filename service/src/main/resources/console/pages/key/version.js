@@ -64,7 +64,7 @@ function PutBack({entry, version, revision, seen, then, onDone, onClose}) {
     const failure = outcome.conflict ? new Problem({code: 'REVISION_MISMATCH'}) : shortfall(outcome, []);
     if (failure) throw failure;
   };
-  return html`<${Confirm} title=${t('key.putBackTitle', {revision: version.modRevision})} wide
+  return html`<${Confirm} title=${t('key.putBackTitle', {revision: version.modRevision})} wide uninterruptible
       action=${t('key.putBack')} disabled=${!now.data || !then} onConfirm=${confirm} onClose=${onClose}>
     <p class="quiet">${t('key.putBackHint')}</p>
     <${State} of=${now}>${current =>

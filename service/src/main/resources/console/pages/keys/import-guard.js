@@ -1,25 +1,35 @@
 /** Keeps an import from harming Kubernetes. The browser cannot decode its objects, so only the command can check them. */
 import {get, Problem} from '../../api/client.js';
 import {t} from '../../i18n/text.js';
-import {startsWith, textOf, utf8} from '../../parts/bytes.js';
+import {fromEntry, startsWith, textOf, utf8} from '../../parts/bytes.js';
 
-/** How Kubernetes begins a value in protobuf, an encrypted one, and one in CBOR. */
-const SIGNATURES = [utf8('k8s\0'), utf8('k8s:enc:'), Uint8Array.of(0xd9, 0xd9, 0xf7)];
+/** How Kubernetes begins a value in protobuf, and an encrypted one. */
+const SIGNATURES = [utf8('k8s\0'), utf8('k8s:enc:')];
+
+/** The tag by which CBOR describes itself. Other programs use it too. */
+const CBOR = Uint8Array.of(0xd9, 0xd9, 0xf7);
 
 /**
- * The top-level folder of an object of Kubernetes, such as /registry/. Null for any other value.
+ * The prefixes that an object's API server may have, since its keys are prefix/[group/]resource/[namespace/]name. Empty
+ * for any other value.
  *
  * @param {{key: Uint8Array, value: Uint8Array}} entry
  */
-export function kubernetesFolder({key, value}) {
-  const name = textOf(key);
-  if (name === null || !isObject(value)) return null;
-  return name.slice(0, name.indexOf('/', 1) + 1) || name;
+export function possiblePrefixes({key, value}) {
+  const parts = textOf(key)?.split('/');
+  if (!parts || !isObject(value)) return [];
+  const group = parts[parts.length - 4] ?? '';
+  const depths = group.includes('.') || group === 'services' ? [2, 3, 4] : [2, 3];
+  return depths.filter(depth => depth < parts.length).map(depth => `${parts.slice(0, -depth).join('/')}/`);
 }
 
 /** @param {Uint8Array} value */
 function isObject(value) {
   if (SIGNATURES.some(signature => startsWith(value, signature))) return true;
+  if (startsWith(value, CBOR)) {
+    const content = new TextDecoder().decode(value);
+    return ['apiVersion', 'metadata', 'uid'].every(field => content.includes(field));
+  }
   const text = textOf(value);
   if (!text?.includes('"apiVersion"')) return false;
   try {
@@ -31,12 +41,20 @@ function isObject(value) {
 }
 
 /**
- * @param {string} folder
- * @throws {Problem} unless it is known to have no keys
+ * @param {Iterable<string>} folders
+ * @returns {Promise<boolean>} whether the user was allowed to look into all of them
+ * @throws {Problem} if one has the namespace kube-system, as the prefix of every API server does
  */
-export async function requireEmpty(folder) {
-  const {data} = await get('api/v1/keys', {prefix: utf8(folder), keysOnly: true, limit: 1});
-  if (data.items.length > 0 || data.continue || data.restricted) {
-    throw new Problem({code: 'CONFLICT', detail: t('keys.importKubernetes', {folder})});
+export async function requireNoApiServer(folders) {
+  let checked = true;
+  for (const folder of folders) {
+    const found = await get('api/v1/keys/', {key: utf8(`${folder}namespaces/kube-system`)}).catch(problem => {
+      if (problem.code === 'PERMISSION_DENIED') checked = false;
+      else if (problem.code !== 'KEY_NOT_FOUND') throw problem;
+    });
+    if (found && isObject(fromEntry(found.data, 'value'))) {
+      throw new Problem({code: 'CONFLICT', detail: t('keys.importKubernetes', {folder})});
+    }
   }
+  return checked;
 }

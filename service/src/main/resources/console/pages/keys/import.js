@@ -4,7 +4,7 @@ import {sentences, t} from '../../i18n/text.js';
 import {toEntry} from '../../parts/bytes.js';
 import {AsCommand} from '../../parts/command.js';
 import {Confirm} from '../../parts/dialog.js';
-import {kubernetesFolder, requireEmpty} from './import-guard.js';
+import {possiblePrefixes, requireNoApiServer} from './import-guard.js';
 import {EncodingError, eachLine, encodingOf, readKeyLine} from './key-lines.js';
 
 /** Limits of one transaction, well below those of the store. */
@@ -18,14 +18,13 @@ function operation({key, value}, overwrite) {
   return {op: 'txn', compare, success: [put]};
 }
 
-/** Reads the whole file before anything is written. */
+/** Reads the whole file before anything is written. Returns false if a permission was missing for a check. */
 async function check(file) {
   const folders = new Set();
   await eachLineOfFile(file, (line, number) => {
-    const folder = kubernetesFolder(readLine(line, number));
-    if (folder !== null) folders.add(folder);
+    for (const folder of possiblePrefixes(readLine(line, number))) folders.add(folder);
   });
-  for (const folder of folders) await requireEmpty(folder);
+  return requireNoApiServer(folders);
 }
 
 /** Writes the keys of a file. @returns {Promise<{written: number, existing: number}>} */
@@ -77,18 +76,19 @@ export function ImportKeys({onClose, onDone}) {
   const [overwrite, setOverwrite] = useState(false);
   const [done, setDone] = useState(null);
   const [finished, setFinished] = useState(false);
+  const [checked, setChecked] = useState(true);
   const id = useId();
   const read = async () => {
     if (finished) return onClose();
     try {
-      await check(file);
+      setChecked(await check(file));
       await write(file, overwrite, setDone);
       setFinished(true);
     } finally {
       onDone?.();
     }
   };
-  return html`<${Confirm} title=${t('keys.import')} stay
+  return html`<${Confirm} title=${t('keys.import')} stay uninterruptible
       action=${finished ? t('parts.close') : t('keys.importAction')} disabled=${!file}
       onConfirm=${read} onClose=${onClose}>
     <p>${t('keys.importHint')}</p>
@@ -96,6 +96,7 @@ export function ImportKeys({onClose, onDone}) {
       <input id=${id} type="file" onChange=${event => setFile(event.target.files[0] ?? null)} /></div>
     <label class="check"><input type="checkbox" checked=${overwrite}
       onChange=${event => setOverwrite(event.target.checked)} />${t('keys.overwrite')}</label>
+    ${!checked && html`<p class="bad">${t('keys.importUnchecked')}</p>`}
     ${done && html`<p role="status">${sentences(
       t('keys.imported', {count: done.written}), t('keys.existing', {count: done.existing}))}</p>`}
     ${file && html`<${AsCommand} commands=${{

@@ -83,7 +83,7 @@ export function PutBack({place, onClose, onDone}) {
     setOverride(kinds);
     renew();
   };
-  return html`<${Confirm} title=${t('keys.restore')} wide
+  return html`<${Confirm} title=${t('keys.restore')} wide uninterruptible
       action=${actionOf(plan)} danger=${plan?.deleted > 0}
       disabled=${!plan || plan.count === 0 || !canWrite()} onConfirm=${write} onClose=${onClose}>
     <p>${prefix.length > 0 ? html`<${KeyName} bytes=${prefix} />` : t('keys.all')}</p>

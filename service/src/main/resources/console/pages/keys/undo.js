@@ -51,7 +51,7 @@ function Question({keyBytes: key, revision, deletion, onDone, onClose}) {
   };
   const namespace = deletion && NAMESPACE.exec(textOf(key) ?? '');
   return html`<${Confirm} title=${t('undo.title', {revision: plan ? plan.revision + 1 : revision})} wide action=${actionOf(plan)}
-      danger=${plan?.deleted > 0 || override.length > 0} disabled=${!plan?.count} onConfirm=${write} onClose=${onClose}>
+      danger=${plan?.deleted > 0 || override.length > 0} disabled=${!plan?.count} uninterruptible onConfirm=${write} onClose=${onClose}>
     ${namespace && html`<${Notice} tone="warn" title=${t('undo.namespace')}>
       <${CommandLine} args=${['undo', namespace[1], '--namespace', namespace[2]]} /><//>`}
     ${scopes.length > 1 && html`<div role="radiogroup" aria-label=${t('undo.action')}>${scopes.map(one => html`<p><label>
