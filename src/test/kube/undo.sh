@@ -116,3 +116,14 @@ done
 
 # shellcheck source=undo-conflicts.sh
 source "$here/undo-conflicts.sh"
+
+echo "An import gives no node port to a second service."
+kubectl -n shop2 create service nodeport exported --tcp=80 --node-port=30070
+metastore export /acme/services/specs/shop2/exported --tenant acme >"$own/service.json"
+kubectl -n shop2 delete service exported
+kubectl -n shop2 create service nodeport successor --tcp=80 --node-port=30070
+if metastore import --overwrite --tenant acme <"$own/service.json" >"$own/import.log" 2>&1; then
+    store_fail "the import has succeeded: $(<"$own/import.log")"
+fi
+grep 'shop2/successor has its node port 30070' "$own/import.log" || store_fail "$(<"$own/import.log")"
+[[ $(kubectl get services -A | grep -c :30070/) == 1 ]] || store_fail "two services have one port"

@@ -77,7 +77,11 @@ final class ClaimOwners {
         }
         return complete
                 ? Optional.empty()
-                : conflict("not all claims and their owners can be read, so it may own one");
+                : Optional.of(
+                        new Conflict(
+                                Conflict.Kind.VOLUME,
+                                "not all claims and their owners can be read, so it may own one",
+                                /* unchecked= */ true));
     }
 
     private void addOwners(StoredObject owned, String namespace, Queue<Owner> unread) {

@@ -6,8 +6,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Why a key is not put back. */
-public record Conflict(Kind kind, String reason) {
+/**
+ * Why a key is not put back.
+ *
+ * @param unchecked whether the check had nothing to compare with, for lack of a permission or of
+ *     any present value
+ */
+public record Conflict(Kind kind, String reason, boolean unchecked) {
+    public Conflict(Kind kind, String reason) {
+        this(kind, reason, false);
+    }
+
     /** Users override each kind by its name in lower case. */
     public enum Kind {
         /** Another object has the name now. */

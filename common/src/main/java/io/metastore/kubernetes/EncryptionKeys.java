@@ -16,7 +16,7 @@ final class EncryptionKeys {
     private record Use(String resource, String key) {}
 
     private final StoredObjects present;
-    private final Map<Use, Optional<String>> doubts = new HashMap<>();
+    private final Map<Use, Optional<Conflict>> doubts = new HashMap<>();
 
     EncryptionKeys(StoredObjects present) {
         this.present = present;
@@ -31,11 +31,10 @@ final class EncryptionKeys {
         if (!needsProvider || (now != null && now.encryptionKey.equals(key))) {
             return Optional.empty();
         }
-        return doubts.computeIfAbsent(new Use(resource, key), this::doubt)
-                .map(reason -> new Conflict(Conflict.Kind.ENCRYPTION, reason));
+        return doubts.computeIfAbsent(new Use(resource, key), this::doubt);
     }
 
-    private Optional<String> doubt(Use use) {
+    private Optional<Conflict> doubt(Use use) {
         Set<String> found = new HashSet<>();
         boolean complete =
                 present.visit(
@@ -50,12 +49,19 @@ final class EncryptionKeys {
         if (use.key.isEmpty()) {
             return found.isEmpty()
                     ? Optional.empty()
-                    : Optional.of("it is not encrypted, but the present secrets are");
+                    : Optional.of(
+                            new Conflict(
+                                    Conflict.Kind.ENCRYPTION,
+                                    "it is not encrypted, but the present secrets are"));
         }
         String reason =
                 complete
                         ? "no present value in %s has its encryption key %s"
                         : "not all of %s can be read to look for its encryption key %s";
-        return Optional.of(reason.formatted(use.resource, use.key));
+        return Optional.of(
+                new Conflict(
+                        Conflict.Kind.ENCRYPTION,
+                        reason.formatted(use.resource, use.key),
+                        found.isEmpty()));
     }
 }

@@ -8,7 +8,10 @@ import java.util.Map;
  * API server's prefix can have any length, so {@code /a/b/c/d} alone is ambiguous. Two facts
  * decide: a group has a dot, and every cluster has the namespace kube-system. One thread.
  */
-final class KeyLayout {
+public final class KeyLayout {
+    /** The key that every API server has below its prefix. */
+    public static final String SYSTEM_NAMESPACE = "namespaces/kube-system";
+
     /**
      * Where an object is stored.
      *
@@ -16,18 +19,18 @@ final class KeyLayout {
      * @param resource as in {@code /registry/secrets/}
      * @param namespace empty for a cluster-scoped object
      */
-    record Place(String prefix, String resource, String namespace) {}
+    public record Place(String prefix, String resource, String namespace) {}
 
     private final StoredObjects past;
     private final StoredObjects present;
     private final Map<String, Boolean> prefixes = new HashMap<>();
 
-    KeyLayout(StoredObjects past, StoredObjects present) {
+    public KeyLayout(StoredObjects past, StoredObjects present) {
         this.past = past;
         this.present = present;
     }
 
-    Place placeOf(String key) {
+    public Place placeOf(String key) {
         String folder = parent(key);
         String above = parent(folder);
         boolean clusterScoped = name(above).contains(".") || isPrefix(above);
@@ -43,8 +46,9 @@ final class KeyLayout {
         return (likeGroup && !isPrefix(above)) ? parent(above) : above;
     }
 
-    private boolean isPrefix(String folder) {
-        String system = folder + "namespaces/kube-system";
+    /** Whether a folder was an API server's prefix when it was first looked at. */
+    public boolean isPrefix(String folder) {
+        String system = folder + SYSTEM_NAMESPACE;
         return prefixes.computeIfAbsent(
                 folder, unused -> present.get(system) != null || past.get(system) != null);
     }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,7 @@ public final class RestoreChecks {
     private final StoredObjects past;
     private final StoredObjects present;
     private final Set<Kind> overridden;
+    private final Predicate<Conflict> tolerated;
     private final ServiceAddresses addresses;
     private final EncryptionKeys encryption;
     private final KeyLayout layout;
@@ -47,9 +49,19 @@ public final class RestoreChecks {
     private final Set<String> absent = new HashSet<>();
 
     public RestoreChecks(StoredObjects past, StoredObjects present, Set<Kind> overridden) {
+        this(past, present, overridden, conflict -> false);
+    }
+
+    /** Also lets a change pass despite the conflicts that {@code tolerated} accepts. */
+    public RestoreChecks(
+            StoredObjects past,
+            StoredObjects present,
+            Set<Kind> overridden,
+            Predicate<Conflict> tolerated) {
         this.past = past;
         this.present = present;
         this.overridden = overridden;
+        this.tolerated = tolerated;
         this.addresses = new ServiceAddresses(present);
         this.encryption = new EncryptionKeys(present);
         this.layout = new KeyLayout(past, present);
@@ -123,7 +135,7 @@ public final class RestoreChecks {
     }
 
     private boolean counts(Conflict conflict) {
-        return !overridden.contains(conflict.kind());
+        return !overridden.contains(conflict.kind()) && !tolerated.test(conflict);
     }
 
     private Optional<Conflict> ofLiving(String key, @Nullable StoredObject then, StoredObject now) {

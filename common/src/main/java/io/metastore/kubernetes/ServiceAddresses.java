@@ -14,6 +14,7 @@ final class ServiceAddresses {
     private static final class Services {
         final Map<String, String> byAddress = new HashMap<>();
         boolean complete = true;
+        boolean visitedAll;
     }
 
     private final StoredObjects present;
@@ -60,7 +61,11 @@ final class ServiceAddresses {
         }
         return services.complete
                 ? Optional.empty()
-                : conflict("not all services can be read, so its addresses may be in use");
+                : Optional.of(
+                        new Conflict(
+                                Conflict.Kind.ADDRESS,
+                                "not all services can be read, so its addresses may be in use",
+                                !services.visitedAll));
     }
 
     /** The folders all of whose services have been read. */
@@ -73,7 +78,7 @@ final class ServiceAddresses {
 
     private Services read(String resource) {
         var services = new Services();
-        boolean visitedAll =
+        services.visitedAll =
                 present.visit(
                         resource,
                         (key, service) -> {
@@ -83,7 +88,7 @@ final class ServiceAddresses {
                             services.complete &= service.isReadable();
                             return true;
                         });
-        services.complete &= visitedAll;
+        services.complete &= services.visitedAll;
         return services;
     }
 

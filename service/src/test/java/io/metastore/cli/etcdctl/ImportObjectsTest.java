@@ -6,15 +6,28 @@ import static io.metastore.kubernetes.Samples.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import com.google.protobuf.ByteString;
+import io.grpc.stub.StreamObserver;
 import io.metastore.Eventually;
+import io.metastore.api.etcdserverpb.KVGrpc;
+import io.metastore.api.etcdserverpb.RangeRequest;
+import io.metastore.api.etcdserverpb.RangeResponse;
+import io.metastore.api.etcdserverpb.TxnRequest;
+import io.metastore.api.etcdserverpb.TxnResponse;
 import io.metastore.grpc.SoloServer;
 import io.metastore.node.SoloMember;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Imports objects of Kubernetes into a real member. */
 @Tag("slow")
@@ -29,6 +42,7 @@ final class ImportObjectsTest {
         server = new SoloServer(new SoloMember());
         other = new EtcdctlRun(server.endpoint()).asMetastore();
         importer = new EtcdctlRun(server.endpoint()).asMetastore();
+        ok("put /r/namespaces/kube-system " + object("system"));
     }
 
     @AfterEach
@@ -52,6 +66,22 @@ final class ImportObjectsTest {
         for (int i = 0; i < 256; i++) {
             exported("/padding", "x".repeat(64 << 10));
         }
+    }
+
+    /** Each permission is a type and a prefix. */
+    private void addUserShop(String... permissions) {
+        List.of(
+                        "user add root:r",
+                        "role add root",
+                        "user grant-role root root",
+                        "user add shop:s",
+                        "role add shop",
+                        "user grant-role shop shop")
+                .forEach(this::ok);
+        for (String permission : permissions) {
+            ok("role grant-permission shop --prefix " + permission);
+        }
+        ok("auth enable");
     }
 
     private int run(String command) {
@@ -88,7 +118,7 @@ final class ImportObjectsTest {
         assertThat(importer.err())
                 .contains("--override recreated")
                 .endsWith(
-                        "1 keys written, 1 existed already; 6 of Kubernetes' objects not imported\n");
+                        "2 keys written, 0 existed already; 6 of Kubernetes' objects not imported\n");
         assertThat(ok("export /r/")).isEqualTo(before);
     }
 
@@ -103,12 +133,13 @@ final class ImportObjectsTest {
 
         assertThat(importer.out()).isEqualTo("! /r/pods/shop/a (owner: its owner is left out)\n");
         assertThat(ok("get --prefix /r/ --print-value-only").lines())
-                .containsExactly(object("new"));
+                .containsExactly(object("system"), object("new"));
     }
 
     @Test
     void a_store_without_objects_takes_all_of_them() {
-        ok("put /r/plain 1");
+        ok("del /r/namespaces/kube-system");
+        exported("/r/namespaces/kube-system", object("system"));
         exported("/r/pods/shop/a", object("pod"));
         exportPadding();
         exported("/r/secrets/shop/a", encrypted("one"));
@@ -116,26 +147,177 @@ final class ImportObjectsTest {
 
         assertThat(run("import")).isZero();
 
-        assertThat(importer.err()).isEqualTo("4 keys written, 0 existed already\n");
+        assertThat(importer.err()).isEqualTo("5 keys written, 0 existed already\n");
     }
 
     @Test
-    void a_folder_that_the_user_may_not_read_does_not_count_as_empty() {
-        List.of(
-                        "user add root:r",
-                        "role add root",
-                        "user grant-role root root",
-                        "user add shop:s",
-                        "role add shop",
-                        "role grant-permission shop readwrite /r/secrets/shop/ --prefix",
-                        "user grant-role shop shop",
-                        "auth enable")
-                .forEach(this::ok);
+    void an_equal_value_is_written_and_loses_its_lease() {
+        String lease = ok("lease grant 600").split(" ", -1)[1];
+        ok("put /r/events/shop/a %s --lease %s".formatted(encrypted("one"), lease));
+        exported("/r/events/shop/a", encrypted("one"));
+
+        assertThat(run("import --overwrite")).isZero();
+
+        assertThat(importer.err()).isEqualTo("1 keys written, 0 existed already\n");
+        ok("lease revoke " + lease);
+        assertThat(ok("get /r/events/shop/a")).contains(encrypted("one"));
+    }
+
+    @Test
+    @Tag("real-time")
+    void the_first_secret_is_written_with_a_warning() {
         exported("/r/secrets/shop/a", encrypted("one"));
 
-        assertThat(run("import --user shop:s")).isOne();
+        assertThat(run("import")).isZero();
 
-        assertThat(importer.out()).contains("(encryption: not all of /r/secrets/ can be read");
+        assertThat(importer.err())
+                .contains("warning:", "encryption key aescbc:v1:one", "1 keys written");
+    }
+
+    @Test
+    void a_user_who_may_only_write_gets_one_warning() {
+        addUserShop("write /r/");
+        exported("/r/pods/shop/a", object("pod"));
+        exported("/r/secrets/shop/a", encrypted("one"));
+
+        assertThat(run("import --overwrite --user shop:s")).isZero();
+
+        assertThat(importer.err()).containsOnlyOnce("you may not read").contains("2 keys written");
+    }
+
+    @Test
+    @Tag("real-time")
+    void only_what_the_user_may_read_is_checked() {
+        ok("put /r/pods/shop/adopted " + object("adopted"));
+        ok("put /r/pods/shop/recreated " + object("new"));
+        addUserShop(
+                "write /r/",
+                "read /r/namespaces/",
+                "read /r/pods/",
+                "read /r/secrets/shop/",
+                "read /r/services/specs/shop/");
+        exported("/r/configmaps/shop/a", object("map"));
+        exported("/r/pods/shop/adopted", object("adopted", "owner"));
+        exported("/r/pods/shop/recreated", object("old"));
+        exported("/r/secrets/shop/a", encrypted("one"));
+        exported("/r/services/specs/shop/web", service("shop", "None", 30080));
+
+        assertThat(run("import --overwrite --user shop:s")).isOne();
+
+        assertThat(importer.out()).startsWith("! /r/pods/shop/recreated").hasLineCount(1);
+        assertThat(importer.err()).containsOnlyOnce("warning:").contains("4 keys written");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"root:r", "shop:s"})
+    void keys_of_no_api_server_need_no_checks_and_no_work_directory(
+            String user, @TempDir Path directory) {
+        ok("put /clusters/b/namespaces/kube-system " + object("system"));
+        ok("put /inventory/pods/shop/a " + object("new"));
+        addUserShop("readwrite /clusters/a/", "readwrite /inventory/");
+        exported("/clusters/a/secrets/shop/a", encrypted("one"));
+        exported("/inventory/pods/shop/a", object("old"));
+
+        assertThat(
+                        run(
+                                "import --overwrite --user %s --work-dir %s/work"
+                                        .formatted(user, directory)))
+                .isZero();
+
+        assertThat(importer.err()).isEqualTo("2 keys written, 0 existed already\n");
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "import|1 keys written, 1 existed",
+                "import --overwrite|2 keys written, 0 existed"
+            })
+    @Tag("real-time")
+    void a_write_of_another_client_after_the_checks_is_no_failure(String command, String counts)
+            throws Exception {
+        exported("/r/leases/nodes/a", object("lease", "node"));
+        exported("/r/minions/a", object("node"));
+
+        var exitCode = CompletableFuture.supplyAsync(() -> run(command));
+        Eventually.until("the owner is written", () -> !ok("get /r/minions/a").isEmpty());
+        ok("put /r/leases/nodes/a " + object("lease"));
+
+        assertThat(exitCode.get()).isZero();
+        assertThat(importer.err()).startsWith(counts);
+    }
+
+    @Test
+    void objects_are_read_in_batches() {
+        var store = new FullStore();
+        for (int i = 0; i < 500; i++) {
+            exported("/r/minions/" + i, object("node"));
+        }
+        try (var canned = new CannedServer(store)) {
+            importer = new EtcdctlRun(canned.endpoint()).asMetastore();
+
+            assertThat(run("import")).isZero();
+        }
+        assertThat(importer.err()).isEqualTo("0 keys written, 500 existed already\n");
+        assertThat(store.requests).hasValueLessThan(10);
+    }
+
+    /** Has an object under every key. */
+    private static final class FullStore extends KVGrpc.KVImplBase {
+        final AtomicInteger requests = new AtomicInteger();
+
+        @Override
+        public void range(RangeRequest request, StreamObserver<RangeResponse> responses) {
+            respond(responses, found(request));
+        }
+
+        @Override
+        public void txn(TxnRequest request, StreamObserver<TxnResponse> responses) {
+            var response = TxnResponse.newBuilder();
+            for (var read : request.getSuccessList()) {
+                response.addResponsesBuilder().setResponseRange(found(read.getRequestRange()));
+            }
+            respond(responses, response.build());
+        }
+
+        private static RangeResponse found(RangeRequest request) {
+            var response = RangeResponse.newBuilder();
+            response.addKvsBuilder()
+                    .setKey(request.getKey())
+                    .setValue(ByteString.copyFromUtf8(object("any")));
+            return response.build();
+        }
+
+        private <T> void respond(StreamObserver<T> responses, T response) {
+            requests.incrementAndGet();
+            responses.onNext(response);
+            responses.onCompleted();
+        }
+    }
+
+    @Test
+    void a_failure_names_no_last_line_while_earlier_objects_wait() {
+        exported("/r/pods/shop/a", object("pod"));
+        exportPadding();
+        export.append("not JSON\n");
+
+        assertThat(run("import")).isNotZero();
+
+        assertThat(importer.err())
+                .startsWith(
+                        "1 keys written, 0 existed already; 1 of Kubernetes' objects not imported\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"table", "fields"})
+    void a_conflict_is_shown_in_any_format(String format) {
+        exported("/r/namespaces/kube-system", object("other"));
+
+        assertThat(run("import --overwrite -w " + format)).isOne();
+
+        assertThat(importer.out()).startsWith("! /r/namespaces/kube-system (recreated");
     }
 
     @Test
@@ -145,7 +327,7 @@ final class ImportObjectsTest {
         assertThat(run("import --override all")).isNotZero();
 
         assertThat(importer.err()).contains("expected some of");
-        assertThat(ok("export")).isEmpty();
+        assertThat(ok("get /plain")).isEmpty();
     }
 
     @Test
@@ -163,7 +345,7 @@ final class ImportObjectsTest {
         assertThat(importer.err())
                 .contains(
                         "\"/r/pods/shop/a\" was written, and then deleted again", "1 keys written");
-        assertThat(ok("get --prefix /r/ --rev 3 --print-value-only").lines())
-                .containsExactly(object("old"));
+        assertThat(ok("get --prefix /r/ --rev 4 --print-value-only").lines())
+                .containsExactly(object("system"), object("old"));
     }
 }

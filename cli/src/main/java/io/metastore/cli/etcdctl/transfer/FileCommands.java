@@ -49,7 +49,7 @@ public final class FileCommands {
                                 + " Existing keys stay unchanged.",
                         FileCommands::read)
                 .explained(
-                        "Where Kubernetes has objects already, those of the export get the checks of undo.\nOne that would do harm is left out and shown with !, and the exit code is 1.")
+                        "Below the prefix of a Kubernetes API server, objects get the checks of undo.\nOne that would do harm is left out and shown with !, and the exit code is 1.")
                 .with(
                         Flag.bool("overwrite", "Replace the values of existing keys."),
                         Flag.bool(

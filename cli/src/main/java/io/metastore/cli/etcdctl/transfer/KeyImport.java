@@ -8,7 +8,6 @@ import io.metastore.api.etcdserverpb.Compare;
 import io.metastore.api.etcdserverpb.Compare.CompareTarget;
 import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.api.etcdserverpb.RequestOp;
-import io.metastore.api.etcdserverpb.ResponseOp;
 import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.etcdserverpb.TxnResponse;
 import io.metastore.cli.command.Invocation;
@@ -28,7 +27,7 @@ import java.util.Set;
  * that a mistake in a file of the usual size is found before anything is written. Objects that
  * could harm Kubernetes are passed to an {@link ObjectImport}, and come last.
  */
-final class KeyImport {
+final class KeyImport implements ObjectImport.Writer {
     private static final int AHEAD_KEYS_MAX = 100_000;
     private static final int AHEAD_BYTES_MAX = 16 << 20;
 
@@ -51,6 +50,8 @@ final class KeyImport {
     private final ObjectImport objects;
     private final Map<ByteString, Entry> ahead = new LinkedHashMap<>();
     private long aheadBytes;
+    private final List<Entry> waiting = new ArrayList<>();
+    private long waitingBytes;
     private long written;
     private long existing;
     private String lastImported = "";
@@ -67,13 +68,37 @@ final class KeyImport {
         try {
             keys.forEach(this::add);
             writeAhead();
-            objects.write();
+            objects.write(this);
         } catch (CommandFailure | StatusRuntimeException e) {
-            call.note(counts() + lastImported + failed + missingObjects());
+            // Objects are written out of turn, so with them no line divides the written keys from
+            // the others.
+            report((objects.isEmpty() ? lastImported : "") + failed);
             throw e;
         }
-        call.note(counts() + missingObjects());
+        report("");
         return objects.missing() == 0 ? ExitCodes.OK : ExitCodes.ERROR;
+    }
+
+    @Override
+    public void put(ByteString key, ByteString value, long line) {
+        var entry = new Entry(key, value, line);
+        if (waiting.size() == TXN_KEYS_MAX || waitingBytes + entry.bytes() > TXN_BYTES_MAX) {
+            flush();
+        }
+        waiting.add(entry);
+        waitingBytes += entry.bytes();
+    }
+
+    @Override
+    public void flush() {
+        write(waiting);
+        waiting.clear();
+        waitingBytes = 0;
+    }
+
+    private void report(String progress) {
+        objects.warnOfUnchecked();
+        call.note(counts() + progress + missingObjects());
     }
 
     private String counts() {
@@ -104,21 +129,12 @@ final class KeyImport {
     }
 
     private void writeAhead() {
-        List<Entry> batch = new ArrayList<>();
-        long bytes = 0;
         for (Entry entry : ahead.values()) {
-            if (objects.offer(entry.key(), entry.value())) {
-                continue;
+            if (!objects.offer(entry.key(), entry.value(), entry.line())) {
+                put(entry.key(), entry.value(), entry.line());
             }
-            if (batch.size() == TXN_KEYS_MAX || bytes + entry.bytes() > TXN_BYTES_MAX) {
-                write(batch);
-                batch.clear();
-                bytes = 0;
-            }
-            batch.add(entry);
-            bytes += entry.bytes();
         }
-        write(batch);
+        flush();
         ahead.clear();
         aheadBytes = 0;
     }
@@ -155,10 +171,13 @@ final class KeyImport {
     }
 
     private void count(List<Entry> batch, TxnResponse response) {
-        var results = response.getResponsesList().stream().map(ResponseOp::getResponseTxn);
-        long succeeded = results.filter(TxnResponse::getSucceeded).count();
-        written += succeeded;
-        existing += batch.size() - succeeded;
+        for (int i = 0; i < batch.size(); i++) {
+            boolean succeeded = response.getResponses(i).getResponseTxn().getSucceeded();
+            if (!objects.acknowledge(batch.get(i).key(), succeeded)) {
+                written += succeeded ? 1 : 0;
+                existing += succeeded ? 0 : 1;
+            }
+        }
         lastImported = ", up to " + place(batch.get(batch.size() - 1));
     }
 

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +45,12 @@ final class Conflicts {
     private final List<Service> services = new ArrayList<>();
     private boolean unreadableOwners;
 
-    Conflicts(Invocation call, Past past, History history, Set<Conflict.Kind> overridden) {
+    Conflicts(
+            Invocation call,
+            Past past,
+            History history,
+            Set<Conflict.Kind> overridden,
+            Predicate<Conflict> tolerated) {
         this.call = call;
         this.history = history;
         this.newChecks =
@@ -52,7 +58,8 @@ final class Conflicts {
                         new RestoreChecks(
                                 new KubernetesObjects(past),
                                 new KubernetesObjects(history.at(0)),
-                                overridden);
+                                overridden,
+                                tolerated);
         this.checks = newChecks.get();
     }
 
@@ -137,7 +144,7 @@ final class Conflicts {
     }
 
     void show() {
-        leftOut.forEach((key, conflict) -> call.print(line(key, conflict)));
+        leftOut.forEach((key, conflict) -> print(line(key, conflict)));
         leftOut.values().stream()
                 .map(Conflict::kind)
                 .distinct()
@@ -150,6 +157,15 @@ final class Conflicts {
             call.terminal()
                     .alert(
                             "Some objects cannot be read, so owners may come back after what they own, and Kubernetes may delete that again. Stop kube-controller-manager while they are written.");
+        }
+    }
+
+    /** An import accepts every format, but a line has only two. */
+    private void print(LineAnswer line) {
+        if (call.output().isSimple() || call.output().isJson()) {
+            call.print(line);
+        } else {
+            call.output().line(line.before() + line.name().toStringUtf8());
         }
     }
 

@@ -1,6 +1,5 @@
 package io.metastore.cli.etcdctl.undo;
 
-import com.google.common.collect.Iterators;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -53,17 +52,6 @@ record KubernetesObjects(Past source) implements StoredObjects {
         } catch (StatusRuntimeException e) {
             throwUnlessDenied(e);
             return false;
-        }
-    }
-
-    /** Whether there is an object with a prefix, or the user is not allowed to find out. */
-    boolean mayHaveAny(String prefix) {
-        try {
-            return Iterators.any(
-                    source.keys(ByteString.copyFromUtf8(prefix)), key -> of(key) != null);
-        } catch (StatusRuntimeException e) {
-            throwUnlessDenied(e);
-            return true;
         }
     }
 

@@ -1,5 +1,6 @@
 package io.metastore.cli.etcdctl.undo;
 
+import com.google.common.collect.Streams;
 import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.command.Invocation;
@@ -7,88 +8,128 @@ import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.kubernetes.Conflict;
+import io.metastore.kubernetes.KeyLayout;
 import io.metastore.kubernetes.StoredObject;
 import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Imports objects of Kubernetes with the checks and in the order of an undo. An owner can be
- * anywhere in the input, so the objects wait in a file until all of it has been read. Used once, by
- * one thread.
+ * Filters and orders the objects that an import brings to an API server of Kubernetes, with the
+ * checks of an undo. An owner can be anywhere in the input, so the objects wait in a file until all
+ * of it has been read. Used once, by one thread.
  */
 public final class ObjectImport implements AutoCloseable {
     public static final List<Flag> FLAGS = List.of(Conflicts.OVERRIDE, BackupFlags.WORK_DIR);
 
+    private static final String DENIED = "you may not read the keys that the checks need";
+
+    /** Writes keys in batches, and passes each result to {@link ObjectImport#acknowledge}. */
+    public interface Writer {
+        void put(ByteString key, ByteString value, long line);
+
+        void flush();
+    }
+
+    /** Where an object is in the file, and where it was in the input. */
+    private record Kept(long place, long line) {}
+
     private final Invocation call;
     private final boolean overwrite;
     private final Set<Conflict.Kind> overridden;
-    private final Past present;
+    private final KubernetesObjects present;
+    private final KeyLayout layout;
 
-    /**
-     * By top-level folder, such as {@code /registry/}, whether Kubernetes used it before the
-     * import.
-     */
-    private final Map<String, Boolean> foldersInUse = new HashMap<>();
+    /** The folders in which no API server was found. */
+    private final Set<String> otherFolders = new HashSet<>();
 
-    /** By key, where its value is in the file. */
-    private final NavigableMap<ByteString, Long> places =
+    private final NavigableMap<ByteString, Kept> kept =
             new TreeMap<>(ByteString.unsignedLexicographicalComparator());
-
+    private final Set<ByteString> written = new HashSet<>();
+    private final Set<String> reasonsUnchecked = new TreeSet<>();
     private @Nullable PlanFile file;
-    private long written;
     private long existing;
+    private long lost;
 
     public ObjectImport(Invocation call, boolean overwrite) {
         this.call = call;
         this.overwrite = overwrite;
         this.overridden = Conflicts.overridden(call);
-        this.present = new ClusterKeys(call, 0);
+        this.present = new KubernetesObjects(new ClusterKeys(call, 0));
+        var noPast = new KubernetesObjects(prefix -> Collections.emptyIterator());
+        this.layout = new KeyLayout(noPast, present);
     }
 
     /** Keeps a key for {@link #write} if it needs the checks, and returns whether it does. */
-    public boolean offer(ByteString key, ByteString value) {
-        boolean repeated = places.containsKey(key);
-        if (!repeated && (StoredObject.of(value, 0) == null || !isInUse(key.toStringUtf8()))) {
+    public boolean offer(ByteString key, ByteString value, long line) {
+        boolean repeated = kept.containsKey(key);
+        if (!repeated
+                && (StoredObject.of(value, 0) == null || !isOfApiServer(key.toStringUtf8()))) {
             return false;
         }
         if (overwrite || !repeated) {
-            keep(KeyValue.newBuilder().setKey(key).setValue(value).build());
+            keep(KeyValue.newBuilder().setKey(key).setValue(value).build(), line);
         }
         return true;
     }
 
     /** Checks and writes the objects that were kept, and names those that it leaves out. */
-    public void write() {
+    public void write(Writer writer) {
         if (file == null) {
             return;
         }
-        var conflicts =
-                new Conflicts(
-                        call, present, new History(call, places.firstKey(), null), overridden);
+        var history = new History(call, kept.firstKey(), null);
+        var conflicts = new Conflicts(call, present.source(), history, overridden, this::tolerate);
         try {
-            List<Step> steps = plan(conflicts, file);
+            List<Step> steps = plan(conflicts, file, writer);
             conflicts.show();
-            if (!steps.isEmpty()) {
-                carryOut(steps, conflicts, file);
-            }
+            writeInWaves(steps, file, writer);
+            readBack(steps, file);
         } catch (IOException e) {
             throw fileFailure(e);
         }
     }
 
+    /** Counts the result of a put if its key was kept, and returns whether it was. */
+    public boolean acknowledge(ByteString key, boolean succeeded) {
+        if (!kept.containsKey(key)) {
+            return false;
+        }
+        if (succeeded) {
+            written.add(key);
+        } else {
+            existing++;
+        }
+        return true;
+    }
+
+    public void warnOfUnchecked() {
+        if (!reasonsUnchecked.isEmpty()) {
+            call.terminal()
+                    .alert(
+                            "warning: not every object of Kubernetes was checked: "
+                                    + String.join("; ", reasonsUnchecked));
+        }
+    }
+
+    public boolean isEmpty() {
+        return kept.isEmpty();
+    }
+
     /** How many objects were written and have stayed. */
     public long written() {
-        return written;
+        return written.size() - lost;
     }
 
     public long existing() {
@@ -97,7 +138,7 @@ public final class ObjectImport implements AutoCloseable {
 
     /** How many objects are left out, deleted again, or still to be written. */
     public long missing() {
-        return places.size() - written - existing;
+        return kept.size() - written() - existing;
     }
 
     @Override
@@ -111,66 +152,106 @@ public final class ObjectImport implements AutoCloseable {
         }
     }
 
-    /** Without any object, a folder has nothing to harm, and no encryption key to compare with. */
-    private boolean isInUse(String key) {
-        int slash = key.indexOf('/', 1);
-        return foldersInUse.computeIfAbsent(
-                slash < 0 ? key : key.substring(0, slash + 1),
-                new KubernetesObjects(present)::mayHaveAny);
+    /** The layout remembers its answers, so the import's own kube-system does not count. */
+    private boolean isOfApiServer(String key) {
+        String prefix = layout.placeOf(key).prefix();
+        if (prefix.isEmpty()) {
+            return false;
+        }
+        if (layout.isPrefix(prefix)) {
+            return true;
+        }
+        if (otherFolders.add(prefix) && !present.mayRead(prefix + KeyLayout.SYSTEM_NAMESPACE)) {
+            reasonsUnchecked.add(DENIED);
+        }
+        return false;
     }
 
-    private void keep(KeyValue object) {
+    private boolean tolerate(Conflict conflict) {
+        if (conflict.unchecked()) {
+            reasonsUnchecked.add(
+                    conflict.kind() == Conflict.Kind.ENCRYPTION ? conflict.reason() : DENIED);
+        }
+        return conflict.unchecked();
+    }
+
+    private void keep(KeyValue object, long line) {
         try {
             if (file == null) {
                 file = new PlanFile(BackupFlags.workDirectory(call.arguments()));
             }
-            places.put(
-                    object.getKey(),
-                    file.add(new Difference(Optional.of(object), Optional.empty())));
+            long place = file.add(new Difference(Optional.of(object), Optional.empty()));
+            kept.put(object.getKey(), new Kept(place, line));
         } catch (IOException e) {
             throw fileFailure(e);
         }
     }
 
-    private List<Step> plan(Conflicts conflicts, PlanFile changes) throws IOException {
+    /**
+     * Returns the changes that pass the checks. What has nothing to check goes to the writer at
+     * once.
+     */
+    private List<Step> plan(Conflicts conflicts, PlanFile values, Writer writer)
+            throws IOException {
         List<Step> steps = new ArrayList<>();
-        for (Map.Entry<ByteString, Long> place : places.entrySet()) {
-            var change =
-                    new Difference(
-                            changes.read(place.getValue()).before(), present.get(place.getKey()));
+        Iterator<NamedKeys.Read> reads = new NamedKeys(call).read(kept.keySet());
+        while (reads.hasNext()) {
+            NamedKeys.Read now = reads.next();
+            long place = Objects.requireNonNull(kept.get(now.key())).place();
+            var change = new Difference(values.read(place).before(), now.value());
             StoredObject object = change.before().map(KubernetesObjects::of).orElse(null);
-            if (change.hasOneValue() || (change.after().isPresent() && !overwrite)) {
+            if (now.denied()) {
+                reasonsUnchecked.add(DENIED);
+                put(change, writer);
+            } else if (now.value().isPresent() && !overwrite) {
                 conflicts.skip(change);
                 existing++;
+            } else if (change.hasOneValue()) {
+                // The put detaches the key from its lease.
+                put(change, writer);
             } else if (conflicts.admit(change, object)) {
-                steps.add(Step.of(changes.add(change), change, object));
+                steps.add(Step.of(place, change, object));
             }
         }
-        conflicts.removeOrphans(steps, changes);
+        writer.flush();
+        conflicts.removeOrphans(steps, values);
         return steps;
     }
 
-    private void carryOut(List<Step> steps, Conflicts conflicts, PlanFile changes)
-            throws IOException {
-        var writer =
-                new PlanWriter(
-                        call,
-                        conflicts,
-                        conflicts.checkServices(),
-                        failure -> {
-                            throw failure;
-                        });
-        try {
-            writer.writeInWaves(steps, changes);
-        } finally {
-            written = writer.done.restored();
+    private void writeInWaves(List<Step> steps, PlanFile values, Writer writer) throws IOException {
+        long pauseMillis = 0;
+        for (List<Step> wave : Step.waves(steps)) {
+            call.pause(pauseMillis);
+            for (Step step : wave) {
+                put(values.read(step.place()), writer);
+            }
+            writer.flush();
+            pauseMillis = Step.WAVE_PAUSE_MILLIS;
         }
-        written -= new ReadBack(call, steps, changes).reportLost(this::readAgain, writer.skipped);
     }
 
-    /** Key by key, because the user may not be allowed to read those in between. */
-    private Iterator<KeyValue> readAgain() {
-        return places.keySet().stream().map(present::get).flatMap(Optional::stream).iterator();
+    private void put(Difference change, Writer writer) {
+        long line = Objects.requireNonNull(kept.get(change.key())).line();
+        writer.put(change.key(), change.before().orElseThrow().getValue(), line);
+    }
+
+    private void readBack(List<Step> steps, PlanFile values) throws IOException {
+        List<Step> done = new ArrayList<>();
+        List<ByteString> keys = new ArrayList<>();
+        for (Step step : steps) {
+            ByteString key = values.read(step.place()).key();
+            if (written.contains(key)) {
+                done.add(step);
+                keys.add(key);
+            }
+        }
+        lost = new ReadBack(call, done, values).reportLost(() -> presentAmong(keys), Set.of());
+    }
+
+    private Iterator<KeyValue> presentAmong(List<ByteString> keys) {
+        return Streams.stream(new NamedKeys(call).read(keys))
+                .flatMap(read -> read.value().stream())
+                .iterator();
     }
 
     private static CommandFailure fileFailure(IOException e) {

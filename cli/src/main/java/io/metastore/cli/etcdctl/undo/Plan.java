@@ -68,7 +68,8 @@ If the quota is full, raise it and run metastore alarm disarm.""";
         this.history = history;
         this.scope = scope;
         this.past = past;
-        this.conflicts = new Conflicts(call, past, history, Conflicts.overridden(call));
+        this.conflicts =
+                new Conflicts(call, past, history, Conflicts.overridden(call), conflict -> false);
     }
 
     /**

@@ -37,9 +37,6 @@ final class PlanWriter {
     private static final Set<String> TOO_LARGE =
             Set.of(EtcdError.TOO_MANY_OPS.message(), EtcdError.REQUEST_TOO_LARGE.message());
 
-    /** The time that Kubernetes gets to see owners before what they own. */
-    private static final long WAVE_PAUSE_MILLIS = 2_000;
-
     private final Invocation call;
     private final Conflicts conflicts;
     private final Consumer<StatusRuntimeException> onFailure;
@@ -72,7 +69,7 @@ final class PlanWriter {
     /** Writes owners before what they own. */
     void writeInWaves(List<Step> steps, PlanFile file) throws IOException {
         for (List<Step> wave : Step.waves(steps)) {
-            call.pause(done.equals(RestoreCount.NONE) ? 0 : WAVE_PAUSE_MILLIS);
+            call.pause(done.equals(RestoreCount.NONE) ? 0 : Step.WAVE_PAUSE_MILLIS);
             for (Step step : wave) {
                 add(file.read(step.place()));
             }

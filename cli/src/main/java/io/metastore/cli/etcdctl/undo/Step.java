@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param object what comes back, if it is an object of Kubernetes
  */
 record Step(long place, long turn, @Nullable StoredObject object) {
+    /** The time that Kubernetes gets to see owners before what they own. */
+    static final long WAVE_PAUSE_MILLIS = 2_000;
+
     private static final long LAST = Long.MAX_VALUE;
 
     /**
