@@ -86,7 +86,7 @@ test('a conflict with Kubernetes needs an override, and an object that does not 
   const dialog = await openUndo({page, open}, revision, key);
   await dialog.getByText('other/web has its node port 30080').waitFor();
   assert.ok(await dialog.getByRole('button', {name: 'Put back'}).isDisabled());
-  await dialog.getByLabel('Put services back').check();
+  await dialog.getByLabel(/Put services back.*go back a second time/).check();
   await dialog.getByText('counts a restored node port as free').waitFor();
   await page.route('**/api/v1/restore', async route => {
     const response = await route.fetch();

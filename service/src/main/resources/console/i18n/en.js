@@ -386,7 +386,7 @@ export default {
   'undo.leftOut.other': '{count} keys are left out because of conflicts.',
   'undo.override.recreated': 'Replace or delete what was created again',
   'undo.override.volume': 'Change living claims and volumes. Kubernetes may then erase their data',
-  'undo.override.address': 'Put services back, even if two then have the same address or port',
+  'undo.override.address': 'Put services back, even if two then have the same address or port. If this plan frees the address or port, leave this off and go back a second time',
   'undo.override.encryption': 'The API server can still decrypt these values. If it cannot, it will not become ready',
   'undo.override.owner': 'Put objects back without their owners. Kubernetes may delete them again',
   'undo.restricted': 'This includes only keys that you can read and write.',

@@ -365,7 +365,7 @@ export default {
   'undo.leftOut.other': '{count} 个键因冲突被跳过。',
   'undo.override.recreated': '替换或删除重新创建的内容',
   'undo.override.volume': '更改现有的卷声明和卷。Kubernetes 随后可能清除其数据',
-  'undo.override.address': '恢复服务，即使两个服务会使用相同的地址或端口',
+  'undo.override.address': '恢复服务，即使两个服务会使用相同的地址或端口。如果本次操作会释放该地址或端口，请勿勾选，完成后再恢复一次',
   'undo.override.encryption': 'API 服务器仍能解密这些值。否则它将无法就绪',
   'undo.override.owner': '恢复缺少属主的对象。Kubernetes 可能再次删除它们',
   'undo.restricted': '仅包含您可以读写的键。',

@@ -137,6 +137,23 @@ final class ImportObjectsTest {
     }
 
     @Test
+    @Tag("real-time")
+    void the_advice_for_a_skipped_owner_brings_back_both_objects() {
+        ok("put /r/replicasets/shop/a " + object("new"));
+        exported("/r/pods/shop/a", object("pod", "old"));
+        exported("/r/replicasets/shop/a", object("old"));
+        String advised = "import --overwrite --override recreated";
+        assertThat(run("import --override recreated")).isOne();
+        assertThat(importer.err()).contains("may have been created again", advised);
+
+        assertThat(run(advised)).isZero();
+
+        assertThat(importer.err()).isEqualTo("2 keys written, 0 existed already\n");
+        assertThat(ok("get --prefix /r/ --print-value-only").lines())
+                .containsExactly(object("system"), object("pod", "old"), object("old"));
+    }
+
+    @Test
     void a_store_without_objects_takes_all_of_them() {
         ok("del /r/namespaces/kube-system");
         exported("/r/namespaces/kube-system", object("system"));

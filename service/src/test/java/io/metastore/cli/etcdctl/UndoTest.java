@@ -372,6 +372,20 @@ final class UndoTest {
         assertThat(run("undo /r/ --before 6 -y --only-deleted")).isOne();
 
         assertThat(script.out()).startsWith("! /r/persistentvolumes/a (owner:");
+        assertThat(script.err()).contains("may have been created again", "without --only-deleted");
+    }
+
+    @Test
+    void a_second_run_brings_back_a_service_whose_port_the_first_has_freed() {
+        ok("put /r/services/specs/shop/web " + Samples.service("a", "None", 30080));
+        ok("del --prefix /r/");
+        ok("put /r/services/specs/shop/other " + Samples.service("b", "None", 30080));
+        assertThat(run("undo /r/ --before 5 -y")).isOne();
+        assertThat(script.err()).contains("changing the other service, run it again afterwards");
+
+        ok("undo /r/ --before 5 -y");
+
+        assertThat(ok("ls /r/services/specs/shop/")).isEqualTo("web\n");
     }
 
     @Test

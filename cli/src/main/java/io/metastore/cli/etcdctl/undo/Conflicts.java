@@ -193,11 +193,11 @@ final class Conflicts {
             case VOLUME ->
                     "Living claims and volumes stay as they are. --override volume changes them, and Kubernetes may then erase each volume without the policy Retain.";
             case ADDRESS ->
-                    "A service is left out if its address or node port may be in use. Create it anew, or delete the other service and run this again. With --override address, both have the same one.";
+                    "A service is left out if its address or node port may be in use. If this command frees that by deleting or changing the other service, run it again afterwards. Otherwise create the service anew, or delete the other one and run this again. With --override address, both have the same one.";
             case ENCRYPTION ->
                     "A value that the API server cannot decrypt keeps it from becoming ready. Make sure that its --encryption-provider-config has that key, or identity for plain values. Then add --override encryption.";
             case OWNER ->
-                    "Kubernetes deletes an object whose owners are missing. Resolve their conflicts, or add --override owner.";
+                    "Kubernetes deletes an object whose owners are missing. Resolve their conflicts. An owner that is not listed may have been created again. To replace it, use import --overwrite --override recreated, or undo --override recreated without --only-deleted; both can change other keys too. --override owner writes the object without its owner.";
         };
     }
 }
