@@ -43,12 +43,6 @@ final class Plan {
                     Conflicts.OVERRIDE,
                     BackupFlags.WORK_DIR);
 
-    private static final String UNFINISHED =
-"""
-%s
-Some keys are not back yet. Do not compact: the history may have their only copy.
-If the quota is full, raise it and run metastore alarm disarm.""";
-
     private final Invocation call;
     private final History history;
     private final Scope scope;
@@ -229,9 +223,7 @@ If the quota is full, raise it and run metastore alarm disarm.""";
     }
 
     private int write(PlanFile file) throws IOException {
-        var writer =
-                new PlanWriter(
-                        call, conflicts, conflicts.requireAddressesStillFree(), this::askAgain);
+        var writer = new PlanWriter(call, conflicts, conflicts.requireAddressesStillFree());
         long lost = 0;
         try {
             writer.writeInWaves(steps, file);
@@ -245,15 +237,5 @@ If the quota is full, raise it and run metastore alarm disarm.""";
         return writer.done.equals(count) && lost == 0 && conflicts.isEmpty()
                 ? ExitCodes.OK
                 : ExitCodes.ERROR;
-    }
-
-    private void askAgain(StatusRuntimeException failure) {
-        String problem = UNFINISHED.formatted(RpcErrors.message(failure));
-        String question = problem + " The plan is kept while this command waits. Try again?";
-        boolean asks = call.terminal().interaction().answers() && !call.arguments().isOn("yes");
-        if (!asks || !call.terminal().confirm(question)) {
-            // Without a cause, for which the usual remedy would be a compaction.
-            throw new CommandFailure(problem + " Then run this command again.");
-        }
     }
 }

@@ -9,6 +9,7 @@ import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.etcdserverpb.TxnResponse;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.command.Invocation;
+import io.metastore.cli.command.RpcErrors;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.output.GoQuote;
 import io.metastore.client.grpc.Failover;
@@ -20,7 +21,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * Writes the changes of a plan in transactions, each only if its key is still as it was read. Used
@@ -37,9 +37,14 @@ final class PlanWriter {
     private static final Set<String> TOO_LARGE =
             Set.of(EtcdError.TOO_MANY_OPS.message(), EtcdError.REQUEST_TOO_LARGE.message());
 
+    private static final String UNFINISHED =
+"""
+%s
+Some keys are not back yet. Do not compact: the history may have their only copy.
+If the quota is full, raise it and run metastore alarm disarm.""";
+
     private final Invocation call;
     private final Conflicts conflicts;
-    private final Consumer<StatusRuntimeException> onFailure;
     private Conflicts.ServiceCheck services;
     private final List<Difference> waiting = new ArrayList<>();
     private long waitingBytes;
@@ -51,19 +56,10 @@ final class PlanWriter {
      */
     final Set<ByteString> skipped = new HashSet<>();
 
-    /**
-     * @param onFailure gets each failure that waiting has not cured. If it returns, the write is
-     *     repeated
-     */
-    PlanWriter(
-            Invocation call,
-            Conflicts conflicts,
-            Conflicts.ServiceCheck services,
-            Consumer<StatusRuntimeException> onFailure) {
+    PlanWriter(Invocation call, Conflicts conflicts, Conflicts.ServiceCheck services) {
         this.call = call;
         this.conflicts = conflicts;
         this.services = services;
-        this.onFailure = onFailure;
     }
 
     /** Writes owners before what they own. */
@@ -134,7 +130,7 @@ final class PlanWriter {
                 } else if (isBusy(e) && Instant.now().isBefore(end)) {
                     call.pause(1000);
                 } else {
-                    onFailure.accept(e);
+                    askAgain(e);
                 }
             }
         }
@@ -168,6 +164,16 @@ final class PlanWriter {
     private static boolean isBusy(StatusRuntimeException e) {
         return e.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED
                 && !EtcdError.NO_SPACE.message().equals(e.getStatus().getDescription());
+    }
+
+    private void askAgain(StatusRuntimeException failure) {
+        String problem = UNFINISHED.formatted(RpcErrors.message(failure));
+        String question = problem + " The plan is kept while this command waits. Try again?";
+        boolean asks = call.terminal().interaction().answers() && !call.arguments().isOn("yes");
+        if (!asks || !call.terminal().confirm(question)) {
+            // Without a cause, for which the usual remedy would be a compaction.
+            throw new CommandFailure(problem + " Then run this command again.");
+        }
     }
 
     private static TxnRequest txn(List<Difference> batch) {
