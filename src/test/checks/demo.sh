@@ -70,6 +70,12 @@ suggested 'etcdctl get' '^blue$'
 suggested 'top --once --endpoints' '^ *([4-9]|1[0-9])[. ].*jobs/nightly/status'
 [[ $said != *'\x00'* ]] || fail "top lists the key that the agent probes"
 [[ $said == *'Not included: '*' polls per second'* ]] || fail "top does not set the agent's polls apart"
+# The list shows the rates of the last complete interval, and a new cluster has none yet.
+deadline=$((SECONDS + 20))
+until [[ $(./metastore tenant list --endpoints "${console%/console/}") == *'at a limit'* ]]; do
+    ((SECONDS < deadline)) || fail "no tenant has reached a limit"
+    sleep 0.5
+done
 suggested 'tenant list' '│ ci .* at a limit'
 suggested 'tenant set' 'ci'
 
