@@ -184,15 +184,26 @@ public final class ClientConnections {
      * @return completes when all connections are closed
      */
     public CompletionStage<Void> dismiss(long millisMax) {
-        begun.forEach(channel -> channel.eventLoop().execute(() -> dismiss(channel, millisMax)));
+        return dismissAll(GoAway.QUIET_MILLIS, millisMax);
+    }
+
+    /** Like {@link #dismiss}, but waits only briefly for calls that have not arrived yet. */
+    public CompletionStage<Void> dismissQuickly(long millisMax) {
+        return dismissAll(GoAway.SHORT_QUIET_MILLIS, millisMax);
+    }
+
+    private CompletionStage<Void> dismissAll(long quietMillis, long millisMax) {
+        for (Channel channel : begun) {
+            channel.eventLoop().execute(() -> dismiss(channel, quietMillis, millisMax));
+        }
         var closed = new CompletableFuture<Void>();
         begun.newCloseFuture().addListener(done -> closed.complete(null));
         return closed;
     }
 
-    private static void dismiss(Channel channel, long millisMax) {
+    private static void dismiss(Channel channel, long quietMillis, long millisMax) {
         Runnable close = () -> closeWhenServed(channel, millisMax);
-        if (!GoAway.send(channel, close)) {
+        if (!GoAway.send(channel, quietMillis, close)) {
             close.run();
         }
     }

@@ -11,24 +11,29 @@ import java.util.concurrent.TimeUnit;
 /**
  * Sends the client of an HTTP/2 connection away in two steps (RFC 9113, 6.8). The first notice asks
  * for no more calls, but those on their way are served. The second one names the last call. It
- * waits until no more arrive, because a later call fails, and its data makes the transport close
- * the connection with all others. Event loop.
+ * waits while more arrive, for at most twice the quiet time, because a later call fails, and its
+ * data makes the transport close the connection with all others. Event loop.
  */
 final class GoAway {
     /** After this time without a new call, the client has heard the first notice. */
     static final long QUIET_MILLIS = 2000;
+
+    /** Enough for a client that is near and not overloaded. */
+    static final long SHORT_QUIET_MILLIS = 100;
 
     /** For a client that ignores the first notice. */
     private static final int WAITS_MAX = 2;
 
     private final ChannelHandlerContext context;
     private final Http2ConnectionHandler http2;
+    private final long quietMillis;
     private final Runnable afterwards;
     private int waits;
 
-    private GoAway(ChannelHandlerContext context, Runnable afterwards) {
+    private GoAway(ChannelHandlerContext context, long quietMillis, Runnable afterwards) {
         this.context = context;
         this.http2 = (Http2ConnectionHandler) context.handler();
+        this.quietMillis = quietMillis;
         this.afterwards = afterwards;
     }
 
@@ -37,10 +42,10 @@ final class GoAway {
      *
      * @param afterwards runs after the second notice, unless the client has left by then
      */
-    static boolean send(Channel channel, Runnable afterwards) {
+    static boolean send(Channel channel, long quietMillis, Runnable afterwards) {
         ChannelHandlerContext context = channel.pipeline().context(Http2ConnectionHandler.class);
         if (context != null) {
-            new GoAway(context, afterwards).begin();
+            new GoAway(context, quietMillis, afterwards).begin();
         }
         return context != null;
     }
@@ -58,7 +63,7 @@ final class GoAway {
                 context.executor()
                         .schedule(
                                 Background.logged(() -> look(lastCall)),
-                                QUIET_MILLIS,
+                                quietMillis,
                                 TimeUnit.MILLISECONDS);
     }
 

@@ -145,7 +145,7 @@ public final class TenantConnections {
      * balancer would drop the last responses. Event loop of the connection.
      */
     public static void sendAway(Channel channel) {
-        if (!GoAway.send(channel, () -> {})) {
+        if (!GoAway.send(channel, GoAway.QUIET_MILLIS, () -> {})) {
             ClientConnections.closeWhenServed(channel, FINISHING_MILLIS);
         }
         dropAfter(channel, FINISHING_MILLIS);

@@ -14,6 +14,8 @@ import io.metastore.tests.cluster.Member;
 import io.metastore.tests.cluster.Product;
 import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.junit.OnCluster;
+import io.netty.handler.codec.http2.Http2FrameTypes;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,6 +63,54 @@ final class StopIT {
             awaitWrites();
             enough = true;
             writers.forEach(CompletableFuture::join);
+        }
+    }
+
+    @Test
+    void a_watch_that_arrives_during_the_stop_does_not_hold_it_up() throws Exception {
+        try (Cluster cluster = launcher.steady().start();
+                var client = new LingeringClient(cluster.member(0).clientPort())) {
+            Member member = cluster.member(0);
+            client.openWatchStream();
+            var stopped = CompletableFuture.runAsync(member::stop);
+            client.await(Http2FrameTypes.RST_STREAM);
+
+            client.openWatchStream();
+
+            stopped.join();
+            assertThat(member.awaitExit()).isZero();
+            assertThat(member.log().sinceMark()).doesNotContain("calls did not finish");
+        }
+    }
+
+    @Test
+    void an_idle_client_gets_time_to_leave_only_while_other_members_serve() throws IOException {
+        try (Cluster cluster = launcher.start()) {
+            assertThat(timeToLeave(cluster.member(0))).isGreaterThan(Duration.ofSeconds(1));
+
+            Member last = cluster.member(2);
+            cluster.member(1).kill();
+            Await.until("no leader is left", WRITES_MAX, () -> last.client().leaderId() == 0);
+            assertThat(timeToLeave(last)).isLessThan(Duration.ofSeconds(1));
+
+            last.start("--force-new-cluster");
+            last.awaitReady();
+            assertThat(timeToLeave(last))
+                    .as("at the only member")
+                    .isLessThan(Duration.ofSeconds(1));
+        }
+    }
+
+    /** Stops the member, and returns the time between its two notices. */
+    private static Duration timeToLeave(Member member) throws IOException {
+        try (var client = new LingeringClient(member.clientPort())) {
+            var stopped = CompletableFuture.runAsync(member::stop);
+            client.await(Http2FrameTypes.GO_AWAY);
+            long firstNanos = System.nanoTime();
+            client.await(Http2FrameTypes.GO_AWAY);
+            Duration time = Duration.ofNanos(System.nanoTime() - firstNanos);
+            stopped.join();
+            return time;
         }
     }
 

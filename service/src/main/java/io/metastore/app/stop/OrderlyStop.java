@@ -46,8 +46,16 @@ public final class OrderlyStop {
      */
     public void run() {
         clients.stopListening();
+        // Asked first, because no leader is known for a moment while the leadership moves.
+        boolean othersServe =
+                node.leadership().isKnown()
+                        && node.cluster().others().stream()
+                                .anyMatch(other -> !other.getIsLearner());
         node.handOver();
-        CompletableFuture<Void> left = clients.dismiss(millisMax).toCompletableFuture();
+        // If no other member serves, all clients wait for this one to start again.
+        CompletableFuture<Void> left =
+                (othersServe ? clients.dismiss(millisMax) : clients.dismissQuickly(millisMax))
+                        .toCompletableFuture();
         long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millisMax);
         do {
             // Again and again, because such a call may have been on its way.
