@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Checks that the commands can use their class archives, and that a member's JVM fully optimizes the methods that
-# requests use most.
+# requests use most: those of the cipher even before the first request.
 #
 #   optimized.sh LAUNCHER     of a package with its own Java, or ./metastore with a Java 25 in JAVA_HOME
 #
@@ -31,3 +31,14 @@ store_start metastore 1 --storage memory
 full=$("$jcmd" "${store_pids[0]}" Compiler.codelist | awk '$2 == 4 && / io\.(metastore|netty|vertx)\./' | wc -l)
 echo "the JVM has fully optimized $full methods"
 ((full > METHODS_MIN)) || { echo "it stopped before; members with this class archive are slow" >&2; exit 1; }
+
+store_stop
+store_use_tls client
+store_start metastore 1 --storage memory "${store_tls_flags[@]}"
+for _ in {1..20}; do
+    cipher=$("$jcmd" "${store_pids[0]}" Compiler.codelist | awk '$2 == 4 && /provider\.(GHASH\.update|CounterMode\.crypt)\(/ {print $4}')
+    [[ $cipher != *GHASH* || $cipher != *CounterMode* ]] || exit 0
+    sleep 1
+done
+echo "a member with TLS has not optimized its cipher; it is slow in its first minute" >&2
+exit 1

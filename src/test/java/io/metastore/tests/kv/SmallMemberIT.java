@@ -13,6 +13,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
+import io.grpc.netty.GrpcSslContexts;
 import io.grpc.stub.ClientCalls;
 import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.RangeRequest;
@@ -36,6 +37,7 @@ import io.metastore.tests.cluster.Product;
 import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.http.Http;
 import io.metastore.tests.junit.OnCluster;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -50,6 +52,7 @@ import java.util.concurrent.Future;
 import java.util.function.DoublePredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -75,10 +78,12 @@ final class SmallMemberIT {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Member member;
+    private final URI tlsUrl;
 
     SmallMemberIT(Launcher launcher) {
         member = launcher.prepare().member(0);
-        member.start(HEAP);
+        tlsUrl = URI.create(launcher.freeUrl().replace("http:", "https:"));
+        member.start(HEAP, "--auto-tls", "--listen-client-urls", member.clientUrl() + "," + tlsUrl);
         member.awaitReady();
     }
 
@@ -99,7 +104,8 @@ final class SmallMemberIT {
         assertThatBothCallsReadAll(client);
         assertThatEveryOptionReadsAll(client);
         assertThatHttpReadsAll();
-        assertThatStoppedClientsHarmNobody(client);
+        assertThatStoppedClientsHarmNobody(client, member.connect());
+        assertThatStoppedClientsHarmNobody(client, connectWithTls());
         assertThatTheLogExplainsARefusal(client);
         assertThatTxnsReadAll(client);
         long deletion = deleteAll(client);
@@ -108,6 +114,12 @@ final class SmallMemberIT {
         putAtOnceOverHttp();
         awaitMetric("metastore_message_memory_bytes", bytes -> bytes == 0);
         assertThat(member.log().sinceMark()).doesNotContain("ERROR", "OutOfMemoryError");
+    }
+
+    /** Trusts any certificate, because the member has signed its own. */
+    private Client connectWithTls() throws SSLException {
+        var tls = GrpcSslContexts.forClient().trustManager(InsecureTrustManagerFactory.INSTANCE);
+        return new Client(tlsUrl.getPort(), tls.build());
     }
 
     private static String key(int number) {
@@ -302,17 +314,18 @@ final class SmallMemberIT {
     }
 
     /** They ask for 5 GB together, on one connection, which needs more than 100 streams. */
-    private void assertThatStoppedClientsHarmNobody(Client client) {
-        try (Client stopped = member.connect()) {
+    private void assertThatStoppedClientsHarmNobody(Client client, Client stopped) {
+        String ranges =
+                "grpc_server_started_total{grpc_method=\"Range\",grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"}";
+        double before = new Http(member).metric(ranges);
+        try (stopped) {
             for (int i = 0; i < 120; i++) {
                 var call = stopped.channel().newCall(KVGrpc.getRangeMethod(), CallOptions.DEFAULT);
                 call.start(new ClientCall.Listener<>() {}, new Metadata());
                 call.sendMessage(ALL);
                 call.halfClose();
             }
-            awaitMetric(
-                    "grpc_server_started_total{grpc_method=\"Range\",grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"}",
-                    calls -> calls > 120);
+            awaitMetric(ranges, calls -> calls >= before + 120);
 
             client.kv().put(put("other", value(0)));
             assertAll(client.kv().range(ALL).getKvsList(), false);

@@ -169,6 +169,21 @@ final class LinearizableReadsTest {
     }
 
     @Test
+    void the_pause_grows_while_barriers_fail() {
+        read();
+        int failed = 0;
+        for (int millis = 0; millis < 5_000; millis++) {
+            if (consensus.barriers.size() > failed) {
+                failBarrier();
+                failed++;
+            }
+            timer.passMillis(1);
+        }
+
+        assertThat(failed).isBetween(15, 30);
+    }
+
+    @Test
     void a_read_is_given_up_when_its_time_is_over() {
         CompletableFuture<Void> answer = read();
         for (int retry = 0; retry < TIMEOUT_MILLIS / LinearizableReads.RETRY_MILLIS; retry++) {
