@@ -10,6 +10,10 @@ set -euo pipefail
 
 # About 700 with a good archive. A wrong one has a sixth of that.
 METHODS_MIN=250
+# About 200 with the options of members, and more than twice as many with Java's defaults.
+START_METHODS_MAX=330
+# The compiler finishes the work of a start in this time.
+IDLE_SECONDS=8
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 metastore=$(realpath "${1:?usage: optimized.sh LAUNCHER}")
@@ -35,10 +39,11 @@ echo "the JVM has fully optimized $full methods"
 store_stop
 store_use_tls client
 store_start metastore 1 --storage memory "${store_tls_flags[@]}"
-for _ in {1..20}; do
-    cipher=$("$jcmd" "${store_pids[0]}" Compiler.codelist | awk '$2 == 4 && /provider\.(GHASH\.update|CounterMode\.crypt)\(/ {print $4}')
-    [[ $cipher != *GHASH* || $cipher != *CounterMode* ]] || exit 0
-    sleep 1
+sleep "$IDLE_SECONDS"
+optimized=$("$jcmd" "${store_pids[0]}" Compiler.codelist | awk '$2 == 4 {print $4}')
+for method in GHASH.update CounterMode.crypt; do
+    [[ $optimized == *"provider.$method("* ]] || { echo "a member with TLS has not optimized $method; it is slow in its first minute" >&2; exit 1; }
 done
-echo "a member with TLS has not optimized its cipher; it is slow in its first minute" >&2
-exit 1
+full=$(wc -l <<<"$optimized")
+echo "without requests, it has fully optimized $full methods"
+((full < START_METHODS_MAX)) || { echo "that work slows each start; see Tier2InvokeNotifyFreqLog in jvm.options" >&2; exit 1; }
