@@ -102,7 +102,7 @@ def pod_count(text: str) -> int:
 def byte_count(text: str) -> int:
     units = {"": 1, "MB": 10**6, "GB": 10**9, "KiB": 2**10, "MiB": 2**20, "GiB": 2**30}
     number = text.rstrip("KMGiB")
-    if text[len(number):] not in units:
+    if not number.isdecimal() or text[len(number):] not in units:
         raise argparse.ArgumentTypeError(f"{text} is not a size such as 256, 4KiB or 16GB")
     return positive(number) * units[text[len(number):]]
 
@@ -111,6 +111,8 @@ def choose(options: argparse.Namespace) -> tuple[ModuleType, list[str], set[str]
     """The table, the products and the parts to measure."""
     words = set(options.only.split(",")) - {""}
     chosen = [table for table in (size, ordinary, tenants, pools, recovery, history, growth, indexes, speed) if getattr(options, table.__name__)]
+    if len(chosen) > 1:
+        parser().error("each run measures one table; give only one of --size, --history, --small and the like")
     table = chosen[0] if chosen else speed if options.more else disks if words & set(disks.PARTS) else production
     if unknown := words - {*PRODUCTS, *table.PARTS, *table.MORE}:
         parser().error(f"--only does not know {', '.join(sorted(unknown))}; see --help")

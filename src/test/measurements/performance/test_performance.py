@@ -1,6 +1,7 @@
 """Tests what a smoke run cannot see: the verdicts of the report, the turns of the products, and that the relay delays and breaks."""
 
 import contextlib
+import io
 import os
 import socket
 import tempfile
@@ -9,12 +10,22 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
+import main
 import ordinary
 import speed
 from cluster import Cluster, Setup, Timing
 from members import Failure
 from relay import Relay
 from report import Report, Row, cell
+
+
+class OptionsTest(unittest.TestCase):
+    def test_a_mistake_is_named(self):
+        for words, message in ("--history --small", "only one of"), ("--size 4gb", "such as 256, 4KiB or 16GB"):
+            with self.subTest(words), contextlib.redirect_stderr(io.StringIO()) as printed:
+                with self.assertRaises(SystemExit):
+                    main.choose(main.parser().parse_args(["--etcd=e", "--load=l", *words.split()]))
+                self.assertIn(message, printed.getvalue())
 
 
 class CellTest(unittest.TestCase):
