@@ -13,6 +13,7 @@ import io.metastore.api.EtcdError;
 import io.metastore.api.OwnHeaders;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
+import io.metastore.api.etcdserverpb.LeaseGrpc;
 import io.metastore.grpc.transport.GrpcRoute;
 import io.metastore.message.VertxInternals;
 import io.metastore.node.access.Callers;
@@ -193,13 +194,21 @@ public final class CallRules implements ServerInterceptor {
     public void sendAway() {
         for (CuttableCall<?, ?> call : endless.keySet()) {
             boolean waits = call.getMethodDescriptor().getType().serverSendsOneMessage();
-            call.cut(waits ? GrpcRoute.REFUSED : EtcdError.STOPPED.toStatus());
+            call.cut(waits ? GrpcRoute.REFUSED : stopped(call));
         }
     }
 
     /** Ends the calls that may last for ever. Clients of etcd repeat them at another member. */
     public void endEndless() {
         others.forEach(CallRules::endEndless);
-        endless.keySet().forEach(call -> call.cut(EtcdError.STOPPED.toStatus()));
+        endless.keySet().forEach(call -> call.cut(stopped(call)));
+    }
+
+    /** A client of etcd that renews a lease only once would pass the error on to its caller. */
+    private static Status stopped(ServerCall<?, ?> call) {
+        String keepAlive = LeaseGrpc.getLeaseKeepAliveMethod().getFullMethodName();
+        return call.getMethodDescriptor().getFullMethodName().equals(keepAlive)
+                ? GrpcRoute.REFUSED
+                : EtcdError.STOPPED.toStatus();
     }
 }

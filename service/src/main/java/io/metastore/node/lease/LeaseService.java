@@ -131,7 +131,7 @@ public final class LeaseService {
     /** Renews a lease. The response for a lease that does not exist has a time to live of 0. */
     public CompletionStage<LeaseKeepAliveResponse> keepAlive(
             LeaseKeepAliveRequest request, Caller caller) {
-        if (!proposals.isLeaderKnown()) {
+        if (!proposals.isLeaderExpected()) {
             return CompletableFuture.failedFuture(EtcdError.NO_LEADER.exception());
         }
         var command = Command.newBuilder().setLeaseKeepAlive(request);

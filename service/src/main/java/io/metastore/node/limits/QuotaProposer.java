@@ -152,7 +152,7 @@ final class QuotaProposer implements Proposer {
     }
 
     @Override
-    public boolean isLeaderKnown() {
-        return log.isLeaderKnown();
+    public boolean isLeaderExpected() {
+        return log.isLeaderExpected();
     }
 }

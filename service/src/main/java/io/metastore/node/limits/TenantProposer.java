@@ -117,7 +117,7 @@ final class TenantProposer implements Proposer {
     }
 
     @Override
-    public boolean isLeaderKnown() {
-        return proposals.isLeaderKnown();
+    public boolean isLeaderExpected() {
+        return proposals.isLeaderExpected();
     }
 }

@@ -29,12 +29,14 @@ public final class Leadership {
     private final long electionTimeoutNanos;
     private volatile Leader leader = new Leader(0, 0, false);
     private volatile long electedNanos;
+    private volatile long lostNanos;
     private final AtomicLong changes = new AtomicLong();
 
     public Leadership(LongSupplier nanoTime, long electionTimeoutMillis) {
         this.nanoTime = nanoTime;
         this.electionTimeoutNanos = electionTimeoutMillis * 1_000_000;
         this.electedNanos = nanoTime.getAsLong() - 2 * electionTimeoutNanos;
+        this.lostNanos = electedNanos;
     }
 
     public void measure(Meters meters) {
@@ -58,6 +60,14 @@ public final class Leadership {
         return leader.memberId() != 0;
     }
 
+    /**
+     * Whether a leader is known, or has been missing for less than an election timeout. Even an
+     * orderly transfer leaves a moment without one.
+     */
+    boolean isExpected() {
+        return isKnown() || nanoTime.getAsLong() - lostNanos < electionTimeoutNanos;
+    }
+
     public boolean isSelf() {
         return leader.self();
     }
@@ -74,6 +84,8 @@ public final class Leadership {
         if (next.memberId() != 0 && next.memberId() != before.memberId()) {
             electedNanos = nanoTime.getAsLong();
             changes.incrementAndGet();
+        } else if (next.memberId() == 0 && before.memberId() != 0) {
+            lostNanos = nanoTime.getAsLong();
         }
         leader = next;
         listeners.forEach(listener -> listener.changed(next));

@@ -163,8 +163,8 @@ public final class Proposals implements Proposer {
     }
 
     @Override
-    public boolean isLeaderKnown() {
-        return leadership.isKnown();
+    public boolean isLeaderExpected() {
+        return leadership.isExpected();
     }
 
     /** The waiting clients of an entry that is about to be applied. Apply thread. */

@@ -54,5 +54,6 @@ public interface Proposer {
     /** Logs why a command of this member has had no effect. */
     void failed(Command own, Throwable failure);
 
-    boolean isLeaderKnown();
+    /** Whether there is a leader, or was one so recently that the next may be taking over. */
+    boolean isLeaderExpected();
 }

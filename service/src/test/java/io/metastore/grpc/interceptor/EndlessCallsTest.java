@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.BindableService;
 import io.grpc.stub.StreamObserver;
 import io.metastore.api.admin.StandbyState;
+import io.metastore.api.etcdserverpb.LeaseGrpc;
+import io.metastore.api.etcdserverpb.LeaseKeepAliveRequest;
+import io.metastore.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.etcdserverpb.SnapshotRequest;
 import io.metastore.api.etcdserverpb.SnapshotResponse;
@@ -16,10 +19,12 @@ import io.metastore.api.v3lockpb.LockRequest;
 import io.metastore.api.v3lockpb.LockResponse;
 import io.metastore.grpc.GrpcFixture;
 import io.metastore.grpc.IgnoredRequests;
+import io.netty.handler.codec.http2.Http2Error;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.StreamResetException;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -40,7 +45,12 @@ final class EndlessCallsTest {
                     StandbyState::getDefaultInstance);
     private final GrpcFixture server =
             new GrpcFixture(
-                    List.of(new SilentWatch(), new SilentLock(), new SilentSnapshot()), calls);
+                    List.of(
+                            new SilentWatch(),
+                            new SilentLock(),
+                            new SilentLease(),
+                            new SilentSnapshot()),
+                    calls);
     private final HttpClient client = server.client(false);
 
     @AfterEach
@@ -71,6 +81,33 @@ final class EndlessCallsTest {
             assertThat(headers.get("grpc-message")).isEqualTo("etcdserver: server stopped");
         }
         assertThat(snapshot.isComplete()).isFalse();
+    }
+
+    @Test
+    @Tag("slow")
+    void a_keepalive_without_a_response_is_refused_so_that_grpc_repeats_it()
+            throws InterruptedException {
+        var keepAlive = call("etcdserverpb.Lease/LeaseKeepAlive");
+
+        calls.endEndless();
+
+        Throwable failure =
+                GrpcFixture.await(keepAlive.transform(end -> Future.succeededFuture(end.cause())));
+        assertThat(failure)
+                .isInstanceOfSatisfying(
+                        StreamResetException.class,
+                        reset ->
+                                assertThat(reset.getCode())
+                                        .isEqualTo(Http2Error.REFUSED_STREAM.code()));
+    }
+
+    private final class SilentLease extends LeaseGrpc.LeaseImplBase {
+        @Override
+        public StreamObserver<LeaseKeepAliveRequest> leaseKeepAlive(
+                StreamObserver<LeaseKeepAliveResponse> answers) {
+            started.release();
+            return new IgnoredRequests<>();
+        }
     }
 
     private final class SilentWatch extends WatchGrpc.WatchImplBase implements BindableService {
