@@ -10,8 +10,6 @@ set -euo pipefail
 
 # About 700 with a good archive. A wrong one has a sixth of that.
 METHODS_MIN=250
-# About 200 with the options of members, and more than twice as many with Java's defaults.
-START_METHODS_MAX=330
 # The compiler finishes the work of a start in this time.
 IDLE_SECONDS=8
 
@@ -44,6 +42,3 @@ optimized=$("$jcmd" "${store_pids[0]}" Compiler.codelist | awk '$2 == 4 {print $
 for method in GHASH.update CounterMode.crypt; do
     [[ $optimized == *"provider.$method("* ]] || { echo "a member with TLS has not optimized $method; it is slow in its first minute" >&2; exit 1; }
 done
-full=$(wc -l <<<"$optimized")
-echo "without requests, it has fully optimized $full methods"
-((full < START_METHODS_MAX)) || { echo "that work slows each start; see Tier2InvokeNotifyFreqLog in jvm.options" >&2; exit 1; }

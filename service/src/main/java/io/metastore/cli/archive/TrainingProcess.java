@@ -33,9 +33,6 @@ final class TrainingProcess {
             List.of(
                     "-XX:TieredStopAtLevel=4",
                     "-Dio.metastore.compiler.niceness=0",
-                    // Java's defaults. With those of members, profiling would begin too late.
-                    "-XX:Tier2InvokeNotifyFreqLog=11",
-                    "-XX:Tier2BackedgeNotifyFreqLog=14",
                     "-XX:Tier4InvocationThreshold=2500",
                     "-XX:Tier4CompileThreshold=7500");
 
