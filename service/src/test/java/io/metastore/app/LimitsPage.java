@@ -53,12 +53,17 @@ final class LimitsPage {
             After SIGTERM or SIGINT, a member sends its clients to the other members before it stops:
 
             1. Its readiness checks fail, and it accepts no more connections.
-            2. If it leads, another member becomes the leader.
+            2. If it leads, another member becomes the leader. In that moment, a call with `WithRequireLeader` can fail with `no leader`, as on etcd.
             3. It asks clients to use other connections. Clients of etcd then choose another member.
                It still serves the calls that are on their way, and gives a client of HTTP/2 two to four seconds to leave.
-            4. It ends watches, keepalive streams and calls that wait for a lock with `etcdserver: server stopped` (UNAVAILABLE). Clients
+               The only voter, or a member without a leader, gives it at most 0.2 s, so that the outage stays short.
+               An idle connection of HTTP/1.1 is closed at once, so a request that is sent in that moment gets no response.
+            4. It ends watches, keepalive streams and calls that wait for a lock with UNAVAILABLE, usually as `etcdserver: server stopped`. Clients
                of etcd try again elsewhere, and watches miss no event.
-            5. It waits for all other calls, up to `shutdown-timeout`. Then it exits with code 0.
+            5. It waits for all other calls, and for clients that have not read their responses, up to `shutdown-timeout`. Then it exits with code 0.
+
+            So give each client the addresses of all members. To restart a whole cluster, take [one member after another](upgrade.md#one-member-after-another).
+            A member that gets SIGTERM during its start may finish the start first, and exits with code 143.
 
             A member whose disk or apply thread is stuck exits after `shutdown-timeout` without closing its files, with code 1. Any other
             member does so 30 s later. No acknowledged write is lost. The kernel may keep the process until the disk responds.
