@@ -85,8 +85,10 @@ final class Calls {
             StreamObserver<?> observer,
             BiFunction<Q, Caller, CompletionStage<Listing<A>>> operation,
             ListingCall.Output<A> output) {
-        new ListingCall<>((ServerCallStreamObserver<?>) observer, output)
-                .start(() -> client().call(caller -> operation.apply(request, caller)));
+        var call = new ListingCall<>((ServerCallStreamObserver<?>) observer, output);
+        Function<Caller, CompletionStage<Listing<A>>> work =
+                caller -> operation.apply(request, caller.cancelable(call::hasEnded));
+        call.start(() -> client().call(work));
     }
 
     /** Sends the result of an operation. */

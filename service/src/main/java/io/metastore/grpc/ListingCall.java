@@ -24,7 +24,7 @@ final class ListingCall<T extends Message> {
     private final Output<T> output;
     private @Nullable ListingTail tail;
     private boolean reading = true;
-    private boolean ended;
+    private volatile boolean ended;
 
     ListingCall(ServerCallStreamObserver<?> observer, Output<T> output) {
         this.observer = observer;
@@ -35,6 +35,11 @@ final class ListingCall<T extends Message> {
         observer.setOnCancelHandler(this::end);
         observer.setOnReadyHandler(this::readOn);
         operation.get().thenAccept(this::begin).whenComplete((sent, failure) -> stepped(failure));
+    }
+
+    /** Any thread. */
+    boolean hasEnded() {
+        return ended;
     }
 
     private void begin(Listing<T> listing) {

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -86,6 +87,7 @@ public final class Caller implements Executor {
     private final Rules rules;
     private final AuditTrail trail;
     private final boolean acceptsStandby;
+    private final BooleanSupplier canceled;
 
     /** The same client in the tenant "default", if it has entered this tenant from there. */
     private final @Nullable Caller administrator;
@@ -97,16 +99,19 @@ public final class Caller implements Executor {
         this.rules = rules;
         this.trail = trail;
         this.acceptsStandby = false;
+        this.canceled = () -> false;
         this.administrator = null;
     }
 
-    private Caller(Caller same, Principal principal, boolean acceptsStandby) {
+    private Caller(
+            Caller same, Principal principal, boolean acceptsStandby, BooleanSupplier canceled) {
         this.principal = principal;
         this.origin = same.origin;
         this.executor = same.executor;
         this.rules = same.rules;
         this.trail = same.trail;
         this.acceptsStandby = acceptsStandby;
+        this.canceled = canceled;
         this.administrator = same.administrator;
     }
 
@@ -125,6 +130,7 @@ public final class Caller implements Executor {
         this.rules = rules;
         this.trail = trail;
         this.acceptsStandby = false;
+        this.canceled = () -> false;
         this.administrator = administrator.established();
     }
 
@@ -160,14 +166,30 @@ public final class Caller implements Executor {
      */
     public Caller established() {
         Principal established = principal.established();
-        return established.equals(principal) ? this : new Caller(this, established, acceptsStandby);
+        return established.equals(principal)
+                ? this
+                : new Caller(this, established, acceptsStandby, canceled);
     }
 
     /**
      * The same client, which has said that the state of a standby is recent enough for its reads.
      */
     public Caller acceptingStandby() {
-        return new Caller(this, principal, true);
+        return new Caller(this, principal, true, canceled);
+    }
+
+    /**
+     * The same client, in a call that it can cancel.
+     *
+     * @param isCanceled may be asked by any thread
+     */
+    public Caller cancelable(BooleanSupplier isCanceled) {
+        return new Caller(this, principal, acceptsStandby, isCanceled);
+    }
+
+    /** Whether it is known that nobody waits for the response any more. */
+    public boolean hasCanceled() {
+        return canceled.getAsBoolean();
     }
 
     public Principal principal() {

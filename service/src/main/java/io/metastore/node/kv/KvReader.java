@@ -160,6 +160,10 @@ public final class KvReader {
     /** Reads the head of a response, and keeps its snapshot if keys are left. */
     private <T extends Message> Listing<T> begin(
             Message request, Responder<T> responder, PieceBudget budget, Caller caller) {
+        // Thousands of reads may have waited for memory while their clients gave up.
+        if (caller.hasCanceled()) {
+            throw EtcdError.CANCELED.exception();
+        }
         List<RangePiece> pieces = new ArrayList<>();
         Function<ReadTxn, T> read =
                 txn ->

@@ -2,6 +2,7 @@ package io.metastore.node.kv;
 
 import static java.util.stream.IntStream.range;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.EtcdError;
@@ -29,6 +30,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +58,27 @@ final class KvReaderTest {
         others.close();
         work.remove().run();
         assertThat(response.join().getKvs(0).getValue().size()).isEqualTo(100_000);
+        assertThat(memory.usedBytes()).isZero();
+    }
+
+    @Test
+    void a_read_that_was_canceled_while_it_waited_for_memory_is_dropped() {
+        put("large", 100_000);
+        MessageMemory.Reservation others = memory.open();
+        others.resize(MEMORY_BYTES);
+        var canceled = new AtomicBoolean();
+        var response =
+                reader.range(
+                        RangeRequest.newBuilder().setKey(key("large")).build(),
+                        KvReader.Extent.FIRST_PIECE,
+                        Caller.ofMember(Runnable::run).cancelable(canceled::get));
+
+        canceled.set(true);
+        others.close();
+        work.remove().run();
+
+        assertThatThrownBy(() -> response.toCompletableFuture().getNow(null))
+                .hasMessageContaining("request canceled");
         assertThat(memory.usedBytes()).isZero();
     }
 
