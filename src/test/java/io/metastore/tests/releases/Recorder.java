@@ -76,6 +76,9 @@ final class Recorder {
         if (recording.hasTenants()) {
             Await.until("level 7", SNAPSHOT_MAX, () -> Contents.level(member.client()) >= 7);
         }
+        if (recording.hasLevelTen()) {
+            Await.until("level 10", SNAPSHOT_MAX, () -> Contents.level(member.client()) >= 10);
+        }
         if (recording.hasUsers()) {
             Users.enable(member.client());
             member.signIn(Users.token(member.client(), Users.ROOT));

@@ -20,6 +20,7 @@ record Recording(String commit) {
     private static final List<String> BEFORE_LEVELS = List.of(FIRST_RELEASE, "639ab56f");
     private static final String LAST_WITHOUT_TENANTS = "b861d4bf";
     private static final String FIRST_WITH_TENANTS = "4fcd9e77";
+    private static final String LAST_WITHOUT_HISTORIES = "ea6941fb";
     private static final int COMMIT_DIGITS = 8;
 
     /** One for each release, whether or not its files exist. */
@@ -54,6 +55,11 @@ record Recording(String commit) {
     /** Whether its continuous backups have the host names, CAs and limits of tenants. */
     boolean backsUpTenantSettings() {
         return hasTenants() && !commit.equals(FIRST_WITH_TENANTS);
+    }
+
+    /** Whether the release has the history file, and snapshots with deltas. */
+    boolean hasLevelTen() {
+        return backsUpTenantSettings() && !commit.equals(LAST_WITHOUT_HISTORIES);
     }
 
     Path directory() {

@@ -8,6 +8,7 @@ import static io.metastore.tests.client.Requests.grant;
 import static io.metastore.tests.client.Requests.op;
 import static io.metastore.tests.client.Requests.put;
 import static io.metastore.tests.client.Requests.revoke;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -24,6 +25,7 @@ import io.metastore.tests.client.Await;
 import io.metastore.tests.client.Client;
 import java.time.Duration;
 import java.util.List;
+import java.util.Random;
 
 /** Writes some of everything that a member stores. */
 final class Sample {
@@ -52,6 +54,9 @@ final class Sample {
         sample.transaction();
         if (recording.hasLevelSix()) {
             sample.largeValues();
+        }
+        if (recording.hasLevelTen()) {
+            sample.similarVersions();
         }
         if (recording.hasUsers()) {
             sample.users(USERS.get(round));
@@ -124,6 +129,15 @@ final class Sample {
         }
         root.kv().put(put(prefix + "large/deleted", "c".repeat(1_024)));
         root.kv().deleteRange(delete(prefix + "large/deleted"));
+    }
+
+    /** The memory engine keeps these as a chain of deltas, also in its snapshots. */
+    private void similarVersions() {
+        String shared =
+                new Random(1).ints(100).mapToObj(Integer::toHexString).collect(joining(" "));
+        for (int version = 1; version <= 5; version++) {
+            root.kv().put(put("similar", shared + prefix + version));
+        }
     }
 
     private void leases(long firstId) {
