@@ -8,6 +8,7 @@ import io.metastore.app.stop.OrderlyStop;
 import io.metastore.connection.ClientConnections;
 import io.metastore.datadir.ClusterFile;
 import io.metastore.datadir.DirectoryLevel;
+import io.metastore.datadir.EtcdBarrier;
 import io.metastore.datadir.LogPlace;
 import io.metastore.datadir.MemberFiles;
 import io.metastore.engine.Engine;
@@ -30,10 +31,12 @@ import io.metastore.raft.jraft.JRaftConsensus;
 import io.metastore.raft.jraft.network.PeerAccess;
 import io.metastore.settings.SettingException;
 import io.metastore.settings.UrlList;
+import io.metastore.text.Reasons;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import org.jboss.logging.Logger;
 
@@ -55,8 +58,20 @@ final class NodeProducer {
         boolean forceNewCluster = forcedNewCluster(config).isDue();
         var identity = MemberIdentity.of(config, certificates.peers());
         new LogPlace(config.member().dataDirectory()).remember(config.member().walDirectory());
+        keepEtcdOut(config.member().dataDirectory());
         NodeSettingsMapping.quotaReduction(config).ifPresent(LOG::info);
         return NodeSettingsMapping.from(current, identity, forceNewCluster);
+    }
+
+    /** A member whose disk is full must still start, so a failure is only a warning. */
+    private static void keepEtcdOut(Path dataDirectory) {
+        try {
+            EtcdBarrier.place(dataDirectory);
+        } catch (IOException e) {
+            LOG.warn(
+                    "cannot write the file that keeps etcd from starting empty in %s: %s"
+                            .formatted(dataDirectory, Reasons.of(e)));
+        }
     }
 
     @Produces

@@ -178,6 +178,7 @@ public final class RestoredDirectory {
         try {
             unlessAbandoned(() -> created.add(PrivateFiles.createDirectory(fresh)));
             RestoredState restored = content.write(fresh, fresh.resolve(MEMBER));
+            EtcdBarrier.place(fresh);
             DirectoryTree.sync(fresh);
             Files.delete(fresh.resolve(WORK));
             Path target = exists ? directory.resolve(MEMBER) : directory;
@@ -207,7 +208,12 @@ public final class RestoredDirectory {
 
     private void prepareApart(Path fresh, Path staged) throws IOException {
         Path member = directory.resolve(MEMBER);
-        created.addAll(List.of(fresh, staged, member.resolve(LogPlace.NAME)));
+        created.addAll(
+                List.of(
+                        fresh,
+                        staged,
+                        member.resolve(LogPlace.NAME),
+                        EtcdBarrier.fileIn(directory)));
         for (Path needed : List.of(directory, member, wal)) {
             if (!Files.exists(needed)) {
                 created.add(PrivateFiles.createDirectory(needed));
@@ -215,6 +221,7 @@ public final class RestoredDirectory {
             }
         }
         new LogPlace(directory).write(wal, null);
+        EtcdBarrier.place(directory);
     }
 
     private void moveToWal(Path staged) throws IOException {

@@ -61,7 +61,7 @@ public final class StartDirectory {
                     ? List.of(
                             data
                                     + " also contains etcd files (member/snap, member/wal), which"
-                                    + " are not used")
+                                    + " are not used. Move them away, so that etcd cannot start here")
                     : List.of();
         }
         refuseHalfRestored();
