@@ -19,12 +19,12 @@ provide_etcd() {
         etcdutl=go.etcd.io/etcd/etcdutl/v3
 }
 
-# 3.5|3.6: the server of an earlier etcd
+# 3.5|3.6: the server and etcdutl of an earlier etcd
 provide_older-etcd() {
     local module=$tests/go/etcd-${1:-} version
     [[ -f $module/go.mod ]] || usage
     version=$(awk '$1 == "go.etcd.io/etcd/server/v3" { print substr($2, 2) }' "$module/go.mod")
-    from_go "etcd-$version" "$module" etcd=go.etcd.io/etcd/server/v3
+    from_go "etcd-$version" "$module" etcd=go.etcd.io/etcd/server/v3 etcdutl=go.etcd.io/etcd/etcdutl/v3
 }
 
 # An OpenTelemetry Collector that prints the spans it receives

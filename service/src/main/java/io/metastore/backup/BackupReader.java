@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -149,6 +150,16 @@ public final class BackupReader implements StateSource {
             }
         }
         return false;
+    }
+
+    /** The etcd that has written the backup; empty if MetaStore has. */
+    public Optional<EtcdCluster> etcdCluster() {
+        return EtcdCluster.of(database);
+    }
+
+    /** Empty unless the data goes back to a file of {@code backup snapshot}. */
+    public Optional<RestoreStamp> restoreStamp() {
+        return RestoreStamp.of(database);
     }
 
     /** Lets {@link #load} leave the other tenants out. */

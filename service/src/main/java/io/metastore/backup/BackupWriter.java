@@ -35,6 +35,16 @@ public final class BackupWriter {
         return new BackupWriter(BoltWriter.measure(new SnapshotRows(snapshot)));
     }
 
+    /** Like {@link #alone}, for a snapshot that says which backup it restores. */
+    public static BackupWriter stamped(Snapshot snapshot, RestoreStamp stamp) throws IOException {
+        return new BackupWriter(
+                BoltWriter.measure(
+                        rows -> {
+                            new SnapshotRows(snapshot).writeTo(rows);
+                            stamp.writeTo(rows);
+                        }));
+    }
+
     /** The size of the database, without the digest. */
     public long databaseBytes() {
         return database.sizeBytes();

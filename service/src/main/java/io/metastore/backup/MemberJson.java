@@ -1,12 +1,15 @@
 package io.metastore.backup;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.metastore.api.etcdserverpb.Member;
+import java.io.IOException;
 import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Encodes members as etcd stores them: as JSON with unsigned ids. */
 final class MemberJson {
@@ -28,6 +31,23 @@ final class MemberJson {
             fields.put("clientURLs", member.getClientURLsList());
         }
         return bytes(fields);
+    }
+
+    /**
+     * Reads the name, the role and the peer URLs. Empty for a damaged row, which no restore needs.
+     */
+    static Optional<Member> parse(byte[] json) {
+        try {
+            JsonNode fields = JSON.readTree(json);
+            var member =
+                    Member.newBuilder()
+                            .setName(fields.path("name").asText())
+                            .setIsLearner(fields.path("isLearner").asBoolean());
+            fields.path("peerURLs").forEach(url -> member.addPeerURLs(url.asText()));
+            return Optional.of(member.build());
+        } catch (IOException damaged) {
+            return Optional.empty();
+        }
     }
 
     /** Encodes the voters and the learners. */

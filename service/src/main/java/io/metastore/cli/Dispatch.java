@@ -3,9 +3,11 @@ package io.metastore.cli;
 import io.metastore.cli.ToolTable.Start;
 import io.metastore.cli.etcdctl.Etcdctl;
 import io.metastore.cli.etcdctl.LeadingFlags;
+import io.metastore.cli.tool.BackupFlags;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -21,6 +23,9 @@ public final class Dispatch {
     /** Flags of commands that replay a continuous backup. */
     private static final Set<String> REPLAYING = Set.of("--backup", "--to-time", "--to-revision");
 
+    /** Commands of etcdctl that also read a continuous backup if only a variable names it. */
+    private static final Set<String> CONSULTING = Set.of("undo", "diagnose");
+
     private Dispatch() {}
 
     /**
@@ -33,6 +38,7 @@ public final class Dispatch {
                 + variable("questions", Stream.concat(HELP.stream(), VERSION.stream()).toList())
                 + variable("whole", ToolTable.names(tool -> tool.start != Start.SHORT))
                 + variable("replaying", REPLAYING)
+                + variable("consulting", CONSULTING)
                 + variable("hashing", ToolTable.names(tool -> tool.start == Start.HASHING))
                 + variable("copying", ToolTable.names(tool -> tool.start == Start.COPYING))
                 + variable("measuring", ToolTable.names(tool -> tool.start == Start.MEASURING))
@@ -75,7 +81,16 @@ public final class Dispatch {
                 : Etcdctl.hasCommand(command) && ToolTable.named(command) == null;
     }
 
-    static boolean replays(List<String> arguments) {
+    /** Whether a command of etcdctl reads a continuous backup. */
+    static boolean readsBackup(List<String> arguments, Map<String, String> environment) {
+        return replays(arguments)
+                || (!environment.getOrDefault(BackupFlags.LOCATION_VARIABLE, "").isEmpty()
+                        && LeadingFlags.moved(arguments).stream()
+                                .limit(1)
+                                .anyMatch(CONSULTING::contains));
+    }
+
+    private static boolean replays(List<String> arguments) {
         return arguments.stream()
                 .takeWhile(word -> !word.equals("--"))
                 .anyMatch(word -> REPLAYING.contains(word.split("=", -1)[0]));

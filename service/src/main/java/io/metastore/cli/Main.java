@@ -7,6 +7,7 @@ import io.metastore.cli.etcdctl.LeadingFlags;
 import io.metastore.cli.etcdctl.context.Contexts;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.Terminal;
+import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.backup.UndoBackups;
@@ -14,6 +15,7 @@ import io.quarkus.runtime.annotations.QuarkusMain;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -83,11 +85,15 @@ public final class Main {
         // A short command mostly loads classes, and a pool of buffers needs some forty more.
         System.getProperties().putIfAbsent("io.grpc.netty.useCustomAllocator", "false");
         System.getProperties().putIfAbsent("io.netty.allocator.type", "unpooled");
-        Terminal terminal = Terminal.ofProcess(environment);
         // Only then has the launcher chosen all libraries.
-        return Dispatch.replays(command)
-                ? new Etcdctl(program, terminal, () -> new UndoBackups()).run(command)
-                : new Etcdctl(program, terminal).run(command);
+        if (Dispatch.readsBackup(command, environment)) {
+            return new Etcdctl(program, Terminal.ofProcess(environment), () -> new UndoBackups())
+                    .run(command);
+        }
+        // An undo within shell or batch does without the backup.
+        Map<String, String> withoutBackup = new HashMap<>(environment);
+        withoutBackup.remove(BackupFlags.LOCATION_VARIABLE);
+        return new Etcdctl(program, Terminal.ofProcess(withoutBackup)).run(command);
     }
 
     /** The name by which the launcher was called. */

@@ -16,7 +16,8 @@ import io.metastore.cli.tool.connection.ConnectionFlags;
 import io.metastore.cli.tool.demo.DemoCommand;
 import io.metastore.cli.tool.init.InitCommand;
 import io.metastore.cli.tool.pool.PoolCommands;
-import io.metastore.cli.tool.restore.SnapshotRestoreCommand;
+import io.metastore.cli.tool.restore.BackupSnapshotCommand;
+import io.metastore.cli.tool.restore.RestoreCommands;
 import io.metastore.cli.tool.restore.TenantRestoreCommand;
 import io.metastore.cli.tool.snapshot.SnapshotSaveCommand;
 import io.metastore.cli.tool.snapshot.SnapshotStatusCommand;
@@ -117,7 +118,7 @@ enum ToolTable {
                 "Backs up a cluster and creates a new cluster from a backup.",
                 SnapshotSaveCommand.command(),
                 SnapshotStatusCommand.command(),
-                SnapshotRestoreCommand.command());
+                RestoreCommands.ofSnapshot());
     }
 
     private static Command backup() {
@@ -126,7 +127,8 @@ enum ToolTable {
                         "Keeps a continuous backup, from which any second can be restored.",
                         BackupRunCommand.command(),
                         BackupListCommand.command(),
-                        SnapshotRestoreCommand.command(),
+                        RestoreCommands.ofBackup(),
+                        BackupSnapshotCommand.command(),
                         BackupExportCommand.command(),
                         BackupVerifyCommand.command(),
                         BackupAcceptCommand.command(),

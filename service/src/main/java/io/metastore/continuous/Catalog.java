@@ -205,7 +205,7 @@ public final class Catalog {
     public Optional<String> undecided() {
         return held == 0
                 ? Optional.empty()
-                : Optional.of(Decisions.question(shown(""), held, head.header().getTimeline()));
+                : Optional.of(Decisions.question(shown(""), held, head.header()));
     }
 
     /** Whether a point is the newest of its timeline. */

@@ -58,6 +58,8 @@ public final class ClusterPoint {
     /** The only tenants that may await their data; null if any may. */
     private @Nullable List<String> agreed;
 
+    private boolean ofEtcd;
+
     /**
      * Finds the points of the tenants.
      *
@@ -189,6 +191,11 @@ public final class ClusterPoint {
                 .toList();
     }
 
+    /** Whether the backup is of etcd. Known when the state has been loaded. */
+    public boolean isOfEtcd() {
+        return ofEtcd;
+    }
+
     public boolean hasTenants() {
         return roll.getTenantsCount() > 0;
     }
@@ -222,7 +229,9 @@ public final class ClusterPoint {
 
     /** Loads "default" and all tenants, like {@link Replay#load}. Returns the size in use. */
     public long load(Engine engine, RestoreOptions options, Path room, Replay.Watchers progress) {
-        new Replay(catalog, point, room, progress).load(engine, options);
+        var ofDefault = new Replay(catalog, point, room, progress);
+        ofDefault.load(engine, options);
+        ofEtcd = ofDefault.etcdCluster().isPresent();
         var loader = new TenantLoader(engine);
         for (TenantInfo tenant : roll.getTenantsList()) {
             Data own = data.get(tenant.getName());

@@ -1,6 +1,8 @@
 package io.metastore.continuous;
 
+import io.metastore.feed.SegmentHeader;
 import io.metastore.feed.SegmentHeaderOrBuilder;
+import io.metastore.text.ShellWord;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,9 +47,19 @@ public final class Decisions {
     }
 
     /** Says what is to be decided, and how. */
-    public static String question(String location, long held, long newest) {
-        return ("the cluster has another history since timeline %2$d, which is kept until you decide. If data was lost, stop all members, and run for each (docs/running/lost.md):"
-                        + " metastore backup restore %1$s --timeline %2$d --config-file FILE --set-aside. If the cluster is as it should be, run: metastore backup accept %1$s --timeline %3$d (both with your --key-file, if any)")
-                .formatted(location, held, newest);
+    public static String question(String location, long held, SegmentHeader newest) {
+        // Only MetaStore tells the agent where it is in its history.
+        boolean ofEtcd =
+                newest.getPosition().hasProvenance()
+                        && !newest.getPosition().getProvenance().hasPosition();
+        String quoted = ShellWord.quote(location);
+        String back =
+                ofEtcd
+                        ? "run this, and do what it prints (docs/running/etcd.md): metastore backup snapshot %s etcd.db --timeline %d"
+                                .formatted(quoted, held)
+                        : "stop all members, and run for each (docs/running/lost.md): metastore backup restore %s --timeline %d --config-file FILE --set-aside"
+                                .formatted(quoted, held);
+        return "the cluster has another history since timeline %d, which is kept until you decide. If data was lost, %s. If the cluster is as it should be, run: metastore backup accept %s --timeline %d (both with your --key-file, if any)"
+                .formatted(held, back, quoted, newest.getTimeline());
     }
 }

@@ -8,7 +8,9 @@ import io.metastore.apply.ChangeReplay;
 import io.metastore.apply.StateStores;
 import io.metastore.backup.BackupReader;
 import io.metastore.backup.BackupWriter;
+import io.metastore.backup.EtcdCluster;
 import io.metastore.backup.RestoreOptions;
+import io.metastore.backup.RestoreStamp;
 import io.metastore.backup.RevisionBump;
 import io.metastore.backup.StateSource;
 import io.metastore.continuous.LocationException.Damage;
@@ -34,12 +36,15 @@ import io.metastore.mvcc.row.KeyMetadata;
 import io.metastore.mvcc.row.KeyRange;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.WritableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
@@ -68,6 +73,7 @@ public final class Replay implements StateSource {
     private final Path room;
     private final Watchers progress;
     private @Nullable SegmentHeader good;
+    private Optional<EtcdCluster> etcdCluster = Optional.empty();
     private long markedRevision;
     private long markedMillis;
     private Set<Long> pauses = Set.of();
@@ -122,6 +128,33 @@ public final class Replay implements StateSource {
         }
     }
 
+    /**
+     * Writes the state as a whole snapshot for etcdutl, and returns the number of its keys. It is
+     * compacted at the raised revision of its stamp, and so has no history.
+     */
+    public int writeRaised(RestoreStamp stamp, WritableByteChannel file) throws IOException {
+        try (Engine engine = temporaryEngine()) {
+            load(engine, new RestoreOptions(false, stamp.revision() - point.revision()));
+            var compactor = new Compactor(engine, null, ROWS_AT_ONCE);
+            for (long revisions = 0; compactor.step(); revisions += compactor.stepRevisions()) {
+                progress.revisions().at("compacting:", revisions, 0);
+            }
+            try (Snapshot state = engine.snapshot()) {
+                ByteBuffer digest =
+                        ByteBuffer.wrap(BackupWriter.stamped(state, stamp).writeDatabase(file));
+                while (digest.hasRemaining()) {
+                    file.write(digest);
+                }
+            }
+            return Iterators.size(iterator(new MvccStore(engine), ByteString.EMPTY));
+        }
+    }
+
+    /** The etcd that the base is of; empty for MetaStore. Known when the state has been loaded. */
+    public Optional<EtcdCluster> etcdCluster() {
+        return etcdCluster;
+    }
+
     /** The keys with a prefix, a page at a time. */
     public static Iterator<KeyValue> iterator(MvccStore keys, ByteString prefix) {
         return Stream.iterate(
@@ -171,6 +204,7 @@ public final class Replay implements StateSource {
             try (BackupReader reader = BackupReader.open(file, progress.base())) {
                 // Fetching has checked the digest.
                 reader.alone().load(engine, new RestoreOptions(true, 0));
+                etcdCluster = reader.etcdCluster();
             }
             Files.delete(file);
             StateStores stores = StateStores.ofTemporary(engine);

@@ -239,6 +239,83 @@ class ContinuousBackupTest {
     }
 
     @Test
+    void a_snapshot_for_etcd_replaces_no_file_and_leaves_nothing_behind_when_it_fails()
+            throws IOException {
+        tenSeconds();
+        Path folder = Files.createDirectory(directory.resolve("out"));
+        String file = folder.resolve("etcd.db").toString();
+
+        assertThat(run("backup snapshot")).isEqualTo(2);
+        assertThat(run("backup snapshot", file, at(3), "-w", "json", "--progress"))
+                .as(tool.err())
+                .isZero();
+        assertThat(tool.out())
+                .contains("\"restoredRevision\":4", "\"revision\":2000000000", "\"totalKey\":1,");
+        assertThat(tool.err()).contains("replaying:");
+        assertThat(run("backup snapshot", file)).isOne();
+        assertThat(tool.err()).contains("already exists");
+        Files.writeString(segment(3), "damaged");
+        assertThat(run("backup snapshot", file, "--force")).isOne();
+
+        assertThat(folder.toFile().list()).containsExactly("etcd.db");
+        assertThat(tool.run("snapshot", "restore", file, "--data-dir=" + folder.resolve("new")))
+                .isZero();
+        assertThat(tool.out())
+                .contains("Restored 1 keys at revision 2000000000", "Only MetaStore can read");
+    }
+
+    @Test
+    void a_snapshot_for_etcd_has_one_tenant_and_names_the_others() throws IOException {
+        withTenant();
+        String file = directory.resolve("etcd.db").toString();
+
+        assertThat(run("backup snapshot", file)).isZero();
+        assertThat(tool.err()).contains("the file has only default", "acme");
+        assertThat(run("backup snapshot", file, "--tenant=acme", "--force")).isZero();
+        assertThat(tool.out()).contains("those of revision 5 ");
+    }
+
+    @Test
+    void variables_name_the_location_and_its_key_but_no_key_of_a_snapshot() throws IOException {
+        Path key = Files.writeString(directory.resolve("key"), KEY);
+        new Feed(BackupKey.read(key)).puts(4);
+        var settled =
+                new ToolRun(
+                        Map.of(
+                                "METASTORE_BACKUP",
+                                place().toString(),
+                                "METASTORE_BACKUP_KEY_FILE",
+                                key.toString()),
+                        false);
+
+        for (String command : List.of("list", "verify", "export", "accept")) {
+            assertThat(settled.run("backup", command)).as(settled.err()).isZero();
+            assertThat(tool.run("backup", command)).isEqualTo(2);
+            assertThat(tool.err()).contains("set METASTORE_BACKUP");
+        }
+        String ofEtcd = ToolRun.etcdSnapshot("3.6", directory).toString();
+        assertThat(
+                        settled.run(
+                                "snapshot",
+                                "restore",
+                                ofEtcd,
+                                "--data-dir=" + directory.resolve("new")))
+                .as(settled.err())
+                .isZero();
+        assertThat(settled.out())
+                .containsSubsequence("etcdutl snapshot restore", "metastore server");
+    }
+
+    @Test
+    void the_help_of_a_restore_is_about_continuous_backups() {
+        assertThat(tool.run("backup", "restore", "--help")).isZero();
+
+        assertThat(tool.out())
+                .contains("backup snapshot", "--before")
+                .doesNotContain("snapshot restore", "--to-time", "--skip-hash-check");
+    }
+
+    @Test
     void undo_takes_from_the_backup_what_the_cluster_has_compacted() throws Exception {
         Feed feed = tenSeconds();
         try (var server = new SoloServer(SoloMember.ofCluster(7))) {

@@ -89,6 +89,7 @@ public final class HelpText {
         IntStream widths = flags.stream().mapToInt(flag -> shown(flag).length());
         int width = widths.filter(length -> length <= FLAG_WIDTH_MAX).max().orElse(0);
         return flags.stream()
+                .filter(flag -> !flag.isHidden())
                 .map(flag -> row(shown(flag), width, flag.help() + facts(flag)))
                 .collect(Collectors.joining());
     }

@@ -93,7 +93,7 @@ public final class ToolRunner {
                     "unknown argument \"%s\"%s"
                             .formatted(words.get(names.size()), listHint(command, arguments)));
         }
-        var missingWords = names.stream().skip(words.size()).filter(name -> name.startsWith("<"));
+        var missingWords = names.stream().filter(name -> name.startsWith("<")).skip(words.size());
         Stream<String> missingFlags =
                 command.flags().stream()
                         .filter(flag -> flag.required() && !arguments.isGiven(flag.name()))

@@ -106,6 +106,15 @@ public record Flag(
         return new Flag(name, letter, kind, defaultValue, help, choices, variables, true);
     }
 
+    /** The same flag without a row in the help. It still works. */
+    public Flag hidden() {
+        return new Flag(name, letter, kind, defaultValue, "", choices, variables, required);
+    }
+
+    public boolean isHidden() {
+        return help.isEmpty();
+    }
+
     /** The same flag, with variables that stand for it. */
     public Flag orFrom(String... names) {
         return new Flag(name, letter, kind, defaultValue, help, choices, List.of(names), required);

@@ -4,17 +4,23 @@ import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.Flag;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The flags of the commands that read or write backups. Those for S3 have the variables of the AWS
  * CLI.
  */
 public final class BackupFlags {
-    public static final List<Flag> LOCATION =
+    /** Names the continuous backup for commands that are given none. */
+    public static final String LOCATION_VARIABLE = "METASTORE_BACKUP";
+
+    private static final Flag KEY_FILE =
+            Flag.text(
+                    "key-file",
+                    "The key that encrypts the backup: 32 random bytes in base64 or hexadecimal.");
+
+    private static final List<Flag> S3 =
             List.of(
-                    Flag.text(
-                            "key-file",
-                            "The key that encrypts the backup: 32 random bytes in base64 or hexadecimal."),
                     Flag.text("s3-endpoint", "URL of an S3-compatible service other than AWS.")
                             .orFrom("AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL"),
                     Flag.text("s3-region", "Region of the bucket.")
@@ -23,6 +29,12 @@ public final class BackupFlags {
                             Flag.Kind.BOOL,
                             "s3-force-path-style",
                             "Put the bucket name in the URL path instead of the host name (default: only with --s3-endpoint)."));
+
+    /** For the commands that obey {@link #LOCATION_VARIABLE}. Their key has a variable too. */
+    public static final List<Flag> LOCATION = withS3(KEY_FILE.orFrom("METASTORE_BACKUP_KEY_FILE"));
+
+    /** For the others. A variable must not encrypt a snapshot that is meant for etcdutl. */
+    public static final List<Flag> NAMED_PLACE = withS3(KEY_FILE);
 
     /** For commands without a connection, whose flags have another one of this name. */
     public static final Flag TENANT =
@@ -41,6 +53,10 @@ public final class BackupFlags {
                     "The timeline of the backup, if several have the revision (see backup list).");
 
     private BackupFlags() {}
+
+    private static List<Flag> withS3(Flag key) {
+        return Stream.concat(Stream.of(key), S3.stream()).toList();
+    }
 
     /** Obeys {@link #WORK_DIR}. */
     public static Path workDirectory(Arguments arguments) {

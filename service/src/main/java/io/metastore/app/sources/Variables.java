@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -28,8 +29,14 @@ final class Variables {
 
     private static final Pattern KUBERNETES_PORT = Pattern.compile("(tcp|udp|sctp)://.*");
 
-    /** Used by the launcher script. */
-    private static final String LAUNCHER = "METASTORE_JAVA_OPTS";
+    /** Used by the launcher script and by commands, which may run in the same shell. */
+    private static final Set<String> OF_OTHERS =
+            Set.of(
+                    "METASTORE_JAVA_OPTS",
+                    "METASTORE_BACKUP",
+                    "METASTORE_BACKUP_KEY_FILE",
+                    "METASTORE_CONTEXT",
+                    "METASTORE_POOL");
 
     private Variables() {}
 
@@ -93,7 +100,7 @@ final class Variables {
         Map<String, String> relevant = new TreeMap<>();
         environment.forEach(
                 (variable, value) -> {
-                    boolean ours = variable.startsWith(prefix) && !variable.equals(LAUNCHER);
+                    boolean ours = variable.startsWith(prefix) && !OF_OTHERS.contains(variable);
                     boolean kubernetes =
                             KUBERNETES.matcher(variable).matches()
                                     || (variable.endsWith("_PORT")

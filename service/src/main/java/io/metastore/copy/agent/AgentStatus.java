@@ -122,9 +122,7 @@ public final class AgentStatus implements Health {
     String undecided() {
         SegmentHeader last = head;
         long held = Decisions.held(last, accepted);
-        return held == 0
-                ? ""
-                : "undecided: " + Decisions.question(location, held, last.getTimeline());
+        return held == 0 ? "" : "undecided: " + Decisions.question(location, held, last);
     }
 
     /** Why the newest point may not be restorable; empty if it is. */

@@ -1,5 +1,6 @@
 package io.metastore.copy.agent;
 
+import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.continuous.Audit;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.Decisions;
@@ -251,7 +252,7 @@ public final class BackupAgent {
             Segment next = location.find(last.getNumber() + 1);
             if (next != null) {
                 last = next.header();
-                if (last.getPosition().getClusterId() == clusterId) {
+                if (isOfThisCluster(last)) {
                     seen(last);
                 } else {
                     log.failed(
@@ -264,6 +265,18 @@ public final class BackupAgent {
             }
         }
         log.log("the other agent has stopped writing; taking over");
+    }
+
+    /** A restore can give the cluster another ID while this agent stands by. */
+    private boolean isOfThisCluster(SegmentHeader header) {
+        long stored = header.getPosition().getClusterId();
+        if (stored != clusterId) {
+            clusterId =
+                    cluster.call(KVGrpc.getRangeMethod(), ClusterClient.CURRENT)
+                            .getHeader()
+                            .getClusterId();
+        }
+        return stored == clusterId;
     }
 
     /** The time in which this agent writes. */
@@ -338,7 +351,7 @@ public final class BackupAgent {
             } catch (FeedBreak e) {
                 long held =
                         e.otherHistory
-                                ? Succession.timelineToHold(cluster, location, writer.state())
+                                ? Succession.timelineToHold(cluster, location, writer.state(), work)
                                 : writer.state().getHeldTimeline();
                 breakOff(feed, writer, e, status);
                 writer.hold(held);

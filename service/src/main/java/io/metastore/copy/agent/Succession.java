@@ -4,13 +4,19 @@ import io.grpc.StatusRuntimeException;
 import io.metastore.api.admin.HistoryResponse;
 import io.metastore.api.admin.Provenance;
 import io.metastore.api.etcdserverpb.KVGrpc;
+import io.metastore.backup.BackupReader;
+import io.metastore.backup.RestoreStamp;
 import io.metastore.continuous.Location;
 import io.metastore.continuous.TenantLocations;
 import io.metastore.copy.ClusterClient;
 import io.metastore.copy.feed.Continuity;
+import io.metastore.copy.feed.Snapshots;
 import io.metastore.feed.RevisionJump;
 import io.metastore.feed.SegmentHeaderOrBuilder;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * Tells a new history that somebody has brought about on purpose from one that needs a {@linkplain
@@ -19,12 +25,16 @@ import java.io.IOException;
 final class Succession {
     private Succession() {}
 
-    /** Returns the timeline to hold when the cluster no longer continues a segment; 0 for none. */
+    /**
+     * Returns the timeline to hold when the cluster no longer continues a segment; 0 for none.
+     *
+     * @param work a private directory with room for a snapshot
+     */
     static long timelineToHold(
-            ClusterClient cluster, Location location, SegmentHeaderOrBuilder last)
+            ClusterClient cluster, Location location, SegmentHeaderOrBuilder last, Path work)
             throws IOException {
         try {
-            if (isRestored(cluster, location, last)) {
+            if (isRestored(cluster, location, last, work)) {
                 return 0;
             }
             if (last.getHeldTimeline() > 0) {
@@ -44,21 +54,43 @@ final class Succession {
      * location has.
      */
     private static boolean isRestored(
-            ClusterClient cluster, Location location, SegmentHeaderOrBuilder last) {
+            ClusterClient cluster, Location location, SegmentHeaderOrBuilder last, Path work)
+            throws IOException {
         long revision =
                 cluster.ask(KVGrpc.getRangeMethod(), ClusterClient.CURRENT)
                         .getHeader()
                         .getRevision();
         Provenance before = last.getPosition().getProvenance();
         HistoryResponse now = new Continuity(cluster).ask(before);
-        if (now == null || revision < RevisionJump.from(last.getHighestRevision())) {
+        long raised = RevisionJump.from(last.getHighestRevision());
+        if (revision < raised) {
             return false;
+        }
+        if (now == null) {
+            // etcd has lost the tenants that a backup of MetaStore had, so that needs a decision.
+            return TenantLocations.in(location.shelf()).isEmpty()
+                    && stampOf(cluster, work)
+                            .equals(Optional.of(new RestoreStamp(location.origin(), raised)));
         }
         boolean ofTenant =
                 now.getPosition().getRootId() == before.getPosition().getRootId()
                         && now.getPosition().getTenantLife()
                                 != before.getPosition().getTenantLife();
         return ofTenant || now.getHistory().getSource().contains(location.origin());
+    }
+
+    /** etcd shows where its data has come from only in a snapshot. */
+    private static Optional<RestoreStamp> stampOf(ClusterClient etcd, Path work)
+            throws IOException {
+        Path file = work.resolve("succession.db");
+        try {
+            Snapshots.save(etcd, file);
+            try (BackupReader snapshot = BackupReader.open(file)) {
+                return snapshot.restoreStamp();
+            }
+        } finally {
+            Files.deleteIfExists(file);
+        }
     }
 
     private static boolean isEmpty(Location location, SegmentHeaderOrBuilder last)

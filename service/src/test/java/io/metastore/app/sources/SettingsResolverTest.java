@@ -102,12 +102,22 @@ class SettingsResolverTest {
         var settings =
                 Resolving.settings(
                         Map.of(
-                                "METASTORE_SERVICE_HOST", "10.0.0.1",
-                                "METASTORE_SERVICE_PORT_CLIENT", "2379",
-                                "METASTORE_PORT", "tcp://10.0.0.1:2379",
-                                "METASTORE_PORT_2379_TCP_ADDR", "10.0.0.1",
-                                "METASTORE_CLIENT_PORT", "tcp://10.0.0.1:2379",
-                                "METASTORE_JAVA_OPTS", "-Xmx1g"));
+                                "METASTORE_SERVICE_HOST",
+                                "10.0.0.1",
+                                "METASTORE_SERVICE_PORT_CLIENT",
+                                "2379",
+                                "METASTORE_PORT",
+                                "tcp://10.0.0.1:2379",
+                                "METASTORE_PORT_2379_TCP_ADDR",
+                                "10.0.0.1",
+                                "METASTORE_CLIENT_PORT",
+                                "tcp://10.0.0.1:2379",
+                                "METASTORE_BACKUP",
+                                "s3://backups/prod",
+                                "METASTORE_BACKUP_KEY_FILE",
+                                "backup.key",
+                                "METASTORE_JAVA_OPTS",
+                                "-Xmx1g"));
 
         assertThat(settings.node()).isEqualTo(Resolving.flags());
     }

@@ -114,6 +114,22 @@ class AgentTest {
     }
 
     @Test
+    void an_agent_that_stands_by_follows_the_cluster_to_another_id() throws IOException {
+        start();
+        Service second = stage.new Agent("second");
+        second.start();
+        stage.work(MINUTE);
+
+        source.cluster.id++;
+        source.restore(stage.save());
+        stage.work(MINUTE);
+        stage.accept();
+        stage.work(MINUTE);
+
+        assertThat(List.of(agent, second)).as("%s", stage).allMatch(Service::isReady);
+    }
+
+    @Test
     void a_mark_in_the_future_is_not_ready() {
         agent.machine.aheadMillis = 30 * DAY;
         start();

@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 class Cluster {
     final World world;
     final String name;
-    final long id;
+    long id;
     final boolean etcd;
     final List<Store> members = new ArrayList<>();
 

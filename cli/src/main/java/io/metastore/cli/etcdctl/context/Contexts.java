@@ -2,6 +2,7 @@ package io.metastore.cli.etcdctl.context;
 
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.Flag;
+import io.metastore.cli.tool.BackupFlags;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -52,6 +53,7 @@ public record Contexts(String current, Map<String, Map<String, String>> all) {
         } else {
             environment.forEach(merged::putIfAbsent);
             merged.remove("METASTORE_POOL");
+            merged.remove(BackupFlags.LOCATION_VARIABLE);
         }
         return merged;
     }

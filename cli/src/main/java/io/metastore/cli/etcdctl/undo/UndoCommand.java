@@ -48,7 +48,7 @@ Keys get their leases back if these still exist. A key that somebody changes mea
             namespace = null;
             prefix = call.arguments().prefix("undo needs a prefix, as in: undo /config/");
         }
-        this.backups = call.arguments().isGiven("backup") ? backups.get() : null;
+        this.backups = call.arguments().text("backup").isEmpty() ? null : backups.get();
         this.history = new History(call, prefix, this.backups);
     }
 
@@ -70,8 +70,9 @@ Keys get their leases back if these still exist. A key that somebody changes mea
                         Flag.integer("limit", 10, "How many deletions and writes are listed."),
                         Flag.PREFIX,
                         Flag.text(
-                                "backup",
-                                "A continuous backup for what is compacted: a directory or s3://bucket/prefix."),
+                                        "backup",
+                                        "A continuous backup for what is compacted: a directory or s3://bucket/prefix.")
+                                .orFrom(BackupFlags.LOCATION_VARIABLE),
                         Flag.bool(
                                 "other-cluster",
                                 "Use the backup although it is not of this cluster or tenant."),

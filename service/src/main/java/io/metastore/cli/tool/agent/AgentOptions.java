@@ -30,7 +30,7 @@ public final class AgentOptions {
                             "How many changes may wait in --work-dir until they can be passed on."),
                     Flag.text(
                             "listen-metrics-url",
-                            "Serve /metrics and /readyz here, such as http://127.0.0.1:2381."));
+                            "Serve /metrics and /readyz here, such as http://127.0.0.1:2383."));
 
     private final long spoolBytes;
     private final @Nullable URI listen;
@@ -62,7 +62,7 @@ public final class AgentOptions {
                 || listen.getPort() < 0
                 || listen.getPort() > 0xffff) {
             throw new ToolUsageException(
-                    "--listen-metrics-url: expected a URL such as http://127.0.0.1:2381");
+                    "--listen-metrics-url: expected a URL such as http://127.0.0.1:2383");
         }
         try {
             var server =

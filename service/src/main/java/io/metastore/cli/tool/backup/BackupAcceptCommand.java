@@ -17,7 +17,7 @@ public final class BackupAcceptCommand {
 
     public static Command command() {
         String summary = "Accepts that the cluster of a continuous backup has another history.";
-        return Command.of("accept", "<location>", summary, BackupAcceptCommand::run)
+        return Command.of("accept", "[location]", summary, BackupAcceptCommand::run)
                 .explained(
                         "The agent is then ready again, and the earlier timelines expire with --keep. Without --timeline, it only shows the timelines. "
                                 + LocationOptions.DESCRIPTION)
@@ -30,7 +30,7 @@ public final class BackupAcceptCommand {
 
     private static int run(Invocation call) {
         return new LocationOptions(call.arguments(), "")
-                .read(call.arguments().word(0), catalog -> accept(call, catalog));
+                .read(LocationOptions.named(call), catalog -> accept(call, catalog));
     }
 
     private static int accept(Invocation call, Catalog catalog) throws IOException {
@@ -42,7 +42,7 @@ public final class BackupAcceptCommand {
         }
         if (call.arguments().number("timeline") != newest) {
             throw new ToolUsageException(
-                    "the cluster is in timeline %d. Accept that with --timeline %d, or go back to another one with metastore backup restore:%s"
+                    "the cluster is in timeline %d. Accept that with --timeline %d, or go back to another one with metastore backup restore (for etcd, backup snapshot):%s"
                             .formatted(newest, newest, TimelineChoice.lines(catalog, held)));
         }
         Decisions.accept(catalog.location(), newest);

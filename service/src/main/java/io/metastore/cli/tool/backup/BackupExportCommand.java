@@ -50,7 +50,8 @@ public final class BackupExportCommand {
         var rest = new ArrayDeque<>(flags.words());
         String location =
                 flags.text("backup").isEmpty()
-                        ? Objects.requireNonNullElse(rest.poll(), "")
+                        ? Objects.requireNonNullElseGet(
+                                rest.poll(), () -> LocationOptions.ofVariable(call))
                         : flags.text("backup");
         String prefix =
                 flags.isGiven("prefix")

@@ -70,7 +70,7 @@ public final class BackupListCommand {
     public static Command command() {
         String summary =
                 "Shows the times and revisions that a continuous backup can restore, and the gaps.";
-        return Command.of("list", "<location>", summary, BackupListCommand::run)
+        return Command.of("list", "[location]", summary, BackupListCommand::run)
                 .explained(
                         "It finds missing files, but reads only a few; backup verify reads all. The exit code is 1 if it finds damage. "
                                 + LocationOptions.DESCRIPTION)
@@ -81,7 +81,7 @@ public final class BackupListCommand {
 
     private static int run(Invocation call) {
         var options = new LocationOptions(call.arguments());
-        String place = call.arguments().word(0);
+        String place = LocationOptions.named(call);
         Catalog catalog = options.read(place, read -> read);
         SortedMap<String, TenantLocations.State> tenants = options.otherTenants(place);
         List<Span> spans = spans(catalog.chapters());

@@ -31,7 +31,7 @@ public final class BackupPruneCommand {
                 Flag.text("keep", "How far back from the newest point a restore must be possible.")
                         .mandatory();
         String summary = "Deletes what a continuous backup does not need for --keep.";
-        return Command.of("prune", "<location>", summary, BackupPruneCommand::run)
+        return Command.of("prune", "[location]", summary, BackupPruneCommand::run)
                 .explained(
                         "The newest base always stays. It works on a full disk, and while an agent runs. Gaps do not count as kept time. Without --tenant, it prunes each tenant too. "
                                 + LocationOptions.DESCRIPTION)
@@ -45,7 +45,7 @@ public final class BackupPruneCommand {
         var options = new LocationOptions(call.arguments());
         long millis = FlagDuration.of(call.arguments(), "keep").toMillis();
         return options.read(
-                call.arguments().word(0), catalog -> run(call, options, catalog, millis));
+                LocationOptions.named(call), catalog -> run(call, options, catalog, millis));
     }
 
     private static int run(Invocation call, LocationOptions options, Catalog catalog, long millis)

@@ -39,7 +39,7 @@ public final class BackupRunCommand {
     public static Command command() {
         String summary =
                 "Keeps a continuous backup of a MetaStore or etcd cluster, until it is stopped.";
-        return Command.of("run", "<location>", summary, BackupRunCommand::run)
+        return Command.of("run", "[location]", summary, BackupRunCommand::run)
                 .explained(
                         "It stores a snapshot from time to time, and all changes in between. It changes nothing in the cluster. With authentication, its user needs the role root. Of several agents with the same location, one writes and the others stand by. "
                                 + LocationOptions.DESCRIPTION)
@@ -66,14 +66,15 @@ public final class BackupRunCommand {
                 .examples(
                         "# Encrypted, in S3, after: openssl rand -base64 32 > backup.key",
                         "backup run s3://backups/prod --key-file backup.key",
-                        "# See what can be restored, and create a new cluster from it:",
+                        "# See what can be restored, and restore it for etcd or for MetaStore:",
                         "backup list s3://backups/prod --key-file backup.key",
+                        "backup snapshot s3://backups/prod etcd.db --key-file backup.key --before 09:41",
                         "backup restore s3://backups/prod --key-file backup.key --before 09:41");
     }
 
     private static int run(Invocation call) {
         Arguments flags = call.arguments();
-        String location = flags.word(0);
+        String location = LocationOptions.named(call);
         String reported =
                 location.contains("://") ? location : Path.of(location).toAbsolutePath().toString();
         var connection = ConnectionOptions.of(flags);

@@ -79,7 +79,7 @@ public final class BackupVerifyCommand {
                         "Fail if the newest point is older than this, as it is when the agent has died.");
         String summary = "Proves that a continuous backup can be restored.";
         Command.Action action = call -> new BackupVerifyCommand(call, "").run();
-        return Command.of("verify", "<location>", summary, action)
+        return Command.of("verify", "[location]", summary, action)
                 .explained(
                         "It loads each base, replays the changes after it, and compares all keys with the next base. Without --tenant, it does so for each tenant, also for removed ones. The exit code is 1 if something is wrong. "
                                 + LocationOptions.DESCRIPTION)
@@ -90,7 +90,7 @@ public final class BackupVerifyCommand {
 
     private int run() {
         var options = new LocationOptions(flags);
-        return options.read(flags.word(0), catalog -> run(catalog, options));
+        return options.read(LocationOptions.named(call), catalog -> run(catalog, options));
     }
 
     private int run(Catalog catalog, LocationOptions options) throws IOException {

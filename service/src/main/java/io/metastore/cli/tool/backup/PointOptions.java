@@ -42,8 +42,8 @@ public final class PointOptions {
                                     + " (default: the newest)."),
                     Flag.text("at", "The state at the end of this second."),
                     Flag.of(Flag.Kind.INTEGER, "rev", "The state at this revision."),
-                    Flag.text("to-time", "Like --before, for a time."),
-                    Flag.of(Flag.Kind.INTEGER, "to-revision", "The same as --rev."),
+                    Flag.text("to-time", "Like --before, for a time.").hidden(),
+                    Flag.of(Flag.Kind.INTEGER, "to-revision", "The same as --rev.").hidden(),
                     Flag.integer(
                             "last-segment",
                             0,

@@ -33,7 +33,9 @@ final class ContinuousRestore {
     private long revision;
     private long timeline;
     private long bump;
+    private String pointFlags = "";
     private String fixed = "";
+    private boolean ofEtcd;
     private boolean exactUsers;
     private @Nullable Instant moment;
 
@@ -68,8 +70,9 @@ final class ContinuousRestore {
         long highest =
                 Math.max(found.highestRevision(), catalog.head().header().getHighestRevision());
         bump = givenBump == null ? RevisionJump.from(highest) - revision : givenBump;
+        pointFlags = wanted.fixed(part, point);
         fixed =
-                wanted.fixed(part, point)
+                pointFlags
                         + (withheld.isEmpty()
                                 ? ""
                                 : " --without-data " + String.join(",", withheld))
@@ -93,6 +96,7 @@ final class ContinuousRestore {
             fresh.nameOrigin(catalog.location().origin());
             var restored = fresh.create(source, new RestoreOptions(false, bump), disableAuth);
             all.warnings().forEach(lack -> wanted.warn(lack, context.console()));
+            ofEtcd = all.isOfEtcd();
             return restored;
         }
     }
@@ -130,6 +134,15 @@ final class ContinuousRestore {
     private ToolUsageException moves() {
         return new ToolUsageException(
                 "all members must be restored to the same point, and this one moves; use " + fixed);
+    }
+
+    boolean isOfEtcd() {
+        return ofEtcd;
+    }
+
+    /** The flags with which another command finds the same point. */
+    String pointFlags() {
+        return pointFlags;
     }
 
     void describe(Map<String, Object> fields) {

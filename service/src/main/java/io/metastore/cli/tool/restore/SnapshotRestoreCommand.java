@@ -4,10 +4,8 @@ import io.metastore.backup.BackupReader;
 import io.metastore.backup.FullTenant;
 import io.metastore.backup.RestoreOptions;
 import io.metastore.backup.StateSource;
-import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
-import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ExitHook;
@@ -30,14 +28,17 @@ import io.metastore.datadir.RestoredState;
 import io.metastore.migration.EtcdDirectory;
 import io.metastore.migration.EtcdFiles;
 import io.metastore.text.Reasons;
+import io.metastore.text.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SnapshotRestoreCommand {
     /** The server's storage engines. */
-    private enum Storage {
+    enum Storage {
         memory,
         rocksdb
     }
@@ -63,8 +64,9 @@ public final class SnapshotRestoreCommand {
     private @Nullable EtcdDirectory etcd;
     private @Nullable ContinuousRestore continuous;
     private @Nullable ReplacedData replaced;
+    private boolean snapshotOfEtcd;
 
-    private SnapshotRestoreCommand(Invocation call) {
+    SnapshotRestoreCommand(Invocation call) {
         context = call.context();
         flags = MemberFile.complete(call.arguments(), context.console());
         member = new RestoredMemberOptions(flags);
@@ -73,79 +75,12 @@ public final class SnapshotRestoreCommand {
         space =
                 new RestoreRoom(
                         context.console(), isForRocksDb() ? MemberFile.quotaBytes(flags) : -1);
-        place = flags.word(0);
+        place = LocationOptions.named(call);
         walDirectory = flags.orNull("wal-dir", Path::of);
         sourceWalDirectory = flags.orNull("source-wal-dir", Path::of);
     }
 
-    public static Command command() {
-        return Command.of(
-                        "restore",
-                        "<source>",
-                        "Creates the data directory for a member of a new cluster.",
-                        call -> new SnapshotRestoreCommand(call).run())
-                .explained(
-"""
-The source is a snapshot of MetaStore or of etcd 3.4 to 3.7, the location of a continuous backup, or the data directory of any stopped member of etcd 3.5 to 3.7, even one that was killed. It is not changed. A snapshot at s3://bucket/key is first downloaded to the parent of the new data directory.
-Run this command once for each new member, with the same source, --initial-cluster and token, but a different --name, or with each member's own --config-file. The new cluster begins its own history, so members of the old cluster cannot join it by mistake.
-From a continuous backup (see backup run), it restores any time or revision, with all tenants. It then raises the revision by default, above that of all timelines.""")
-                .with(
-                        Flag.text(
-                                "data-dir",
-                                "The directory to create; it must be empty or not exist yet (default: NAME.etcd)."),
-                        Flag.text(
-                                "wal-dir",
-                                "The new member's --wal-dir; it must be empty or not exist yet. If it contains the log of the etcd member that is converted, it is taken for --source-wal-dir."),
-                        Flag.text(
-                                "source-wal-dir",
-                                "The etcd member's --wal-dir, if it had one. Only for restoring from a data directory."),
-                        Flag.bool(
-                                "set-aside",
-                                "If the stopped member still has data, move that to replaced-TIME in its directory. It returns if the restore fails."),
-                        Flag.bool(
-                                "skip-hash-check",
-                                "Do not verify the SHA-256 checksum. Needed for a database file copied from the data directory of a stopped etcd member, which has no checksum."),
-                        Flag.integer(
-                                "bump-revision",
-                                0,
-                                "Increase the latest revision by this much after restoring; 0 leaves it unchanged. A continuous backup has a safe default."),
-                        Flag.bool(
-                                "mark-compacted",
-                                "Mark all revisions up to the new latest one as compacted, so that watchers start over. Required with --bump-revision."),
-                        Flag.bool(
-                                "disable-auth",
-                                "Disable authentication, for example because nobody knows root's password. Anyone can then read and write. Users and roles are kept."),
-                        Flag.of(
-                                Flag.Kind.LIST,
-                                "without-data",
-                                "Tenants of a continuous backup that are to await their data. With several members, it must name all whose data is missing or damaged."),
-                        Flag.choice(
-                                "storage",
-                                "memory",
-                                Storage.class,
-                                "Storage engine that the member will run with. With rocksdb, the restore and the first start are faster, and large values take half the space."))
-                .with(RestoredMemberOptions.FLAGS)
-                .with(PointOptions.FLAGS)
-                .with(BackupFlags.LOCATION)
-                .with(BackupFlags.TENANT)
-                .with(ToolContext.PROGRESS, Form.FLAG)
-                .examples(
-                        "# One member:",
-                        "snapshot restore backup.db --data-dir new",
-                        "# In place of the data of a stopped member, with its own settings:",
-                        "snapshot restore backup.db --config-file /etc/metastore/metastore.yaml --set-aside",
-                        "# From the data directory of a stopped etcd member:",
-                        "snapshot restore /var/lib/etcd --data-dir /var/lib/metastore",
-                        "# From a continuous backup, as it was just before a time:",
-                        "backup restore s3://backups/prod --before 09:41:07 --data-dir new",
-                        "# The second of three members:",
-                        "snapshot restore backup.db --data-dir new --name m2 \\",
-                        "  --initial-cluster m1=http://h1:2380,m2=http://h2:2380,m3=http://h3:2380",
-                        "# For clients that watch, such as Kubernetes, so that they notice the rollback:",
-                        "snapshot restore backup.db --data-dir new --bump-revision 1000000000 --mark-compacted");
-    }
-
-    private int run() {
+    int run() {
         NewMember created = member.member();
         Path target =
                 Path.of(
@@ -168,6 +103,7 @@ From a continuous backup (see backup run), it restores any time or revision, wit
                 printJson(created, target, restored);
             } else {
                 print(created, target, restored);
+                context.console().print(whoCanRead());
                 var advice = new StartAdvice(flags, created, target, walDirectory, space);
                 context.console().print(advice.text(user));
             }
@@ -179,6 +115,23 @@ From a continuous backup (see backup run), it restores any time or revision, wit
                     "cannot give %s to the user of the member: %s".formatted(target, Reasons.of(e)),
                     e);
         }
+    }
+
+    /** Whoever has backed up etcd probably wants etcd back, so that way comes first. */
+    private String whoCanRead() {
+        String only = "Only MetaStore can read this directory; etcd cannot.\n";
+        if (continuous != null && continuous.isOfEtcd()) {
+            List<String> words = new ArrayList<>(List.of("backup", "snapshot", place, "etcd.db"));
+            words.addAll(flags.given(BackupFlags.LOCATION));
+            String quoted = words.stream().map(ShellWord::quote).collect(Collectors.joining(" "));
+            return "%n%sThe backup is of etcd. To go back to etcd, run this instead:%n  %s %s %s%n%nOr, to change to MetaStore:%n"
+                    .formatted(only, ShellWord.program(), quoted, continuous.pointFlags());
+        }
+        if (snapshotOfEtcd) {
+            return "%n%sThe snapshot is of etcd. To go back to etcd, give it to etcdutl snapshot restore instead, which needs a local file that is not encrypted.%n%nOr, to change to MetaStore:%n"
+                    .formatted(only);
+        }
+        return only;
     }
 
     private boolean isForRocksDb() {
@@ -210,6 +163,7 @@ From a continuous backup (see backup run), it restores any time or revision, wit
     private RestoredState fromSource(NewMember created, Path target, RestoreOptions options) {
         try {
             return point.areGiven()
+                            || flags.words().isEmpty()
                             || flags.isGiven("without-data")
                             || (location.hasKey() && Files.isDirectory(Path.of(place)))
                             || MistakenFile.isLocation(Path.of(place))
@@ -289,6 +243,7 @@ From a continuous backup (see backup run), it restores any time or revision, wit
     private StateSource open(SnapshotPlace snapshot, Path room, Progress shown) throws IOException {
         if (!(snapshot instanceof FilePlace named) || !Files.isDirectory(named.file())) {
             BackupReader backup = location.ofTenant(snapshot.open(room, location.key(), shown));
+            snapshotOfEtcd = backup.etcdCluster().isPresent();
             space.checkDisk(backup.sizeBytes(), room);
             space.checkQuota(backup.sizeBytes(), options());
             return backup;
@@ -315,6 +270,7 @@ From a continuous backup (see backup run), it restores any time or revision, wit
     private void printJson(NewMember created, Path target, RestoredState restored) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("dataDir", target.toString());
+        fields.put("readableBy", List.of("metastore"));
         if (walDirectory != null) {
             fields.put("walDir", walDirectory.toString());
         }

@@ -117,7 +117,7 @@ public final class TenantRestoreCommand {
                         so that watchers start over. Until then, the cluster needs room for both. It asks first, unless the tenant is empty.""")
                 .with(from, TenantCommands.YES, BackupFlags.WORK_DIR, ToolContext.PROGRESS)
                 .with(PointOptions.FLAGS)
-                .with(BackupFlags.LOCATION)
+                .with(BackupFlags.NAMED_PLACE)
                 .examples(
                         "tenant restore acme acme.db",
                         "# From a continuous backup, as it was just before a time:",

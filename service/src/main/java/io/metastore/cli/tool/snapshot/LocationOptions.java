@@ -2,6 +2,7 @@ package io.metastore.cli.tool.snapshot;
 
 import io.metastore.api.TenantNames;
 import io.metastore.backup.BackupReader;
+import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.GoBoolean;
 import io.metastore.cli.tool.BackupFlags;
@@ -36,7 +37,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Options for the place of a backup, and for its key. */
 public final class LocationOptions {
-    public static final String DESCRIPTION = "A location is a directory or s3://bucket/prefix.";
+    public static final String DESCRIPTION =
+            "A location is a directory or s3://bucket/prefix, by default that of the variable METASTORE_BACKUP.";
 
     /** The work of a command. */
     @FunctionalInterface
@@ -62,6 +64,22 @@ public final class LocationOptions {
         this.keyFile = flags.orNull("key-file", Path::of);
     }
 
+    /** The location that the first word of a command names, or else the variable. */
+    public static String named(Invocation call) {
+        return call.arguments().words().isEmpty() ? ofVariable(call) : call.arguments().word(0);
+    }
+
+    /** The location of a command that names none. */
+    public static String ofVariable(Invocation call) {
+        String location =
+                call.terminal().environment().getOrDefault(BackupFlags.LOCATION_VARIABLE, "");
+        if (location.isEmpty()) {
+            throw new ToolUsageException(
+                    "missing <location>: name a directory or s3://bucket/prefix, or set METASTORE_BACKUP");
+        }
+        return location;
+    }
+
     /** The caller closes it. */
     ObjectStore openS3() {
         URI endpoint = flags.orNull("s3-endpoint", URI::create);
@@ -77,7 +95,7 @@ public final class LocationOptions {
     }
 
     public boolean hasKey() {
-        return keyFile != null;
+        return flags.isGiven("key-file");
     }
 
     /** Whether a name in S3 has failed as that of a snapshot because it is a location. */
@@ -190,6 +208,10 @@ public final class LocationOptions {
 
     /** The caller closes it. */
     public Shelf shelf(String location) {
+        if (location.endsWith("\r")) {
+            throw new ToolUsageException(
+                    "the location ends with a carriage return; save the file that sets it with the line ends of Unix");
+        }
         if (location.matches("s3://[^/]+(/.*)?")) {
             return new BucketShelf(location.replaceFirst("/+$", "") + "/", openS3());
         }

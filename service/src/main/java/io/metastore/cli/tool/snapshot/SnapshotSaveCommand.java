@@ -65,7 +65,7 @@ public final class SnapshotSaveCommand {
                         Flag.bool("force", "Overwrite an existing file."),
                         ToolContext.PROGRESS,
                         Form.FLAG)
-                .with(BackupFlags.LOCATION)
+                .with(BackupFlags.NAMED_PLACE)
                 .with(ConnectionFlags.OF_TOOLS)
                 .examples(
                         "# With a timestamp in its name:",

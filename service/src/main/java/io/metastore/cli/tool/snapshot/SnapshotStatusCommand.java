@@ -54,7 +54,7 @@ public final class SnapshotStatusCommand {
                                 "Directory for the temporary copy of a snapshot that is in S3 or encrypted."),
                         ToolContext.PROGRESS,
                         Form.FLAG)
-                .with(BackupFlags.LOCATION)
+                .with(BackupFlags.NAMED_PLACE)
                 .with(BackupFlags.TENANT)
                 .examples("snapshot status backup.db -w table");
     }

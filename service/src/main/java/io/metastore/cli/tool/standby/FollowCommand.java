@@ -56,7 +56,7 @@ Exits with 0 after a promotion, and with 3 if revisions are missing for good."""
                         Flag.bool(
                                 "all-tenants",
                                 "Also follow each tenant of the source, in a tenant with the same name and settings."))
-                .with(BackupFlags.LOCATION)
+                .with(BackupFlags.NAMED_PLACE)
                 .with(AgentOptions.FLAGS)
                 .examples(
                         "standby follow --from old:2379 --endpoints new:2379",

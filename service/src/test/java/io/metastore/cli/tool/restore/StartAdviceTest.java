@@ -26,7 +26,7 @@ final class StartAdviceTest {
     private String advice(String scheme) {
         var flags =
                 Arguments.parseForTool(
-                        List.of("--storage=rocksdb"), SnapshotRestoreCommand.command().flags());
+                        List.of("--storage=rocksdb"), RestoreCommands.ofSnapshot().flags());
         var member = new NewMember("m1", Map.of("m1", List.of(scheme + "://127.0.0.1:1")), "prod");
         return new StartAdvice(flags, member, Path.of("data"), null, room).text(Optional.empty());
     }

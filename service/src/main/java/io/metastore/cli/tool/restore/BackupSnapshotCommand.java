@@ -1,0 +1,225 @@
+package io.metastore.cli.tool.restore;
+
+import io.metastore.api.TenantNames;
+import io.metastore.api.etcdserverpb.Member;
+import io.metastore.backup.EtcdCluster;
+import io.metastore.backup.RestoreStamp;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.tool.BackupFlags;
+import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.tool.ExitHook;
+import io.metastore.cli.tool.Form;
+import io.metastore.cli.tool.JsonText;
+import io.metastore.cli.tool.ToolContext;
+import io.metastore.cli.tool.ToolFailure;
+import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.cli.tool.backup.PointOptions;
+import io.metastore.cli.tool.backup.ReplayProgress;
+import io.metastore.cli.tool.snapshot.LocationOptions;
+import io.metastore.cli.tool.transfer.PartialFile;
+import io.metastore.continuous.Catalog;
+import io.metastore.continuous.Replay;
+import io.metastore.continuous.RestorePoint;
+import io.metastore.continuous.WorkDirectory;
+import io.metastore.feed.RevisionJump;
+import io.metastore.jdk.ProgressListener;
+import io.metastore.text.ByteSize;
+import io.metastore.text.Reasons;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.WritableByteChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** Writes a point of a continuous backup as a snapshot that etcdutl restores. Used once. */
+public final class BackupSnapshotCommand {
+    private static final long ETCD_QUOTA_BYTES = 2L << 30;
+
+    /**
+     * What the file has.
+     *
+     * @param revision the raised one
+     */
+    private record Written(
+            RestorePoint point, long revision, int keys, long bytes, EtcdutlAdvice advice) {}
+
+    private final Invocation call;
+    private final Arguments flags;
+    private final LocationOptions options;
+    private final PointOptions wanted;
+    private final String name;
+
+    private BackupSnapshotCommand(Invocation call) {
+        this.call = call;
+        flags = call.arguments();
+        options = new LocationOptions(flags);
+        wanted = new PointOptions(flags);
+        name = flags.word(flags.words().size() - 1);
+    }
+
+    public static Command command() {
+        String summary = "Writes a point of a continuous backup as a snapshot for etcd.";
+        return Command.of(
+                        "snapshot",
+                        "[location] <file>",
+                        summary,
+                        call -> new BackupSnapshotCommand(call).run())
+                .explained(
+                        "etcdutl 3.5 to 3.7 restores the file, with its leases and users. Its revision is raised above all that clients have seen, so that watchers start over. The command needs no cluster, only reads the backup, and prints the next steps. The file is not encrypted. "
+                                + LocationOptions.DESCRIPTION)
+                .with(PointOptions.FLAGS)
+                .with(
+                        Flag.bool("force", "Overwrite an existing file."),
+                        Flag.text(
+                                "work-dir",
+                                "Directory for temporary files. They may be twice as large as the store, and are not encrypted (default: that of the file)."))
+                .with(BackupFlags.LOCATION)
+                .with(BackupFlags.TENANT, ToolContext.PROGRESS, Form.FLAG)
+                .examples(
+                        "# The newest point:",
+                        "backup snapshot s3://backups/prod etcd.db --key-file backup.key",
+                        "# Just before a time, with METASTORE_BACKUP and METASTORE_BACKUP_KEY_FILE set:",
+                        "backup snapshot etcd.db --before 09:41:07");
+    }
+
+    private int run() {
+        Path file = Path.of(name).toAbsolutePath();
+        if (name.contains("://")
+                || Files.isDirectory(file)
+                || (Files.exists(file) && !Files.isRegularFile(file))) {
+            throw new ToolUsageException(
+                    "the last argument must name the local file to write, such as etcd.db, and not \"%s\""
+                            .formatted(name));
+        }
+        if (Files.exists(file) && !flags.isOn("force")) {
+            throw new ToolFailure(
+                    name + " already exists; choose another name or use --force to overwrite it");
+        }
+        String location =
+                flags.words().size() == 1 ? LocationOptions.ofVariable(call) : flags.word(0);
+        Written written =
+                options.read(location, catalog -> write(catalog, findPoint(catalog), file));
+        if (written.bytes() > ETCD_QUOTA_BYTES) {
+            warn(
+                    "the snapshot exceeds etcd's default quota of 2 GiB. Without a larger --quota-backend-bytes, etcd refuses writes");
+        }
+        call.console().print(Form.of(flags) == Form.json ? json(written) : text(written));
+        return ExitCode.OK;
+    }
+
+    private RestorePoint findPoint(Catalog catalog) throws IOException {
+        RestorePoint point = wanted.find(catalog, call.console());
+        point.lackOfUsers().ifPresent(this::warn);
+        Set<String> others = options.otherTenants(catalog).keySet();
+        if (!others.isEmpty()) {
+            warn(
+                    "etcd has no tenants, so the file has only default. --tenant writes one of the others: "
+                            + TenantNames.some(others));
+        }
+        return point;
+    }
+
+    private void warn(String lack) {
+        wanted.warn(lack, call.console());
+    }
+
+    private Written write(Catalog catalog, RestorePoint point, Path file) {
+        long raised = RevisionJump.from(catalog.head().header().getHighestRevision());
+        var stamp = new RestoreStamp(catalog.location().origin(), raised);
+        // The usual temporary directory may be in memory.
+        Path work =
+                flags.isGiven("work-dir")
+                        ? BackupFlags.workDirectory(flags)
+                        : Objects.requireNonNull(file.getParent());
+        try (var target = new PartialFile(file);
+                var room = new WorkDirectory(work);
+                var unused = new ExitHook(() -> discard(target, room));
+                var shown = new ReplayProgress(call.context())) {
+            var replay = new Replay(catalog, point, room.path(), shown.watchers());
+            int keys = replay.writeRaised(stamp, new ShownChannel(target, shown.watchers().base()));
+            target.complete();
+            List<Member> members = replay.etcdCluster().map(EtcdCluster::voters).orElse(List.of());
+            var advice =
+                    new EtcdutlAdvice(name, members, "restored-" + Instant.now().getEpochSecond());
+            return new Written(point, raised, keys, Files.size(file), advice);
+        } catch (IOException e) {
+            throw new ToolFailure("cannot write %s: %s".formatted(name, Reasons.of(e)), e);
+        }
+    }
+
+    /** Ctrl-C must not leave decrypted data behind. */
+    private static void discard(PartialFile target, WorkDirectory room) throws IOException {
+        try (room) {
+            target.close();
+        }
+    }
+
+    private String text(Written written) {
+        return """
+                Wrote %d keys to %s (%s, not encrypted). etcdutl 3.5 to 3.7 can restore it, and so can MetaStore.
+                The keys are those of revision %d of timeline %d. The revision was raised to %d, so that watchers start over; etcdutl needs no --bump-revision.
+                %s"""
+                .formatted(
+                        written.keys(),
+                        name,
+                        ByteSize.text(written.bytes()),
+                        written.point().revision(),
+                        written.point().chapter().getTimeline(),
+                        written.revision(),
+                        written.advice().text());
+    }
+
+    private String json(Written written) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("path", name);
+        fields.put("readableBy", List.of("etcdutl", "metastore"));
+        fields.put("totalSize", written.bytes());
+        fields.put("totalKey", written.keys());
+        fields.put("revision", written.revision());
+        fields.put("timeline", written.point().chapter().getTimeline());
+        fields.put("restoredRevision", written.point().revision());
+        fields.put("commands", written.advice().commands());
+        fields.put("warnings", wanted.warnings());
+        return JsonText.line(fields);
+    }
+
+    /** Writes to the file, and shows how much that has. */
+    private static final class ShownChannel implements WritableByteChannel {
+        private final PartialFile file;
+        private final ProgressListener progress;
+        private long totalBytes;
+
+        ShownChannel(PartialFile file, ProgressListener progress) {
+            this.file = file;
+            this.progress = progress;
+        }
+
+        @Override
+        public int write(ByteBuffer bytes) throws IOException {
+            int count = bytes.remaining();
+            file.write(bytes);
+            totalBytes += count;
+            progress.at("writing:", totalBytes, 0);
+            return count;
+        }
+
+        @Override
+        public boolean isOpen() {
+            return true;
+        }
+
+        @Override
+        public void close() {
+            // The owner of the file completes or discards it.
+        }
+    }
+}
