@@ -151,8 +151,9 @@ pack_debian() {
     rm "$tree/usr/lib/metastore/README.md"
     ln -s ../lib/metastore/metastore "$tree/usr/bin/metastore"
     install -m 644 "$from/metastore.yaml" "$tree/etc/metastore"
-    install -m 600 "$from"/*.env "$tree/etc/metastore"
-    install -m 644 "$from"/*.service "$tree/usr/lib/systemd/system"
+    install -m 600 "$from"/{backup,standby}.env "$tree/etc/metastore"
+    install -D -m 644 -t "$tree/usr/share/metastore" "$from"/kubeadm.*
+    install -m 644 "$from"/*.{service,timer} "$tree/usr/lib/systemd/system"
     install -m 755 "$from/postinst" "$from/prerm" "$from/postrm" "$tree/DEBIAN"
     printf '/etc/metastore/%s\n' metastore.yaml backup.env standby.env >"$tree/DEBIAN/conffiles"
     # A tilde sorts a snapshot before its release.

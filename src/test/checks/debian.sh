@@ -55,9 +55,7 @@ setting() {
 
 # Starts metastore-backup or metastore-standby like systemd: with the same command, variables, user and directories.
 start_service() {
-    local state
-    state=$(setting "$1" StateDirectory)
-    install -d -o metastore -g metastore -m 700 "/var/cache/$(setting "$1" CacheDirectory)" ${state:+"/var/lib/$state"}
+    install -d -o metastore -g metastore -m 700 "/var/cache/$(setting "$1" CacheDirectory)"
     env -i PATH="$PATH" AWS_EC2_METADATA_DISABLED=true sh -ac ". $(setting "$1" EnvironmentFile)
         exec setpriv --reuid metastore --regid metastore --clear-groups --no-new-privs --bounding-set=-all \
         $(setting "$1" ExecStart)" </dev/null >/tmp/service.log 2>&1 &

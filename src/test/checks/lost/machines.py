@@ -61,7 +61,7 @@ def create() -> None:
             ip -n {name} link set lo up
             echo {address} {name} >>/etc/hosts
             mkdir -p {settings(name)} {DISKS}/{name}/lib
-            cp deploy/debian/metastore.yaml deploy/debian/*.env {settings(name)}
+            cp deploy/debian/metastore.yaml deploy/debian/{{backup,standby}}.env {settings(name)}
             chown --reference /var/lib/metastore {DISKS}/{name}/lib""")
     os.environ.update(PATH=f"{HOME}/bin:{os.environ['PATH']}", LOGS=str(LOGS), AWS_EC2_METADATA_DISABLED="true")
 
