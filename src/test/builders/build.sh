@@ -23,7 +23,7 @@ provide_etcd() {
 provide_older-etcd() {
     local module=$tests/go/etcd-${1:-} version
     [[ -f $module/go.mod ]] || usage
-    version=$(awk '$1 == "go.etcd.io/etcd/server/v3" { print substr($2, 2) }' "$module/go.mod")
+    version=$(awk '$1 == "go.etcd.io/etcd/server/v3" && NF > 1 { print substr($2, 2) }' "$module/go.mod")
     from_go "etcd-$version" "$module" etcd=go.etcd.io/etcd/server/v3 etcdutl=go.etcd.io/etcd/etcdutl/v3
 }
 
