@@ -710,6 +710,9 @@
                   <entrypoint>/app/jre/bin/java,@/app/jvm.options,-jar,/app/quarkus-run.jar</entrypoint>
                   <!-- The JVM compares the times of the program's files with those in the class archive. -->
                   <filesModificationTime>${image.time}</filesModificationTime>
+                  <environment>
+                    <PATH>/app:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin</PATH>
+                  </environment>
                 </container>
                 <extraDirectories>
                   <paths combine.self="override">
@@ -723,6 +726,10 @@
                     </path>
                   </paths>
                   <permissions>
+                    <permission>
+                      <file>/app/metastore</file>
+                      <mode>755</mode>
+                    </permission>
                     <permission>
                       <file>/app/jre/bin/*</file>
                       <mode>755</mode>

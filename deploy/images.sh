@@ -39,8 +39,9 @@ trap 'rm -rf "$work"' EXIT
 # Members have the program and the Java of the archive.
 tar -C "$work" --strip-components=1 -xzf "$archive"
 mv "$work/lib" "$work/metastore-service"
-# Only the launcher uses them.
-rm -f "$work"/metastore-service/{tools.jar,tools.words,metastore.tools.aot}
+# The launcher is for the agent and for kubectl exec. Short commands do without their class archive, to keep the image small.
+mv "$work/metastore" "$work/metastore-service"
+rm -f "$work/metastore-service/metastore.tools.aot"
 epoch=$(stat -c %Y "$work/metastore-service/quarkus-run.jar")
 java=$work/jre/bin/java
 

@@ -153,3 +153,24 @@ tests:
             exp_annotations:
               summary: No agent of this backup responds.
               runbook_url: running/backup.md#watch-it
+  # The CronJob succeeds for the first time after 40 hours, and the service fails after 45.
+  - interval: 5m
+    input_series:
+      - {series: 'kube_cronjob_created{namespace="kube-system", cronjob="metastore-backup-verify"}', values: 0+0x600}
+      - {series: 'kube_cronjob_status_last_successful_time{namespace="kube-system", cronjob="metastore-backup-verify"}', values: _x480 144000+0x120}
+      - {series: 'node_systemd_unit_state{instance="cp1", name="metastore-backup-verify.service", state="failed"}', values: 0+0x540 1+0x60}
+    alert_rule_test:
+      - {eval_time: 35h, alertname: MetaStoreBackupNotVerified}
+      - eval_time: 37h
+        alertname: MetaStoreBackupNotVerified
+        exp_alerts:
+          - exp_labels: {namespace: kube-system, cronjob: metastore-backup-verify, severity: critical}
+            exp_annotations: &not-verified
+              summary: The regular verification of the backup fails or does not run. Its log says why.
+              runbook_url: running/etcd.md#check
+      - {eval_time: 41h, alertname: MetaStoreBackupNotVerified}
+      - eval_time: 46h
+        alertname: MetaStoreBackupNotVerified
+        exp_alerts:
+          - exp_labels: {instance: cp1, severity: critical}
+            exp_annotations: *not-verified

@@ -76,3 +76,16 @@ groups:
         annotations:
           summary: The latest changes of a tenant cannot be restored. The agent's /readyz names it.
           runbook_url: "{{ $externalLabels.metastore_docs }}running/backup.md#watch-it"
+      - alert: MetaStoreBackupNotVerified
+        # The CronJob of the chart metastore-backup, as kube-state-metrics sees it, has not succeeded for 36 hours. Or the
+        # service of the Debian package has failed, as the node exporter's collector for systemd sees it.
+        expr: >-
+          time() - max by (namespace, cronjob)
+          (kube_cronjob_status_last_successful_time{cronjob=~"metastore-backup.*-verify"}
+          or kube_cronjob_created{cronjob=~"metastore-backup.*-verify"}) > 36 * 3600
+          or max by (instance) (node_systemd_unit_state{name="metastore-backup-verify.service", state="failed"}) == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: The regular verification of the backup fails or does not run. Its log says why.
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/etcd.md#check"

@@ -86,4 +86,31 @@ expect Prune=false,Delete=false crd metastoreclusters.metastore.io -o 'jsonpath=
 helm uninstall operator --namespace stores >/dev/null
 expect '' deployments --namespace stores -o name
 expect 5 metastoreclusters shop -o 'jsonpath={.spec.replicas}'
+
+# The chart of the agent, without pods. kubeadm.sh runs them.
+backup=$run/metastore-backup-$version.tgz
+# refused TEXT FLAG...
+refused() {
+    local said
+    said=$(helm upgrade --install --no-hooks metastore-backup "$backup" "${@:2}" 2>&1) && store_fail "${*:2} was not refused"
+    [[ $said == *"$1"* ]] || store_fail "expected \"$1\", found: $said"
+}
+settings() { kubectl create secret generic metastore-backup --from-literal "$1" --dry-run=client -o json | kubectl apply -f - >/dev/null; }
+printf '\xef\xbb\xbf%s\r\n' "$(openssl rand -base64 32)" >"$run/backup.key"
+key=--set-file=key=$run/backup.key
+refused 'there is no secret' "$key"
+settings METASTORE_BACKUP=/tmp/backup
+refused 'For a directory, set volume' "$key"
+settings 'METASTORE_BACKUP="s3://backups/prod"'
+refused 'has quotes' "$key"
+settings METASTORE_BACKUP=s3://backups/prod
+refused 'give either --set-file'
+refused 'not --set' --set key=backup.key
+refused 'outlive them' "$key" --set-json 'volume.emptyDir={}'
+refused 'etcd needs the ports' "$key" --set port=2381
+helm install --no-hooks metastore-backup "$backup" "$key" --set monitoring.labels.release=prometheus >/dev/null
+expect metastore-backup-agent podmonitors -l release=prometheus -o 'jsonpath={..replacement}'
+expect critical prometheusrule metastore-backup -o 'jsonpath={..rules[?(@.alert=="MetaStoreBackupNotVerified")].labels.severity}'
+helm uninstall metastore-backup >/dev/null
+refused 'has another key' --set "key=$(openssl rand -hex 32)"
 echo "the charts work"
