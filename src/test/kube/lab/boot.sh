@@ -25,7 +25,7 @@ mount --bind "$home/resolv.conf" "$resolver"
 mount --make-rshared /
 
 containerd -c "$home/containerd.toml" >>"$home/log/containerd.log" 2>&1 &
-"$programs/kube-proxy" --config="$home/proxy.json" >>"$home/log/proxy.log" 2>&1 &
+[[ ! -f $home/proxy.json ]] || "$programs/kube-proxy" --config="$home/proxy.json" >>"$home/log/proxy.log" 2>&1 &
 # kubelet ends if containerd does not answer yet.
 until "$programs/kubelet" --config="$home/kubelet.json" --kubeconfig="$home/kubeconfig" --root-dir="$home/disk/kubelet" \
     --node-ip="$address" --node-labels="topology.kubernetes.io/zone=$zone" --housekeeping-interval=60s \

@@ -12,15 +12,16 @@ import control_plane
 import network
 from processes import Processes
 
-BOOT = pathlib.Path(__file__).resolve().with_name("boot.sh")
 PAUSE_IMAGE = "localhost/pause:1"
 # Nothing else of the machine's environment reaches a node, such as a proxy.
 ENVIRONMENT = ("env", "-i", "PATH=/usr/sbin:/usr/bin:/sbin:/bin")
 
 
 class Node:
-    def __init__(self, lab_directory, number):
-        self.name = f"node-{number}"
+    boot = pathlib.Path(__file__).resolve().with_name("boot.sh")
+
+    def __init__(self, lab_directory, number, name=None):
+        self.name = name or f"node-{number}"
         self.zone = "zone-" + "cab"[number % 3]
         self.home = lab_directory / self.name
         self.socket = self.home / "containerd.sock"
@@ -29,15 +30,22 @@ class Node:
 
     def install(self, certificates):
         certificates.make_for_node(self.name, self.network.address)
+        serving = {"tlsCertFile": str(certificates.path(f"{self.name}.crt")),
+                   "tlsPrivateKeyFile": str(certificates.path(f"{self.name}.key"))}
+        self._write({
+            "kubeconfig": certificates.kubeconfig(self.name, control_plane.SERVER).read_text(),
+            "kubelet.json": json.dumps(self._kubelet(certificates.path("ca.crt")) | serving),
+            "proxy.json": json.dumps(self._proxy(certificates)),
+        })
+
+    def _write(self, settings):
+        """Writes these files, and those that every node has."""
         for directory in ("disk", "plugins"):
             (self.home / directory).mkdir(exist_ok=True)
-        files = {
-            "kubeconfig": certificates.kubeconfig(self.name, control_plane.SERVER).read_text(),
+        files = settings | {
             "resolv.conf": f"nameserver {network.ADDRESS}\nsearch cluster.local\noptions ndots:5\n",
             "plugins/lab.conflist": json.dumps(self.network.plugins(self.home / "disk/addresses")),
             "containerd.toml": self._containerd(),
-            "kubelet.json": json.dumps(self._kubelet(certificates)),
-            "proxy.json": json.dumps(self._proxy(certificates)),
         }
         for name, text in files.items():
             (self.home / name).write_text(text)
@@ -50,7 +58,7 @@ class Node:
         cgroups.create(self.network.namespace)
         self.processes.start(
             "node", "unshare", "--mount", "--propagation=slave", "--uts", "--pid", "--fork", "--kill-child",
-            "--mount-proc", *ENVIRONMENT, BOOT, self.home, self.network.address, self.zone,
+            "--mount-proc", *ENVIRONMENT, self.boot, self.home, self.network.address, self.zone,
             os.environ["METASTORE_KUBE"])
 
     def power_off(self):
@@ -107,16 +115,14 @@ disabled_plugins = ["io.containerd.snapshotter.v1.btrfs", "io.containerd.snapsho
     conf_dir = "{self.home}/plugins"
 '''
 
-    def _kubelet(self, certificates):
+    def _kubelet(self, authority):
         return {
             "apiVersion": "kubelet.config.k8s.io/v1beta1",
             "kind": "KubeletConfiguration",
             "address": self.network.address,
             "authentication": {"anonymous": {"enabled": False}, "webhook": {"enabled": False},
-                               "x509": {"clientCAFile": str(certificates.path("ca.crt"))}},
+                               "x509": {"clientCAFile": str(authority)}},
             "authorization": {"mode": "AlwaysAllow"},
-            "tlsCertFile": str(certificates.path(f"{self.name}.crt")),
-            "tlsPrivateKeyFile": str(certificates.path(f"{self.name}.key")),
             "containerRuntimeEndpoint": f"unix://{self.socket}",
             "cgroupDriver": "cgroupfs",
             "cgroupRoot": f"/{self.network.namespace}",
