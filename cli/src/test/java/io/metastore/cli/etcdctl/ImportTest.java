@@ -126,6 +126,21 @@ final class ImportTest {
         assertThat(stored).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "\r\n", "\uFEFF"})
+    void empty_input_fails_unless_it_is_allowed(String input) {
+        assertThat(script.run(input, IMPORT)).isEqualTo(3);
+        assertThat(script.err()).contains("is empty", "--allow-empty");
+
+        assertThat(script.run(input, List.of("import", "--allow-empty"))).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[]", "{\"end\":true}"})
+    void a_complete_list_of_no_keys_is_accepted(String input) {
+        assertThat(script.run(input, IMPORT)).isZero();
+    }
+
     @Test
     void no_line_is_taken_for_a_password() {
         assertThat(script.run(lines(60, 1), List.of("import", "--user=ann"))).isZero();

@@ -35,6 +35,7 @@ final class ExportedKeys {
 
     private final UserText text;
     private final boolean ignoresFlags;
+    private final boolean allowsEmpty;
 
     /** Where the object that is being read begins; 0 between objects. */
     private long line;
@@ -50,9 +51,10 @@ final class ExportedKeys {
         }
     }
 
-    ExportedKeys(UserText text, boolean ignoresFlags) {
+    ExportedKeys(UserText text, boolean ignoresFlags, boolean allowsEmpty) {
         this.text = text;
         this.ignoresFlags = ignoresFlags;
+        this.allowsEmpty = allowsEmpty;
     }
 
     /**
@@ -62,7 +64,12 @@ final class ExportedKeys {
      */
     void forEach(Consumer<Entry> receiver) {
         try (JsonParser json = JSON.createParser(text)) {
-            for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
+            if (json.nextToken() == null && !allowsEmpty) {
+                throw new CommandFailure(
+                        ExitCodes.INVALID_INPUT,
+                        "standard input is empty, as after an export that has failed; if the export may have no keys, add --allow-empty");
+            }
+            for (JsonToken token = json.currentToken(); token != null; token = json.nextToken()) {
                 if (token == JsonToken.START_ARRAY) {
                     while (json.nextToken() != JsonToken.END_ARRAY) {
                         read(json, true, receiver);

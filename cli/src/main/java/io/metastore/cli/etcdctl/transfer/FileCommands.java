@@ -53,6 +53,9 @@ public final class FileCommands {
                 .with(
                         Flag.bool("overwrite", "Replace the values of existing keys."),
                         Flag.bool(
+                                "allow-empty",
+                                "Accept empty input, which an export of no keys gives."),
+                        Flag.bool(
                                 "ignore-flags",
                                 "Import keys of Consul that have flags, without the flags."))
                 .with(ObjectImport.FLAGS)
@@ -95,7 +98,11 @@ public final class FileCommands {
         if (!call.terminal().interaction().answers()) {
             call.neverAskForPassword();
         }
-        var keys = new ExportedKeys(call.terminal().in(), call.arguments().isOn("ignore-flags"));
+        var keys =
+                new ExportedKeys(
+                        call.terminal().in(),
+                        call.arguments().isOn("ignore-flags"),
+                        call.arguments().isOn("allow-empty"));
         boolean overwrite = call.arguments().isOn("overwrite");
         try (var objects = new ObjectImport(call, overwrite)) {
             return new KeyImport(call, overwrite, objects).run(keys);
