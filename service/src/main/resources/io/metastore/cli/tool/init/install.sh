@@ -31,7 +31,65 @@ member_is_installed() {
 
 member_has_data() { [ -e "$(setting $etc/metastore.yaml data-dir)/member" ]; }
 
-agent_is_installed() { grep -qs '^LOCATION=.' $etc/backup.env; }
+# exports FILE NAMES: commands that export those variables of a backup.env whose names match the pattern.
+# The file follows the rules of systemd's EnvironmentFile. A shell would expand and run parts of it, and keep carriage returns.
+exports() {
+    LC_ALL=C awk -v names="^($2)\$" -v q="'" '
+        function take(pattern) {
+            if (!match(rest, "^(" pattern ")")) return 0
+            taken = substr(rest, 1, RLENGTH)
+            rest = substr(rest, RLENGTH + 1)
+            return 1
+        }
+        function double_quoted(    text) {
+            while (rest != "" && !take("\"")) {
+                if (take("\\\\[\"\\\\`$]")) text = text substr(taken, 2)
+                else if (!take("\\\\\n") && take(".")) text = text taken
+            }
+            return text
+        }
+        function unquoted(    text) {
+            while (rest != "" && !take("[ \t]*[\r\n]")) {
+                if (!take("\\\\[\r\n]") && take("\\\\.|.")) text = text substr(taken, length(taken))
+            }
+            return text
+        }
+        function value(    text) {
+            while (1) {
+                if (take(q "[^" q "]*" q)) text = text substr(taken, 2, length(taken) - 2)
+                else if (take("\"")) text = text double_quoted()
+                else if (!take("[ \t]+")) return text unquoted()
+            }
+        }
+        { rest = rest $0 "\n" }
+        END {
+            while (rest != "") {
+                if (take("[ \t\r\n]+|[#;][^\r\n]*")) continue
+                take(".[^=\r\n]*")
+                name = taken
+                sub(/[ \t]+$/, "", name)
+                if (!take("=")) continue
+                word = value()
+                gsub(q, q "\"" q "\"" q, word)
+                if (name ~ names) print "export " name "=" q word q
+            }
+        }' "$1"
+}
+
+agent_is_installed() (
+    LOCATION=
+    [ ! -f $etc/backup.env ] || eval "$(exports $etc/backup.env LOCATION)"
+    [ -n "$LOCATION" ]
+)
+
+# The agent would start without some settings, or not at all.
+refuse_other_encoding() {
+    if [ "$(tr -dc '\000' <backup.env | wc -c)" -gt 0 ] || ! exports backup.env '.*' | iconv -f UTF-8 -t UTF-8 >/dev/null 2>&1; then
+        fail "systemd reads only UTF-8; nothing was changed. Save $PWD/backup.env as UTF-8, and repeat this"
+    fi
+    [ -z "$(exports backup.env '\357\273\277[A-Za-z0-9_]+')" ] ||
+        fail "systemd ignores a setting behind a byte order mark; nothing was changed. Save $PWD/backup.env without it, and repeat this"
+}
 
 refuse_other_keys() {
     for file in *.crt *.key; do
@@ -64,6 +122,7 @@ refuse_joining_member() {
 
 check_machine() {
     refuse_other_keys
+    [ ! -f backup.env ] || refuse_other_encoding
     if [ -f metastore.yaml ]; then
         member_is_installed || refuse_other_member
         [ "$mode" != --new-cluster ] || refuse_joining_member
@@ -112,10 +171,10 @@ forbid_new_cluster() {
 
 # Runs a command with the connection of the agent, and without the contexts of whoever runs this script.
 as_agent() (
-    set -f
-    # shellcheck disable=SC2046 # each line is one word
-    env XDG_CONFIG_HOME=/nonexistent ETCDCTL_DIAL_TIMEOUT=30s ETCDCTL_COMMAND_TIMEOUT=30s \
-        $(grep ^ETCDCTL_ $etc/backup.env) metastore "$@"
+    export XDG_CONFIG_HOME=/nonexistent ETCDCTL_DIAL_TIMEOUT=30s ETCDCTL_COMMAND_TIMEOUT=30s
+    connection=$(exports $etc/backup.env 'ETCDCTL_[A-Z0-9_]+') || exit
+    eval "$connection"
+    metastore "$@"
 )
 
 enable_authentication() {
