@@ -10,6 +10,7 @@ import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolContext;
+import io.metastore.cli.tool.backup.BackupListing;
 import io.metastore.cli.tool.backup.UndoBackups;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import java.io.PrintWriter;
@@ -87,7 +88,7 @@ public final class Main {
         System.getProperties().putIfAbsent("io.netty.allocator.type", "unpooled");
         // Only then has the launcher chosen all libraries.
         if (Dispatch.readsBackup(command, environment)) {
-            return new Etcdctl(program, Terminal.ofProcess(environment), () -> new UndoBackups())
+            return new Etcdctl(program, Terminal.ofProcess(environment), () -> new UndoBackups(), BackupListing::read)
                     .run(command);
         }
         // An undo within shell or batch does without the backup.

@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.Predicate;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /** One call of a command. The connection opens when it is first used. Used by one thread. */
@@ -186,6 +187,11 @@ public final class Invocation implements AutoCloseable {
     public String page(String endpoint, String path) throws IOException {
         return Client.options(arguments)
                 .page(Endpoint.parse(endpoint), path, credentials().authorization());
+    }
+
+    /** Connects to an https URL, only to see which certificates both sides present. */
+    public SSLSession handshake(String endpoint) throws IOException {
+        return Client.options(arguments).handshake(Endpoint.parse(endpoint));
     }
 
     /**

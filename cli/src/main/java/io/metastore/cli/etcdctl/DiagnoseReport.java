@@ -2,6 +2,7 @@ package io.metastore.cli.etcdctl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.collect.Iterables;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.production.Findings;
 import io.metastore.cli.flags.ExitCodes;
@@ -42,14 +43,13 @@ final class DiagnoseReport implements AutoCloseable {
                     "endpoint status --cluster",
                     "endpoint health --cluster",
                     "endpoint hashkv --cluster",
-                    "alarm list",
-                    "upgrade status");
+                    "alarm list");
 
-    private static final List<String> PAGES =
+    private static final List<String> PAGES = List.of("metrics", "readyz?verbose", "version");
+
+    private static final List<String> METASTORE_COMMANDS = List.of("upgrade status");
+    private static final List<String> METASTORE_PAGES =
             List.of(
-                    "metrics",
-                    "readyz?verbose",
-                    "version",
                     "api/v1/status",
                     "api/v1/settings",
                     "api/v1/recent/events",
@@ -68,8 +68,8 @@ final class DiagnoseReport implements AutoCloseable {
         this.program = program;
     }
 
-    void cluster() throws IOException {
-        for (String command : COMMANDS) {
+    void cluster(boolean etcd) throws IOException {
+        for (String command : etcd ? COMMANDS : Iterables.concat(COMMANDS, METASTORE_COMMANDS)) {
             List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
             words.addAll(call.connectionFlags());
             words.addAll(List.of("-w", "json"));
@@ -96,9 +96,9 @@ final class DiagnoseReport implements AutoCloseable {
         return output.lines().filter(line -> !line.matches("[\\[{].*")).findFirst().orElse("");
     }
 
-    void members() throws IOException {
+    void members(boolean etcd) throws IOException {
         for (String endpoint : call.allEndpoints()) {
-            for (String page : PAGES) {
+            for (String page : etcd ? PAGES : Iterables.concat(PAGES, METASTORE_PAGES)) {
                 addPage(endpoint, page);
             }
         }

@@ -8,6 +8,7 @@ import io.metastore.cli.command.HelpText;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.command.Remedy;
 import io.metastore.cli.command.RpcErrors;
+import io.metastore.cli.etcdctl.production.BackupFacts;
 import io.metastore.cli.etcdctl.undo.Backups;
 import io.metastore.cli.etcdctl.undo.UndoCommand;
 import io.metastore.cli.flags.Arguments;
@@ -37,6 +38,7 @@ public final class Etcdctl {
     private final Terminal terminal;
     private final HelpText help;
     private final Supplier<Backups> backups;
+    private final BackupFacts.Source listing;
 
     /**
      * @param program the name that the user has called, for messages
@@ -51,8 +53,25 @@ public final class Etcdctl {
                 });
     }
 
-    /** For a process that has the libraries to read continuous backups. */
+    /** Lets only {@code undo} read continuous backups. */
     public Etcdctl(String program, Terminal terminal, Supplier<Backups> backups) {
+        this(
+                program,
+                terminal,
+                backups,
+                (location, flags) -> {
+                    throw CommandFailure.arguments(
+                            "--backup works only in a command of its own: metastore diagnose");
+                });
+    }
+
+    /** For a process that has the libraries to read continuous backups. */
+    public Etcdctl(
+            String program,
+            Terminal terminal,
+            Supplier<Backups> backups,
+            BackupFacts.Source listing) {
+        this.listing = listing;
         this.backups = backups;
         this.program = program;
         this.terminal =
@@ -66,7 +85,7 @@ public final class Etcdctl {
             case "batch" -> BatchCommand.command(this::run);
             case "shell" -> ShellCommand.command(this::run);
             case "console" -> ConsoleCommand.command();
-            case "diagnose" -> DiagnoseCommand.command(program);
+            case "diagnose" -> DiagnoseCommand.command(program, listing);
             case "completion" ->
                     Command.of(
                                     "completion",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.admin.UpgradeStatusResponse;
+import io.metastore.api.admin.VersionResponse;
 import io.metastore.api.etcdserverpb.AuthenticateResponse;
 import io.metastore.api.etcdserverpb.DefragmentResponse;
 import io.metastore.api.etcdserverpb.LeaseLeasesResponse;
@@ -12,9 +13,11 @@ import io.metastore.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.api.etcdserverpb.MemberListResponse;
 import io.metastore.api.etcdserverpb.PutResponse;
+import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.etcdserverpb.TxnResponse;
+import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.disk.Modes;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -134,6 +137,7 @@ class MoreCommandsTest {
         server.reply(
                 "metastore.v1.Admin/UpgradeStatus",
                 UpgradeStatusResponse.newBuilder().setLevel(1).build());
+        server.reply("metastore.v1.Admin/Version", VersionResponse.getDefaultInstance());
         Path log = Files.writeString(directory.resolve("m1.log"), "m1 is starting\n");
         Path file = directory.resolve("report.zip");
 
@@ -173,6 +177,17 @@ class MoreCommandsTest {
         }
 
         assertThat(script.out()).contains("3.7.0");
+    }
+
+    @Test
+    void a_check_advises_to_delete_only_its_own_keys() {
+        server.reply(
+                "KV/Range",
+                RangeResponse.newBuilder().addKvs(KeyValue.getDefaultInstance()).build());
+
+        assertThat(script.asMetastore().run("check", "perf", "--prefix=/registry/")).isEqualTo(3);
+
+        assertThat(script.err()).contains("Choose a --prefix").doesNotContain("del --prefix");
     }
 
     @Test

@@ -39,10 +39,15 @@ record CheckKeys(Invocation call, KeyRange range) {
         KeyRange range = KeyRange.prefix(Numbers.bytes(prefix));
         RangeRequest first = range.read().setLimit(1).build();
         if (call.kv().range(first).getKvsCount() > 0) {
+            // Only below the check's own prefix are they known to be left from an earlier run.
+            String advice =
+                    prefix.equals(call.arguments().without("prefix").text("prefix"))
+                                    || call.isEtcdctl()
+                            ? "Delete with 'etcdctl del --prefix %s' first".formatted(prefix)
+                            : "Choose a --prefix that has none, because the check deletes all keys below it";
             throw new CommandFailure(
                     ExitCodes.INVALID_INPUT,
-                    "prefix \"%s\" has keys. Delete with 'etcdctl del --prefix %s' first"
-                            .formatted(prefix, prefix));
+                    "prefix \"%s\" has keys. %s".formatted(prefix, advice));
         }
         return new CheckKeys(call, range);
     }

@@ -1,18 +1,16 @@
 package io.metastore.cli.etcdctl.production;
 
 import static io.metastore.cli.etcdctl.production.Safeguard.BACKUP;
-import static io.metastore.cli.etcdctl.production.Safeguard.CERTIFICATES;
 import static io.metastore.cli.etcdctl.production.Safeguard.MEMBERS;
 import static io.metastore.cli.etcdctl.production.Safeguard.SETTINGS;
-import static io.metastore.cli.etcdctl.production.Safeguard.USERS;
 
 import io.metastore.api.etcdserverpb.Member;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The safeguards of a cluster as a whole. */
-record ClusterRules(Findings findings) {
+/** The safeguards of a cluster of MetaStore as a whole. */
+record ClusterRules(Findings findings, KubernetesUse kubernetes) {
     private static final int VOTERS_MIN = 3;
 
     /**
@@ -46,13 +44,8 @@ record ClusterRules(Findings findings) {
      * @param read the facts of those members that have responded
      */
     void checkMembers(List<Member> all, List<MemberFacts> read) {
-        if (all.stream().filter(member -> !member.getIsLearner()).count() < VOTERS_MIN) {
-            findings.add(
-                    MEMBERS,
-                    "With fewer than three voters, one failure stops the cluster.",
-                    "Add more with \"metastore member add\".");
-        }
-        read.forEach(member -> new MemberRules(member, findings).check());
+        checkVoters(findings, all, "Add more with \"metastore member add\".");
+        read.forEach(member -> new MemberRules(member, findings, kubernetes).check());
         SHARED_SETTINGS.forEach(name -> checkEqual(name, read));
         // The agent reports to one member, which may be one that has not responded.
         if (read.size() == all.size()) {
@@ -60,21 +53,12 @@ record ClusterRules(Findings findings) {
         }
     }
 
-    void checkAuthentication(boolean enabled) {
-        if (!enabled) {
+    static void checkVoters(Findings findings, List<Member> all, String remedy) {
+        if (all.stream().filter(member -> !member.getIsLearner()).count() < VOTERS_MIN) {
             findings.add(
-                    USERS,
-                    "Every client may read and change everything.",
-                    "Run \"metastore user add root\" and \"metastore auth enable\".");
-        }
-    }
-
-    void checkClientCertificate(String file, long daysLeft) {
-        if (daysLeft < MemberRules.CERTIFICATE_DAYS_MIN) {
-            findings.add(
-                    CERTIFICATES,
-                    "%s %s.".formatted(file, MemberRules.expires(daysLeft)),
-                    "Renew it with \"metastore cert client --replace\", also for an agent that uses it.");
+                    MEMBERS,
+                    "With fewer than three voters, one failure stops the cluster.",
+                    remedy);
         }
     }
 
@@ -93,7 +77,9 @@ record ClusterRules(Findings findings) {
             findings.add(
                     SETTINGS,
                     "%s differs: %s.".formatted(setting, values),
-                    "Give all members the same value.");
+                    setting.matches("(quota|max|client-cert|tls)-.*")
+                            ? "Give all members a value that allows whatever one of them allows now, because clients may depend on it."
+                            : "Give all members the same value.");
         }
     }
 

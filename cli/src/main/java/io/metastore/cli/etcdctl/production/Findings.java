@@ -1,5 +1,6 @@
 package io.metastore.cli.etcdctl.production;
 
+import io.metastore.text.ControlCharacters;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -17,9 +18,10 @@ public final class Findings {
     private final List<Safeguard> skipped;
     private final Map<Finding, Set<String>> affected = new LinkedHashMap<>();
     private final List<String> unchecked = new ArrayList<>();
+    private final Set<String> notes = new TreeSet<>();
 
     Findings(List<Safeguard> skipped) {
-        this.skipped = skipped;
+        this.skipped = new ArrayList<>(skipped);
     }
 
     /** Whether everything was checked, and nothing is missing. */
@@ -27,8 +29,12 @@ public final class Findings {
         return affected.isEmpty() && unchecked.isEmpty();
     }
 
-    /** One line for each finding, or one that says what was checked. */
+    /** One line for each finding, or one that says what was checked. Notes follow. */
     public String text() {
+        return verdict() + String.join("", notes);
+    }
+
+    private String verdict() {
         if (isEmpty()) {
             return Stream.of(Safeguard.values())
                     .filter(safeguard -> !skipped.contains(safeguard))
@@ -47,14 +53,31 @@ public final class Findings {
         add(new Finding(safeguard, problem, remedy), List.of());
     }
 
-    void add(Safeguard safeguard, MemberFacts member, String problem, String remedy) {
-        add(new Finding(safeguard, problem, remedy), List.of(member.name()));
+    void add(Safeguard safeguard, List<String> members, String problem, String remedy) {
+        add(new Finding(safeguard, problem, remedy), members);
     }
 
     private void add(Finding finding, List<String> members) {
         if (!skipped.contains(finding.safeguard())) {
             affected.computeIfAbsent(finding, first -> new TreeSet<>()).addAll(members);
         }
+    }
+
+    /** Says something that is no problem. */
+    void note(Safeguard safeguard, String text) {
+        if (!skipped.contains(safeguard)) {
+            notes.add("note (%s): %s\n".formatted(safeguard, text));
+        }
+    }
+
+    /** For a check that does not apply to this cluster. */
+    void leaveOut(Safeguard safeguard, String reason) {
+        note(safeguard, reason);
+        skipped.add(safeguard);
+    }
+
+    boolean isWanted(Safeguard safeguard) {
+        return !skipped.contains(safeguard);
     }
 
     /** What could not be read may lack any safeguard, so this cannot be skipped. */
@@ -64,7 +87,9 @@ public final class Findings {
 
     private static String line(Finding finding, Set<String> members) {
         String names = members.isEmpty() ? "" : " (" + String.join(", ", members) + ")";
-        return "%s%s: %s %s"
-                .formatted(finding.safeguard(), names, finding.problem(), finding.remedy());
+        return ControlCharacters.escaped(
+                "%s%s: %s %s"
+                        .formatted(
+                                finding.safeguard(), names, finding.problem(), finding.remedy()));
     }
 }

@@ -1,13 +1,20 @@
 package io.metastore.cli.etcdctl.production;
 
+import com.google.protobuf.ByteString;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.metastore.api.admin.AdminGrpc;
+import io.metastore.api.admin.VersionRequest;
 import io.metastore.api.etcdserverpb.AuthGrpc;
 import io.metastore.api.etcdserverpb.AuthStatusRequest;
 import io.metastore.api.etcdserverpb.Member;
+import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.command.Remedy;
 import io.metastore.cli.command.RpcErrors;
 import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.text.ExplainedFailure;
 import io.metastore.text.Reasons;
 import io.metastore.tls.Expiry;
@@ -22,39 +29,159 @@ import java.util.List;
 
 /** Asks a cluster for what the rules need. Whatever it cannot read is a finding too. */
 public final class Inspection {
+    public static final Flag BACKUP =
+            Flag.text(
+                            "backup",
+                            "Also check the continuous backup in this directory or s3://bucket/prefix.")
+                    .orFrom("METASTORE_BACKUP");
+
+    private static final RangeRequest ANY_KEY =
+            RangeRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8("health"))
+                    .setCountOnly(true)
+                    .build();
+
     private final Invocation call;
     private final Findings findings;
-    private final ClusterRules rules;
+    private final BackupFacts.Source backups;
+    private boolean etcd;
 
-    private Inspection(Invocation call, Findings findings) {
+    /** Asks one member at one of its URLs. */
+    private interface Question<T> {
+        T ask(Member member, String url) throws IOException;
+    }
+
+    public Inspection(Invocation call, List<Safeguard> skipped, BackupFacts.Source backups) {
         this.call = call;
-        this.findings = findings;
-        this.rules = new ClusterRules(findings);
+        this.findings = new Findings(skipped);
+        this.backups = backups;
     }
 
-    public static Findings of(Invocation call, List<Safeguard> skipped) {
-        var findings = new Findings(skipped);
-        new Inspection(call, findings).run();
-        return findings;
-    }
-
-    private void run() {
+    /** Call it once. */
+    public Findings run() {
         if (!List.of("", "default").contains(call.arguments().text("tenant"))) {
             findings.addUnchecked(
                     "cluster", "a tenant sees only a part of it", "Leave out --tenant.");
-            return;
+            return findings;
         }
         try {
-            List<Member> members = call.members(false);
-            rules.checkMembers(members, readAll(members));
-            checkClientCertificate();
-            var auth = call.client().stub(AuthGrpc::newBlockingStub);
-            rules.checkAuthentication(
-                    auth.authStatus(AuthStatusRequest.getDefaultInstance()).getEnabled());
+            check(call.members(false));
         } catch (StatusRuntimeException e) {
             failed(RpcErrors.message(e), e);
         } catch (CommandFailure | ExplainedFailure e) {
             failed(String.valueOf(e.getMessage()), e);
+        }
+        return findings;
+    }
+
+    /** Whether {@link #run} has met etcd instead of MetaStore. */
+    public boolean foundEtcd() {
+        return etcd;
+    }
+
+    private void check(List<Member> members) {
+        etcd = isEtcd();
+        KubernetesUse kubernetes = kubernetes();
+        List<Boolean> certified =
+                etcd ? checkEtcd(members, kubernetes) : checkMetaStore(members, kubernetes);
+        var access = new AccessRules(findings, kubernetes);
+        checkClientCertificate(access);
+        var auth = call.client().stub(AuthGrpc::newBlockingStub);
+        // Unless a member has shown how clients connect, any remedy would be a guess.
+        if (!auth.authStatus(AuthStatusRequest.getDefaultInstance()).getEnabled()
+                && !certified.isEmpty()) {
+            access.checkWithoutUsers(!certified.contains(false));
+        }
+        if (findings.isWanted(Safeguard.BACKUP)) {
+            checkBackup();
+        }
+    }
+
+    private boolean isEtcd() {
+        try {
+            var unused =
+                    call.client()
+                            .stub(AdminGrpc::newBlockingStub)
+                            .version(VersionRequest.getDefaultInstance());
+            return false;
+        } catch (StatusRuntimeException e) {
+            return e.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
+        }
+    }
+
+    /** A standby or a corrupt member may refuse reads, and the other checks must still run. */
+    private KubernetesUse kubernetes() {
+        try {
+            return KubernetesUse.of(call);
+        } catch (StatusRuntimeException e) {
+            findings.note(
+                    Safeguard.USERS,
+                    "The keys cannot be read (%s), so Kubernetes may use this cluster unnoticed. Its API server cannot send a password."
+                            .formatted(RpcErrors.message(e)));
+            return KubernetesUse.NONE;
+        }
+    }
+
+    /** Returns for each member that has responded whether it demands client certificates. */
+    private List<Boolean> checkMetaStore(List<Member> members, KubernetesUse kubernetes) {
+        List<MemberFacts> read =
+                readAll(
+                        members,
+                        (member, url) ->
+                                MemberFacts.parse(
+                                        member,
+                                        call.page(url, "/api/v1/settings"),
+                                        call.page(url, "/metrics")));
+        new ClusterRules(findings, kubernetes).checkMembers(members, read);
+        return read.stream().map(MemberFacts::demandsCertificates).toList();
+    }
+
+    /** Like {@link #checkMetaStore}. */
+    private List<Boolean> checkEtcd(List<Member> members, KubernetesUse kubernetes) {
+        List<EtcdFacts> read = readAll(members, (member, url) -> EtcdFacts.read(call, member, url));
+        var rules = new EtcdRules(findings, kubernetes);
+        rules.checkMembers(members, read);
+        if (findings.isWanted(Safeguard.COMPACTION)
+                && kubernetes != KubernetesUse.COMPACTING
+                && hasFirstRevision()) {
+            rules.neverCompacted();
+        }
+        return read.stream().map(EtcdFacts::demandsCertificates).toList();
+    }
+
+    private boolean hasFirstRevision() {
+        try {
+            var unused =
+                    call.kv()
+                            .range(
+                                    ANY_KEY.toBuilder()
+                                            .setRevision(1)
+                                            .setSerializable(true)
+                                            .build());
+            return true;
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.OUT_OF_RANGE) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    private void checkBackup() {
+        var rules = new BackupRules(findings);
+        String location = call.arguments().orNull(BACKUP.name());
+        if (location == null) {
+            if (etcd) {
+                rules.notNamed();
+            }
+            return;
+        }
+        try {
+            Instant listed = Instant.now();
+            BackupFacts backup = backups.read(location, call.arguments());
+            rules.check(backup, listed, call.kv().range(ANY_KEY).getHeader());
+        } catch (ExplainedFailure | ToolUsageException e) {
+            rules.unreadable(String.valueOf(e.getMessage()));
         }
     }
 
@@ -65,11 +192,11 @@ public final class Inspection {
         findings.addUnchecked("cluster", reason, remedy);
     }
 
-    private List<MemberFacts> readAll(List<Member> members) {
-        List<MemberFacts> read = new ArrayList<>();
+    private <T> List<T> readAll(List<Member> members, Question<T> question) {
+        List<T> read = new ArrayList<>();
         for (Member member : members) {
             try {
-                read.add(read(member));
+                read.add(read(member, question));
             } catch (IOException e) {
                 String name =
                         member.getName().isEmpty()
@@ -78,21 +205,26 @@ public final class Inspection {
                 findings.addUnchecked(
                         name,
                         Reasons.of(e),
-                        "The member must run this version of MetaStore, and your user needs the role root.");
+                        etcd
+                                ? "The member must run, and your user needs the role root."
+                                : "The member must run this version of MetaStore, and your user needs the role root.");
             }
         }
         return read;
     }
 
     /** Whoever uses TLS does not want the password to go to a URL without it. */
-    private MemberFacts read(Member member) throws IOException {
+    private <T> T read(Member member, Question<T> question) throws IOException {
         String scheme = usesTls() ? "https" : "http";
         var failure = new IOException("it advertises no client URL with " + scheme);
         for (String url : member.getClientURLsList()) {
             if (url.startsWith(scheme)) {
                 try {
-                    return MemberFacts.parse(
-                            member, call.page(url, "/api/v1/settings"), call.page(url, "/metrics"));
+                    return question.ask(member, url);
+                } catch (StatusRuntimeException e) {
+                    failure = new IOException(url + ": " + RpcErrors.message(e), e);
+                } catch (CommandFailure e) {
+                    failure = new IOException(url + ": " + e.getMessage(), e);
                 } catch (IOException e) {
                     failure = e;
                 }
@@ -105,7 +237,7 @@ public final class Inspection {
         return call.endpoints().stream().allMatch(endpoint -> endpoint.startsWith("https:"));
     }
 
-    private void checkClientCertificate() {
+    private void checkClientCertificate(AccessRules rules) {
         String file = call.arguments().text("cert");
         if (file.isEmpty() || !usesTls()) {
             return;
@@ -114,7 +246,7 @@ public final class Inspection {
             var own =
                     Identity.read(
                             new KeyFiles(Path.of(file), Path.of(call.arguments().text("key"))));
-            rules.checkClientCertificate(file, Expiry.daysLeft(Instant.now(), own.expiry()));
+            rules.checkCertificate(List.of(), file, Expiry.daysLeft(Instant.now(), own.expiry()));
         } catch (UnusableCertificateException e) {
             findings.addUnchecked(
                     file,

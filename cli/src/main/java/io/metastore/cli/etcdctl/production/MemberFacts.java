@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What one member says about itself.
@@ -25,6 +26,11 @@ record MemberFacts(Member member, Map<String, String> settings, Map<String, Long
     static final String BACKUP_READY = "metastore_reported_backup_ready";
     static final String BACKUP_TIME = "metastore_reported_backup_timestamp_seconds";
     static final String RELOADED = "metastore_settings_last_reload_successful";
+
+    static final String OTHER_MEMBER = "another member responds at its advertise-client-urls";
+
+    private static final Pattern LOOPBACK =
+            Pattern.compile("http://(localhost|127[.0-9]+|\\[::1]):\\d+");
 
     private static final List<String> REQUIRED =
             List.of(
@@ -57,12 +63,12 @@ record MemberFacts(Member member, Map<String, String> settings, Map<String, Long
         // A URL such as localhost leads to whichever member runs on this machine.
         if (!facts.byLabel("etcd_server_id", "server_id")
                 .containsKey(Long.toHexString(member.getID()))) {
-            throw new IOException("another member responds at its advertise-client-urls");
+            throw new IOException(OTHER_MEMBER);
         }
         return facts;
     }
 
-    private static Map<String, Long> parseSeries(String page) {
+    static Map<String, Long> parseSeries(String page) {
         Map<String, Long> series = new TreeMap<>();
         for (String line : page.lines().toList()) {
             int space = line.lastIndexOf(' ');
@@ -88,6 +94,28 @@ record MemberFacts(Member member, Map<String, String> settings, Map<String, Long
 
     boolean isOn(String name) {
         return setting(name).equals("true");
+    }
+
+    boolean hasPlainClientUrl() {
+        return isPlain(member.getClientURLsList(), "listen-client-urls", "listen-client-http-urls");
+    }
+
+    boolean hasPlainPeerUrl() {
+        return isPlain(member.getPeerURLsList(), "listen-peer-urls");
+    }
+
+    /** A further listener that only its own machine can reach needs no TLS. */
+    private boolean isPlain(List<String> advertised, String... listenSettings) {
+        Stream<String> listening =
+                Stream.of(listenSettings)
+                        .flatMap(name -> Stream.of(setting(name).split(",", -1)))
+                        .filter(url -> !LOOPBACK.matcher(url).matches());
+        return Stream.concat(advertised.stream(), listening)
+                .anyMatch(url -> url.startsWith("http:"));
+    }
+
+    boolean demandsCertificates() {
+        return !hasPlainClientUrl() && !setting("trusted-ca-file").isEmpty();
     }
 
     long metric(String name) {

@@ -10,19 +10,16 @@ import static io.metastore.cli.etcdctl.production.Safeguard.TLS;
 import io.metastore.text.ByteSize;
 import io.metastore.tls.Expiry;
 import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-/** The safeguards that each member must have by itself. */
-record MemberRules(MemberFacts facts, Findings findings) {
-    /** More than the 14 days of the alert, so that a cluster that passes has none soon after. */
-    static final int CERTIFICATE_DAYS_MIN = 21;
-
+/** The safeguards that each member of MetaStore must have by itself. */
+record MemberRules(MemberFacts facts, Findings findings, KubernetesUse kubernetes) {
     /** As in the alert. */
-    private static final double QUOTA_SHARE_MAX = 0.8;
+    static final double QUOTA_SHARE_MAX = 0.8;
 
-    private static final Pattern LOOPBACK =
-            Pattern.compile("http://(localhost|127[.0-9]+|\\[::1]):\\d+");
+    static final String FIND_LEADER =
+            "Start a majority with their data, and let the members reach each other's peer URLs.";
+    static final String SET_QUOTA =
+            "Set quota-backend-bytes well above the size that \"metastore endpoint status\" shows.";
 
     void check() {
         health();
@@ -34,18 +31,9 @@ record MemberRules(MemberFacts facts, Findings findings) {
         settings();
     }
 
-    static String expires(long daysLeft) {
-        return daysLeft < 0
-                ? "has expired"
-                : "expires within %d day%s".formatted(daysLeft + 1, daysLeft == 0 ? "" : "s");
-    }
-
     private void health() {
         if (facts.metric(MemberFacts.HAS_LEADER) == 0) {
-            add(
-                    MEMBERS,
-                    "There is no leader.",
-                    "Start a majority, and let the members reach each other's peer URLs.");
+            add(MEMBERS, "There is no leader.", FIND_LEADER);
         }
         if (hasAlarm("CORRUPT")) {
             add(
@@ -74,26 +62,16 @@ record MemberRules(MemberFacts facts, Findings findings) {
     }
 
     private void encryption() {
-        String remedy = "Move them to https URLs, as docs/running/security.md shows.";
-        if (isPlain(
-                facts.member().getClientURLsList(),
-                "listen-client-urls",
-                "listen-client-http-urls")) {
-            add(TLS, "Clients can connect without TLS.", remedy);
+        if (facts.hasPlainClientUrl()) {
+            access().plainClients(facts.name());
         }
-        if (isPlain(facts.member().getPeerURLsList(), "listen-peer-urls")) {
-            add(TLS, "Members can connect without TLS.", remedy);
+        if (facts.hasPlainPeerUrl()) {
+            access().plainPeers(facts.name());
         }
     }
 
-    /** A further listener that only its own machine can reach needs no TLS. */
-    private boolean isPlain(List<String> advertised, String... listenSettings) {
-        Stream<String> listening =
-                Stream.of(listenSettings)
-                        .flatMap(name -> Stream.of(facts.setting(name).split(",", -1)))
-                        .filter(url -> !LOOPBACK.matcher(url).matches());
-        return Stream.concat(advertised.stream(), listening)
-                .anyMatch(url -> url.startsWith("http:"));
+    private AccessRules access() {
+        return new AccessRules(findings, kubernetes);
     }
 
     private void trust() {
@@ -101,7 +79,7 @@ record MemberRules(MemberFacts facts, Findings findings) {
             add(
                     TLS,
                     "Clients cannot verify the certificate of auto-tls.",
-                    "Create one with \"metastore cert member\", and set cert-file and key-file.");
+                    "Create one with \"metastore cert member\", and let all clients trust its CA. Only then set cert-file and key-file.");
         }
         boolean peersUseTls =
                 facts.member().getPeerURLsList().stream().anyMatch(url -> url.startsWith("https:"));
@@ -109,7 +87,7 @@ record MemberRules(MemberFacts facts, Findings findings) {
             add(
                     TLS,
                     "Other members need no certificate of the cluster's CA.",
-                    "Set peer-trusted-ca-file.");
+                    "First give all members a peer-cert-file of one CA. Only then set peer-trusted-ca-file, on one member at a time.");
         }
     }
 
@@ -117,10 +95,13 @@ record MemberRules(MemberFacts facts, Findings findings) {
         String retention = facts.setting("auto-compaction-retention");
         // Zero has many spellings, such as 0s and 0h0m.
         if (!retention.matches(".*[1-9].*")) {
+            if (kubernetes == KubernetesUse.COMPACTING) {
+                return;
+            }
             add(
                     COMPACTION,
                     "The history grows until writes stop.",
-                    "Set auto-compaction-retention, for example to 24h. If Kubernetes compacts, use --skip compaction.");
+                    "Set auto-compaction-retention, for example to 24h. If a client compacts, use --skip compaction.");
         } else if (facts.setting("auto-compaction-mode").equals("revision")
                 && !retention.matches("\\+?\\d+")) {
             add(
@@ -133,10 +114,7 @@ record MemberRules(MemberFacts facts, Findings findings) {
     private void quota() {
         long quota = facts.metric(MemberFacts.QUOTA);
         if (quota <= 0) {
-            add(
-                    QUOTA,
-                    "The data can grow until the disk is full.",
-                    "Set quota-backend-bytes to a size.");
+            add(QUOTA, "The data can grow until the disk is full.", SET_QUOTA);
             return;
         }
         String shown = ByteSize.text(quota);
@@ -146,7 +124,7 @@ record MemberRules(MemberFacts facts, Findings findings) {
             add(
                     QUOTA,
                     "The heap limits the quota to %s.".formatted(shown),
-                    "Set storage to rocksdb, add memory, or lower quota-backend-bytes.");
+                    "Set storage to rocksdb, add memory, or lower quota-backend-bytes to that.");
         }
         long size = facts.metric(MemberFacts.SIZE);
         if (size > QUOTA_SHARE_MAX * quota) {
@@ -168,24 +146,22 @@ record MemberRules(MemberFacts facts, Findings findings) {
                     QUOTA,
                     "The disk has room for a quota of %s, not %s."
                             .formatted(ByteSize.text(room / copies), shown),
-                    "Enlarge it, or lower quota-backend-bytes.");
+                    size > QUOTA_SHARE_MAX * room / copies
+                            ? "Enlarge it, because the data needs more than such a quota."
+                            : "Enlarge it, or lower quota-backend-bytes to that.");
         }
     }
 
     private void certificates() {
         for (var use : facts.byLabel(Expiry.METRIC, "use").entrySet()) {
-            if (use.getValue() < CERTIFICATE_DAYS_MIN) {
-                boolean authority = use.getKey().endsWith("-ca");
-                add(
-                        CERTIFICATES,
-                        "%s for %s %s."
-                                .formatted(
-                                        authority ? "A CA" : "The certificate",
-                                        use.getKey().replace("-ca", ""),
-                                        expires(use.getValue())),
-                        authority
-                                ? "Replace or remove it."
-                                : "Renew it with \"metastore cert member --replace\".");
+            String purpose = use.getKey().replace("-ca", "");
+            if (use.getKey().endsWith("-ca")) {
+                access().checkAuthority(facts.name(), "A CA for " + purpose, use.getValue());
+            } else {
+                access().checkCertificate(
+                                List.of(facts.name()),
+                                "The certificate for " + purpose,
+                                use.getValue());
             }
         }
         if (facts.byLabel("metastore_certificate_problem", "use").containsValue(1L)) {
@@ -209,6 +185,6 @@ record MemberRules(MemberFacts facts, Findings findings) {
     }
 
     private void add(Safeguard safeguard, String problem, String remedy) {
-        findings.add(safeguard, facts, problem, remedy);
+        findings.add(safeguard, List.of(facts.name()), problem, remedy);
     }
 }

@@ -31,6 +31,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /** How a command connects to a cluster. */
@@ -249,6 +250,11 @@ public final class ConnectionOptions {
      */
     public void knock(Endpoint address, String host) throws IOException {
         new MemberPages(tls, (int) dialTimeout.toMillis()).knock(address, host);
+    }
+
+    /** Connects with TLS, only to see which certificates both sides present. */
+    public SSLSession handshake(Endpoint endpoint) throws IOException {
+        return new MemberPages(tls, (int) commandTimeout.toMillis()).handshake(endpoint);
     }
 
     /** Creates a connection, which opens with the first request. */

@@ -13,6 +13,8 @@ import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLSession;
+import javax.net.ssl.SSLSocket;
 
 /** Reads pages that members serve over HTTP, such as their metrics. */
 final class MemberPages {
@@ -75,6 +77,19 @@ final class MemberPages {
             } catch (SocketTimeoutException held) {
                 // The request has arrived, and waits.
             }
+        }
+    }
+
+    /** Sends no request, so it also works where a member serves only gRPC. */
+    SSLSession handshake(Endpoint address) throws IOException {
+        var context = (JdkSslContext) tls.context();
+        ClientContext.forgetSessions(context.sessionContext());
+        var sockets = context.context().getSocketFactory();
+        try (var socket = (SSLSocket) sockets.createSocket()) {
+            socket.connect(new InetSocketAddress(address.host(), address.port()), timeoutMillis);
+            socket.setSoTimeout(timeoutMillis);
+            socket.startHandshake();
+            return socket.getSession();
         }
     }
 

@@ -4,9 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.api.etcdserverpb.Member;
+import io.metastore.api.etcdserverpb.ResponseHeader;
+import io.metastore.api.etcdserverpb.StatusResponse;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,7 +74,7 @@ final class ProductionRulesTest {
             read.add(facts(members.get(i), changes[i]));
         }
         var findings = new Findings(List.of());
-        new ClusterRules(findings).checkMembers(members, read);
+        new ClusterRules(findings, KubernetesUse.NONE).checkMembers(members, read);
         return findings;
     }
 
@@ -88,7 +94,7 @@ etcd_debugging_server_alarms{alarm_type="CORRUPT",server_id="2"} 1 | members | C
 "listen-client-http-urls": "http://10.0.0.1:2" | tls | Clients can
 "listen-peer-urls": "http://10.0.0.1:2" | tls | Members can
 "auto-tls": "true" | tls | auto-tls
-"peer-trusted-ca-file": "" | tls | Set peer-trusted-ca-file
+"peer-trusted-ca-file": "" | tls | Only then set peer-trusted-ca-file
 "auto-compaction-retention": "" | compaction | Set auto-compaction-retention
 "auto-compaction-retention": "0h0m" | compaction | Set auto-compaction-retention
 "auto-compaction-mode": "revision" | compaction | 24h is no number
@@ -97,6 +103,7 @@ etcd_mvcc_db_total_size_in_use_in_bytes 3.3E9 | quota | four fifths of 4.0 GB
 etcd_debugging_server_alarms{alarm_type="NOSPACE",server_id="0"} 1 | quota | alarm disarm
 metastore_tenant_alarms{tenant="acme"} 1 | quota | tenant list
 metastore_disk_free_bytes 7E9 | quota | of 3.5 GB, not 4.0 GB
+metastore_disk_free_bytes 2E9 | quota | Enlarge it, because
 "storage": "" | quota | of 2.5 GB, not 4.0 GB
 "storage": ""; "quota-backend-bytes": "8000000000"; metastore_disk_free_bytes 1E11 | quota | heap
 metastore_reported_backup_ready 0 | backup | No agent
@@ -139,7 +146,7 @@ metastore_settings_last_reload_successful 0 | settings | rejected
     void skipped_safeguard_is_neither_reported_nor_called_checked() {
         var findings = new Findings(List.of(Safeguard.USERS));
 
-        new ClusterRules(findings).checkAuthentication(false);
+        new AccessRules(findings, KubernetesUse.NONE).checkWithoutUsers(false);
 
         assertThat(findings.text()).startsWith("Nothing is missing").doesNotContain("users");
     }
@@ -148,12 +155,96 @@ metastore_settings_last_reload_successful 0 | settings | rejected
     void users_and_the_own_certificate_are_checked() {
         var findings = new Findings(List.of());
 
-        new ClusterRules(findings).checkClientCertificate("root.crt", 0);
-        new ClusterRules(findings).checkAuthentication(false);
+        new AccessRules(findings, KubernetesUse.NONE).checkCertificate(List.of(), "root.crt", 0);
+        new AccessRules(findings, KubernetesUse.NONE).checkWithoutUsers(false);
 
         assertThat(findings.text())
                 .startsWith("users: ")
                 .contains("root.crt expires within 1 day.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, note (users): Client certificates", "false, --etcd-certfile"})
+    void store_of_kubernetes_is_never_told_to_enable_authentication(
+            boolean certified, String words) {
+        var findings = new Findings(List.of());
+
+        new AccessRules(findings, KubernetesUse.COMPACTING).checkWithoutUsers(certified);
+
+        assertThat(findings.isEmpty()).isEqualTo(certified);
+        assertThat(findings.text()).contains(words).doesNotContain("auth enable");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"COMPACTING, true", "NOT_COMPACTING, false"})
+    void compaction_of_kubernetes_is_enough(KubernetesUse use, boolean enough) throws IOException {
+        var findings = new Findings(List.of());
+
+        new MemberRules(facts(THREE.get(0), "\"auto-compaction-retention\": \"\""), findings, use)
+                .check();
+
+        assertThat(findings.isEmpty()).isEqualTo(enough);
+    }
+
+    @Test
+    void certificates_protect_nothing_beside_an_open_port() throws IOException {
+        String trust = "\"trusted-ca-file\": \"ca.crt\"";
+
+        assertThat(facts(member(1, "https"), trust).demandsCertificates()).isTrue();
+        assertThat(facts(member(1, "http"), trust).demandsCertificates()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1, 1000, '', 21, 'backup, certificates.'",
+        "0, 1000, '', 21, no leader",
+        "1, 600, '', 21, one member at a time",
+        "1, 0, '', 21, 2 GiB was assumed",
+        "1, -1, '', 21, until the disk is full",
+        "1, 1000, alarm:NOSPACE, 21, NOSPACE stops",
+        "1, 1000, alarm:CORRUPT, 21, CORRUPT stops",
+        "1, 1000, '', 20, kubeadm certs"
+    })
+    void etcd_is_judged_by_its_status(
+            long leader, long quota, String error, long days, String words) {
+        var status =
+                StatusResponse.newBuilder()
+                        .setLeader(leader)
+                        .setDbSize(500)
+                        .addErrors(error)
+                        .build();
+        var facts = new EtcdFacts(THREE.get(0), status, quota, OptionalLong.of(days), true);
+        var findings = new Findings(List.of());
+
+        new EtcdRules(findings, KubernetesUse.COMPACTING).checkMembers(THREE, List.of(facts));
+
+        assertThat(findings.text()).contains(words);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "7, 100, 90, , , Nothing is missing",
+        "7, 100, 91, , , Start the agent",
+        "7, 100, -91, , , clock",
+        "7, 101, 0, , , has lost data",
+        "8, 100, 0, , accept it, another cluster",
+        "7, 100, 0, a file is missing, , damaged: a file is missing",
+        "7, 100, 0, , accept it, decision: accept it"
+    })
+    void backup_must_be_the_own_and_recent_and_whole(
+            long id, long revision, long ageSeconds, String damage, String question, String words) {
+        var end = new BackupFacts.End(id, revision, Instant.EPOCH, Duration.ofSeconds(10));
+        var backup =
+                new BackupFacts(
+                        Optional.of(end),
+                        Stream.ofNullable(damage).toList(),
+                        Optional.ofNullable(question));
+        var cluster = ResponseHeader.newBuilder().setClusterId(7).setRevision(100).build();
+        var findings = new Findings(List.of());
+
+        new BackupRules(findings).check(backup, Instant.ofEpochSecond(ageSeconds), cluster);
+
+        assertThat(findings.text()).hasLineCount(1).contains(words);
     }
 
     @Test
