@@ -35,6 +35,9 @@ public final class Main {
     public static void main(String... arguments) {
         // A server that listens on Unix sockets reverts this.
         System.setProperty("io.netty.transport.noNative", "true");
+        // Lets a proxy before S3 get its password. Java reads this at the first request of any
+        // kind.
+        System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
         Thread.setDefaultUncaughtExceptionHandler(new ExitOnError());
         try {
             int exitCode = run(new ArrayList<>(List.of(arguments)));

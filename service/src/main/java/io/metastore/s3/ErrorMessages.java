@@ -18,13 +18,16 @@ final class ErrorMessages {
     private static final String TRUST =
             "set AWS_CA_BUNDLE to a PEM file with the certificate of its authority";
     private static final int FORBIDDEN = 403;
+    private static final int PROXY_WANTS_PASSWORD = 407;
     private static final int CAUSES_MAX = 10;
 
     private final String store;
+    private final URI address;
 
     ErrorMessages(StoreSettings settings) {
         URI endpoint = settings.endpoint();
         this.store = endpoint == null ? "S3" : endpoint.toString();
+        this.address = endpoint == null ? URI.create("https://s3.amazonaws.com") : endpoint;
     }
 
     /**
@@ -108,6 +111,9 @@ final class ErrorMessages {
     }
 
     private String other(AwsServiceException failure, String code) {
+        if (failure.statusCode() == PROXY_WANTS_PASSWORD) {
+            return unreachable("HTTP status 407");
+        }
         String hint = failure.statusCode() == FORBIDDEN ? "; check the credentials" : "";
         String message =
                 failure.awsErrorDetails() == null
@@ -135,8 +141,16 @@ final class ErrorMessages {
             return "the certificate of %s is not trusted: %s; %s"
                     .formatted(store, reason(root(failure)), TRUST);
         }
-        return "cannot reach %s: %s; check --s3-endpoint or AWS_ENDPOINT_URL_S3"
-                .formatted(store, reason(root(failure)));
+        return unreachable(reason(root(failure)));
+    }
+
+    private String unreachable(String reason) {
+        ProxySetting proxy = ProxySetting.of(address, System.getenv()).orElse(null);
+        return proxy == null
+                ? "cannot reach %s: %s; check --s3-endpoint or AWS_ENDPOINT_URL_S3"
+                        .formatted(store, reason)
+                : "cannot reach %s through %s: %s; check both addresses and the proxy's password, or name the store in NO_PROXY"
+                        .formatted(store, proxy, reason);
     }
 
     /** Not for a certificate that has expired or has other names, which no authority mends. */

@@ -3,14 +3,10 @@ package io.metastore.s3;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
 import java.net.URI;
-import java.net.URLConnection;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Base64;
-import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import javax.net.ssl.HttpsURLConnection;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +14,6 @@ import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.SdkHttpService;
-import software.amazon.awssdk.http.urlconnection.ProxyConfiguration;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.utils.AttributeMap;
 import software.amazon.awssdk.utils.ThreadFactoryBuilder;
@@ -34,7 +29,7 @@ public final class StoreHttpClient implements SdkHttpClient {
     private static final int CONNECT_MILLIS_MAX = 5_000;
 
     private final Duration stallMax;
-    private final ProxyConfiguration proxy = ProxyConfiguration.builder().build();
+    private final Map<ProxySetting, StoreProxy> proxies = new ConcurrentHashMap<>();
     private final SdkHttpClient connections = UrlConnectionHttpClient.create(this::connection);
     private final ScheduledThreadPoolExecutor timer =
             new ScheduledThreadPoolExecutor(
@@ -76,21 +71,12 @@ public final class StoreHttpClient implements SdkHttpClient {
         }
     }
 
-    /** The SDK takes either a proxy or a factory of connections, so this applies its settings. */
+    /** The SDK takes either a proxy or a factory of connections, so this chooses the proxy. */
     private HttpURLConnection open(URI address) throws IOException {
-        String host = address.getHost().toLowerCase(Locale.ROOT);
-        if (proxy.host() == null || proxy.nonProxyHosts().stream().anyMatch(host::matches)) {
-            return (HttpURLConnection) address.toURL().openConnection();
-        }
-        var via = InetSocketAddress.createUnresolved(proxy.host(), proxy.port());
-        URLConnection connection = address.toURL().openConnection(new Proxy(Proxy.Type.HTTP, via));
-        if (proxy.username() != null && proxy.password() != null) {
-            byte[] user =
-                    (proxy.username() + ":" + proxy.password()).getBytes(StandardCharsets.UTF_8);
-            connection.setRequestProperty(
-                    "Proxy-Authorization", "Basic " + Base64.getEncoder().encodeToString(user));
-        }
-        return (HttpURLConnection) connection;
+        ProxySetting proxy = ProxySetting.of(address, System.getenv()).orElse(null);
+        return proxy == null
+                ? (HttpURLConnection) address.toURL().openConnection()
+                : proxies.computeIfAbsent(proxy, StoreProxy::new).open(address);
     }
 
     private synchronized StoreSockets sockets() {

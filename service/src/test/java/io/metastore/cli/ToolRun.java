@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.GZIPInputStream;
 
 /** Runs commands as a user would, without a process, and keeps what they print. */
-final class ToolRun {
+public final class ToolRun {
     /** What the clock moves on by whenever it is asked. */
     private static final long TICK_NANOS = 3_000_000_000L;
 
@@ -83,7 +83,7 @@ final class ToolRun {
     }
 
     /** A snapshot that etcd made, in a file of that directory. */
-    static Path etcdSnapshot(String release, Path directory) {
+    public static Path etcdSnapshot(String release, Path directory) {
         Path file = directory.resolve("etcd-" + release + ".db");
         try {
             Files.write(file, unzipped("etcd-" + release + ".db.gz"));
