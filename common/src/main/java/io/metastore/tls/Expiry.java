@@ -44,7 +44,7 @@ public record Expiry(String subject, Instant date) {
         String text =
                 now.isAfter(date)
                         ? "the authority %s expired on %s, and its certificates are refused; replace or remove it"
-                        : "the authority %s expires on %s; replace or remove it";
+                        : "the authority %s expires on %s; trust a new one beside it, and remove it only when no certificate needs it";
         return daysLeft(now, date) < WARNING_DAYS
                 ? Optional.of(text.formatted(subject, date))
                 : Optional.empty();

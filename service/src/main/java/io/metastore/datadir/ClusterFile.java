@@ -54,8 +54,7 @@ public final class ClusterFile {
                     file
                             + " is damaged: "
                             + e.getMessage()
-                            + ". Restore the data directory from a backup, or remove this member"
-                            + " from its cluster and add it with an empty one.",
+                            + ". If the other members have a majority, remove this one from the cluster, move its data directory aside, and add it again. Otherwise, see docs/running/lost.md.",
                     e);
         }
     }

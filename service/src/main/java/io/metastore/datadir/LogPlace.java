@@ -102,7 +102,7 @@ public final class LogPlace {
             throw new DataDirectoryException(
                     ("the log of this member is missing: %s has none, and the last --wal-dir was %s."
                                     + " Mount its disk, or name the directory that it was moved to"
-                                    + " with --wal-dir. If it is lost, empty %s too; then remove the"
+                                    + " with --wal-dir. If it is lost, move %s aside, because it may have the last copy of the data; then remove the"
                                     + " member from its cluster and add it again, or restore a backup.")
                             .formatted(wal, note.wal(), data));
         }

@@ -8,7 +8,7 @@ public final class InconsistentDataException extends RuntimeException {
 
     InconsistentDataException(long memberId, Inconsistency finding) {
         super(
-                "member %s found data inconsistency with peers: %s. Stop it, set its data directory aside and let it start from a copy of another member's data. With --auto-repair, it does that by itself if a majority agrees"
+                "member %s found data inconsistency with peers: %s. If the others have the right data, remove it from the cluster, set its data directory aside, and add it again (docs/running/members.md). With --auto-repair, it does that by itself if a majority agrees"
                         .formatted(Long.toHexString(memberId), finding.text()));
         outvoted = finding.guilty().contains(memberId);
     }

@@ -70,7 +70,7 @@ final class CertToolsTest {
         X509Certificate first = read("ca");
 
         assertThat(cert("ca")).isEqualTo(ExitCode.FAILURE);
-        assertThat(tool.err()).contains("ca.crt exists already; use --replace");
+        assertThat(tool.err()).contains("ca.crt exists already; keep it", "destroys its key");
         assertThat(read("ca")).isEqualTo(first);
 
         assertThat(cert("ca", "--replace")).isZero();
@@ -80,7 +80,11 @@ final class CertToolsTest {
     @Test
     void a_missing_authority_and_a_bad_name_are_explained() {
         assertThat(cert("client", "alice")).isEqualTo(ExitCode.FAILURE);
-        assertThat(tool.err()).contains("there is no authority", "metastore cert ca --dir");
+        assertThat(tool.err())
+                .contains(
+                        "there is no authority",
+                        "directory of its ca.key",
+                        "metastore cert ca --dir");
 
         cert("ca");
         assertThat(cert("client", "../alice")).isEqualTo(ExitCode.USAGE);

@@ -41,7 +41,7 @@ final class ClusterFileTest {
 
         assertThatThrownBy(() -> new ClusterFile(directory).read())
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("Restore");
+                .hasMessageContainingAll("majority", "aside", "lost.md");
 
         Files.write(directory.resolve("cluster"), new byte[0]);
         assertThatThrownBy(() -> new ClusterFile(directory).read())

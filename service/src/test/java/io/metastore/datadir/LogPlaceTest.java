@@ -80,7 +80,7 @@ final class LogPlaceTest {
         start(wal);
         Files.delete(wal.resolve("cluster"));
 
-        refused(wal, "is missing", "Mount its disk", "empty " + data);
+        refused(wal, "is missing", "Mount its disk", "move " + data + " aside");
         Files.delete(wal);
         refused(wal, "is missing");
         refused(member, "is missing", wal.toString());

@@ -5,6 +5,7 @@ import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.text.Reasons;
+import io.metastore.text.ShellWord;
 import io.metastore.tls.Identity;
 import io.metastore.tls.KeyFiles;
 import io.metastore.tls.UnusableCertificateException;
@@ -58,8 +59,8 @@ final class CertFiles {
         KeyFiles files = files(AUTHORITY);
         if (!Files.exists(files.key())) {
             throw new ToolFailure(
-                    "there is no authority in %1$s; create it with: metastore cert ca --dir %1$s"
-                            .formatted(directory));
+                    "there is no authority in %1$s. For a cluster that has one, name the directory of its ca.key with --dir, because it refuses the certificates of any other. For a new cluster, run: metastore cert ca --dir %1$s"
+                            .formatted(ShellWord.quote(directory.toString())));
         }
         try {
             return new CertificateAuthority(Identity.read(files), clock);
@@ -74,8 +75,11 @@ final class CertFiles {
         try {
             PemFiles.write(files, identity, replace);
         } catch (FileAlreadyExistsException e) {
-            throw new ToolFailure(
-                    "%s exists already; use --replace to replace it".formatted(e.getFile()), e);
+            String advice =
+                    name.equals(AUTHORITY)
+                            ? "keep it if a cluster uses it, and choose another --dir. --replace destroys its key, and no certificate of that cluster can be renewed then"
+                            : "use --replace to replace it, for a member with all its --hosts";
+            throw new ToolFailure("%s exists already; %s".formatted(e.getFile(), advice), e);
         } catch (IOException e) {
             throw new ToolFailure("cannot write to " + Reasons.of(directory, e), e);
         }

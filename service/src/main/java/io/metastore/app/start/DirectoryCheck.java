@@ -4,6 +4,7 @@ import io.metastore.datadir.StartDirectory;
 import io.metastore.raft.DirectoryInUseException;
 import io.metastore.raft.jraft.storage.DirectoryLock;
 import io.metastore.settings.SettingException;
+import io.metastore.text.ShellWord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -91,12 +92,12 @@ final class DirectoryCheck {
         }
         String user = System.getProperty("user.name");
         String owner = Files.getOwner(closed).getName();
+        String words = ShellWord.quote(user) + " " + ShellWord.quote(directory.toString());
         return exists
-                ? "user %s cannot write to %s, which belongs to %s; to fix it, run: chown -R %s %s"
-                        .formatted(user, closed, owner, user, directory)
-                : ("user %s cannot create %s, because %s belongs to %s; to create"
-                                + " it, run: install -d -o %s %s")
-                        .formatted(user, directory, closed, owner, user, directory);
+                ? "user %s cannot write to %s, which belongs to %s. If a service uses it, start the member as the user of that service. Only if the whole directory is for this member, run: chown -R %s"
+                        .formatted(user, closed, owner, words)
+                : "user %s cannot create %s, because %s belongs to %s; to create it, run: install -d -o %s"
+                        .formatted(user, directory, closed, owner, words);
     }
 
     private static SettingException wrong(String setting, String reason) {

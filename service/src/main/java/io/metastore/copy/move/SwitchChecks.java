@@ -56,7 +56,7 @@ public final class SwitchChecks {
                                     == ours.getHeader().getRevision())) {
                 if (theirs.getHash() != ours.getHash()) {
                     throw new ExplainedFailure(
-                            "the standby differs from the source at revision %d. Start it with empty data directories and follow again"
+                            "the standby differs from the source at revision %d. If the source has the right data, move the standby's data directories aside, start it again, and follow again"
                                     .formatted(target.getRevision()));
                 }
                 return target.getRevision();

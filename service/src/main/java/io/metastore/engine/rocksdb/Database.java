@@ -48,8 +48,8 @@ final class Database {
     private static final int METADATA_FAMILY = OWN_FAMILY + 1;
     private static final byte[] METADATA_NAME = "summaries".getBytes(US_ASCII);
     private static final String DAMAGED =
-            ". It is damaged: remove this member from its cluster, empty its data directory and add"
-                    + " it again, or restore a backup. \"metastore check\" says what is wrong."
+            ". It is damaged. If the others have a majority, remove this member from its cluster, move its data directory aside and add"
+                    + " it again; otherwise, see docs/running/lost.md. \"metastore check\" says what is wrong."
                     + " With --auto-repair, a cluster of three or more replaces it by itself.";
 
     private final Path directory;

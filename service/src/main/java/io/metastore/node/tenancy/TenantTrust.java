@@ -190,7 +190,7 @@ public final class TenantTrust {
         }
 
         if (clients.isEmpty() || !clients.get().needsCertificates()) {
-            return "cannot be used, because this member asks clients for no certificate; start the members with --cert-file, --key-file and --trusted-ca-file";
+            return "cannot be used, because this member asks clients for no certificate; give all present clients one first, and then start the members with --cert-file, --key-file and --trusted-ca-file";
         }
         boolean related =
                 Stream.concat(clients.stream(), peers.stream())

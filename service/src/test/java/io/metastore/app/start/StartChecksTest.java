@@ -122,8 +122,8 @@ class StartChecksTest {
             Files.createDirectory(closed);
             assertThatThrownBy(() -> DirectoryCheck.check("data-dir", closed))
                     .hasMessage(
-                            "data-dir: user %s cannot write to /closed, which belongs to eve; to"
-                                    + " fix it, run: chown -R %s /closed",
+                            "data-dir: user %s cannot write to /closed, which belongs to eve. If a service uses it, start the member as the user of that service."
+                                    + " Only if the whole directory is for this member, run: chown -R %s /closed",
                             user, user);
         }
     }

@@ -31,6 +31,8 @@ public final class AuthCommands {
                                 "",
                                 "Turns authentication on. The user root must exist.",
                                 AuthCommands::enable)
+                        .explained(
+                                "This locks out every client without a user, also one with a certificate, such as the API server of Kubernetes.")
                         .examples("user add root", "auth enable"),
                 Command.of("disable", "", "Turns authentication off.", AuthCommands::disable)
                         .examples("auth disable --user root"),

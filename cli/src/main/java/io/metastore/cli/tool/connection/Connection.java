@@ -29,7 +29,7 @@ public final class Connection implements AutoCloseable {
 
     /** What to do when a member is out of space. */
     public static final String MAKE_SPACE =
-            "Run metastore compaction REVISION (endpoint status -w json shows the newest), defrag"
+            "Run metastore compaction REVISION (endpoint status -w json shows the newest; undo then needs a backup for anything earlier), defrag"
                     + " --cluster and alarm disarm, and start the members with"
                     + " --auto-compaction-retention to limit the history. If that frees too"
                     + " little, delete keys, or check the free space on the disk. In a tenant, give these commands its --tenant, or raise its own quota with metastore tenant set NAME --quota.";

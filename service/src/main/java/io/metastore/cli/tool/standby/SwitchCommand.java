@@ -208,7 +208,7 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
             return BLOCKED;
         }
         console.print(
-                "%s takes writes. Empty the data directories of its standby before that runs again.\n"
+                "%s takes writes. Move the data directories of its standby aside before that runs again: they may have writes that exist nowhere else.\n"
                         .formatted(source));
         return ExitCode.OK;
     }

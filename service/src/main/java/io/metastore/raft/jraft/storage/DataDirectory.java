@@ -128,8 +128,8 @@ public final class DataDirectory {
     /** Adds to a failure which directory is damaged and what to do about it. */
     CorruptLogException corrupt(Throwable cause) {
         String advice =
-                ". Nothing was changed. Remove this member from its cluster, empty the"
-                        + " directory and add the member again, or restore it from a backup."
+                ". Nothing was changed. If the others have a majority, remove this member from its cluster, move the"
+                        + " directory aside and add the member again; otherwise, see docs/running/lost.md."
                         + " With --auto-repair, a cluster of three or more replaces it by itself.";
         return new CorruptLogException(
                 "The log in " + root + " is damaged: " + cause.getMessage() + advice, cause);
