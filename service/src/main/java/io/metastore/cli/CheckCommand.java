@@ -46,7 +46,7 @@ final class CheckCommand {
                 .explained(
 """
 Verifies the checksums of all files, then checks that keys, history, leases and members are consistent. Changes nothing. A --wal-dir is found from the data directory, or can be checked alone.
-The exit code is 0 if the directory is intact, and 1 if it is corrupt. To recover, remove the member from its cluster, empty its data directory and add it again; or restore a backup (metastore snapshot restore --help).
+The exit code is 0 if the directory is intact, and 1 if it is corrupt. If the other members have a majority, remove this one from its cluster, move its data directory aside and add it again. Otherwise, see docs/running/lost.md.
 For a running cluster, there are check consistency, check perf and check datascale.""")
                 .with(
                         Flag.text(

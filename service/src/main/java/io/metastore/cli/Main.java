@@ -91,7 +91,11 @@ public final class Main {
         System.getProperties().putIfAbsent("io.netty.allocator.type", "unpooled");
         // Only then has the launcher chosen all libraries.
         if (Dispatch.readsBackup(command, environment)) {
-            return new Etcdctl(program, Terminal.ofProcess(environment), () -> new UndoBackups(), BackupListing::read)
+            return new Etcdctl(
+                            program,
+                            Terminal.ofProcess(environment),
+                            () -> new UndoBackups(),
+                            BackupListing::read)
                     .run(command);
         }
         // An undo within shell or batch does without the backup.

@@ -1,11 +1,14 @@
 package io.metastore.continuous;
 
 import com.google.protobuf.ByteString;
+import io.metastore.backup.RestoreStamp;
 import io.metastore.continuous.LocationException.Damage;
 import io.metastore.disk.BackupDigest;
 import io.metastore.disk.PrivateFiles;
 import io.metastore.feed.Base;
+import io.metastore.feed.RevisionJump;
 import io.metastore.feed.SegmentHeader;
+import io.metastore.feed.SegmentHeaderOrBuilder;
 import io.metastore.jdk.Digests;
 import io.metastore.jdk.ProgressListener;
 import io.metastore.text.ExplainedFailure;
@@ -423,6 +426,14 @@ public final class Location {
     /** How the history of a cluster says that it was restored from this location. */
     public String origin() {
         return "continuous backup " + id;
+    }
+
+    /** The stamp of a snapshot that is written while this segment is the newest. */
+    public RestoreStamp stamp(SegmentHeaderOrBuilder newest) {
+        return new RestoreStamp(
+                origin(),
+                RevisionJump.from(newest.getHighestRevision()),
+                newest.getLastMark().getTimeMillis());
     }
 
     public Shelf shelf() {

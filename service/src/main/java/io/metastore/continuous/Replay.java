@@ -1,6 +1,5 @@
 package io.metastore.continuous;
 
-import com.google.common.collect.Iterators;
 import com.google.protobuf.ByteString;
 import io.metastore.api.EtcdException;
 import io.metastore.api.mvccpb.KeyValue;
@@ -46,6 +45,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
@@ -114,7 +114,13 @@ public final class Replay implements StateSource {
 
     /** How many keys the state has. */
     public int countKeys() throws IOException {
-        return withKeys(keys -> Iterators.size(iterator(keys, ByteString.EMPTY)));
+        return withKeys(Replay::count);
+    }
+
+    private static int count(MvccStore keys) {
+        var count = new AtomicInteger();
+        visit(keys, ByteString.EMPTY, version -> count.incrementAndGet());
+        return count.get();
     }
 
     /** Writes the state as a snapshot without a digest. */
@@ -146,7 +152,7 @@ public final class Replay implements StateSource {
                     file.write(digest);
                 }
             }
-            return Iterators.size(iterator(new MvccStore(engine), ByteString.EMPTY));
+            return count(new MvccStore(engine));
         }
     }
 

@@ -33,6 +33,10 @@ public final class EtcdBarrier {
     /** Writes the file into a data directory that has {@code member}. Files of etcd stay. */
     public static void place(Path dataDirectory) throws IOException {
         Path file = fileIn(dataDirectory);
+        if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)
+                && DirectoryNames.of(file).isEmpty()) {
+            Files.delete(file);
+        }
         if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             DurableFiles.replace(file, TEXT.getBytes(StandardCharsets.UTF_8));
         }

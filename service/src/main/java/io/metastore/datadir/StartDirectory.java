@@ -61,7 +61,7 @@ public final class StartDirectory {
                     ? List.of(
                             data
                                     + " also contains etcd files (member/snap, member/wal), which"
-                                    + " are not used. Move them away, so that etcd cannot start here")
+                                    + " are not used. To keep etcd from starting here, move member/snap away and restart this member")
                     : List.of();
         }
         refuseHalfRestored();

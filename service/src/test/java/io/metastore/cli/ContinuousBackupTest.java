@@ -312,7 +312,7 @@ class ContinuousBackupTest {
 
         assertThat(tool.out())
                 .contains("backup snapshot", "--before")
-                .doesNotContain("snapshot restore", "--to-time", "--skip-hash-check");
+                .doesNotContain("snapshot restore", "--to-time string", "--skip-hash-check");
     }
 
     @Test

@@ -56,8 +56,9 @@ final class ToolTableTest {
             quoteCharacter = '`',
             textBlock =
 """
-backup list | missing <location> (see metastore backup list --help)
-backup prune | missing <location> and --keep
+backup list | missing <location>: name a directory or s3://bucket/prefix, or set METASTORE_BACKUP
+backup snapshot | missing <file> (see metastore backup snapshot --help)
+backup prune | missing --keep
 backup list a b | unknown argument "b"
                     snapshot restore a --data-dir b --data-dir c | --data-dir is given twice
 backup lst | unknown command "lst"; did you mean list? (see metastore backup --help)

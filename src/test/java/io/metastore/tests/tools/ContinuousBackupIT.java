@@ -203,6 +203,33 @@ final class ContinuousBackupIT {
         assertThat(Tool.succeed(scratch, "export", "--backup", location + "3").out()).isEmpty();
     }
 
+    @Test
+    void a_snapshot_for_etcd_can_be_larger_than_the_heap() {
+        Cluster cluster = launcher.start();
+        try (var agent = new Agent(scratch, Map.of(), cluster, location + "4")) {
+            for (int i = 0; i < 100; i++) {
+                cluster.client().kv().put(put("large/" + i, "x".repeat(1_000_000)));
+                if (i == 50) {
+                    agent.awaitNow();
+                }
+            }
+            agent.awaitNow();
+        }
+        Path file = scratch.resolve("large.db");
+
+        Tool written =
+                Tool.run(
+                        scratch,
+                        Map.of("_JAVA_OPTIONS", "-Xms16m -Xmx64m"),
+                        "backup",
+                        "snapshot",
+                        location + "4",
+                        file.toString());
+
+        assertThat(written.out()).as(written.err()).contains("Wrote 100 keys");
+        assertThat(file.toFile().length()).isGreaterThan(100_000_000);
+    }
+
     private Agent agent(Cluster cluster) {
         return new Agent(
                 scratch, Map.of(), cluster, location, "--key-file=" + key, "--base-every=1s");

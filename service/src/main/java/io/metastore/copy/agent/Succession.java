@@ -11,7 +11,6 @@ import io.metastore.continuous.TenantLocations;
 import io.metastore.copy.ClusterClient;
 import io.metastore.copy.feed.Continuity;
 import io.metastore.copy.feed.Snapshots;
-import io.metastore.feed.RevisionJump;
 import io.metastore.feed.SegmentHeaderOrBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,15 +61,16 @@ final class Succession {
                         .getRevision();
         Provenance before = last.getPosition().getProvenance();
         HistoryResponse now = new Continuity(cluster).ask(before);
-        long raised = RevisionJump.from(last.getHighestRevision());
-        if (revision < raised) {
+        RestoreStamp expected = location.stamp(last);
+        if (revision < expected.revision()) {
             return false;
         }
         if (now == null) {
             // etcd has lost the tenants that a backup of MetaStore had, so that needs a decision.
             return TenantLocations.in(location.shelf()).isEmpty()
                     && stampOf(cluster, work)
-                            .equals(Optional.of(new RestoreStamp(location.origin(), raised)));
+                            .filter(found -> found.isAsRecentAs(expected))
+                            .isPresent();
         }
         boolean ofTenant =
                 now.getPosition().getRootId() == before.getPosition().getRootId()

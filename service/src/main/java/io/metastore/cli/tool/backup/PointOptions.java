@@ -39,9 +39,12 @@ public final class PointOptions {
                             "before",
                             "The state of a continuous backup just before this revision or time, such as "
                                     + Times.EXAMPLES
-                                    + " (default: the newest)."),
+                                    + " (default: the newest). For a time, also called --to-time."),
                     Flag.text("at", "The state at the end of this second."),
-                    Flag.of(Flag.Kind.INTEGER, "rev", "The state at this revision."),
+                    Flag.of(
+                            Flag.Kind.INTEGER,
+                            "rev",
+                            "The state at this revision. Also called --to-revision."),
                     Flag.text("to-time", "Like --before, for a time.").hidden(),
                     Flag.of(Flag.Kind.INTEGER, "to-revision", "The same as --rev.").hidden(),
                     Flag.integer(

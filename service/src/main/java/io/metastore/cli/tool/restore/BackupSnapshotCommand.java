@@ -24,7 +24,6 @@ import io.metastore.continuous.Catalog;
 import io.metastore.continuous.Replay;
 import io.metastore.continuous.RestorePoint;
 import io.metastore.continuous.WorkDirectory;
-import io.metastore.feed.RevisionJump;
 import io.metastore.jdk.ProgressListener;
 import io.metastore.text.ByteSize;
 import io.metastore.text.Reasons;
@@ -133,8 +132,7 @@ public final class BackupSnapshotCommand {
     }
 
     private Written write(Catalog catalog, RestorePoint point, Path file) {
-        long raised = RevisionJump.from(catalog.head().header().getHighestRevision());
-        var stamp = new RestoreStamp(catalog.location().origin(), raised);
+        RestoreStamp stamp = catalog.location().stamp(catalog.head().header());
         // The usual temporary directory may be in memory.
         Path work =
                 flags.isGiven("work-dir")
@@ -150,7 +148,7 @@ public final class BackupSnapshotCommand {
             List<Member> members = replay.etcdCluster().map(EtcdCluster::voters).orElse(List.of());
             var advice =
                     new EtcdutlAdvice(name, members, "restored-" + Instant.now().getEpochSecond());
-            return new Written(point, raised, keys, Files.size(file), advice);
+            return new Written(point, stamp.revision(), keys, Files.size(file), advice);
         } catch (IOException e) {
             throw new ToolFailure("cannot write %s: %s".formatted(name, Reasons.of(e)), e);
         }
@@ -166,7 +164,7 @@ public final class BackupSnapshotCommand {
     private String text(Written written) {
         return """
                 Wrote %d keys to %s (%s, not encrypted). etcdutl 3.5 to 3.7 can restore it, and so can MetaStore.
-                The keys are those of revision %d of timeline %d. The revision was raised to %d, so that watchers start over; etcdutl needs no --bump-revision.
+                The keys are those of revision %d of timeline %d. The revision was raised to %d, above all that the agent has seen, so that watchers start over.
                 %s"""
                 .formatted(
                         written.keys(),

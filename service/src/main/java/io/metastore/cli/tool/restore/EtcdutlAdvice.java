@@ -59,11 +59,10 @@ record EtcdutlAdvice(String file, List<Member> members, String token) {
         return """
 
                 To replace the data of a cluster (for kubeadm, see docs/running/etcd.md):
-                1. Stop all members of etcd, and move the folder "member" out of each data directory.
+                1. Stop all members of etcd, and move the folder "member" out of each data directory. If etcd has a --wal-dir, move its files aside too.
                 2. Create the new data of each member, all from this file. %s:
                   %s
-                3. Put the folder "member" of each result into the data directory of that member, and give it to etcd's user. Then start etcd with its settings as before.
-                If etcd runs with --wal-dir, also replace the files there with those of member/wal.
+                3. Put the folder "member" of each result into the data directory of that member, and the files of member/wal into its --wal-dir, if any. Give them to etcd's user, and start etcd with its settings as before.
                 """
                 .formatted(which, String.join("\n  ", commands()));
     }

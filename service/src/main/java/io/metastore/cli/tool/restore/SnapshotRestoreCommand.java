@@ -128,7 +128,7 @@ public final class SnapshotRestoreCommand {
                     .formatted(only, ShellWord.program(), quoted, continuous.pointFlags());
         }
         if (snapshotOfEtcd) {
-            return "%n%sThe snapshot is of etcd. To go back to etcd, give it to etcdutl snapshot restore instead, which needs a local file that is not encrypted.%n%nOr, to change to MetaStore:%n"
+            return "%n%sThe snapshot is of etcd. To go back to etcd, give it to etcdutl snapshot restore instead, which needs a local file that is not encrypted. If clients watch, as Kubernetes does, add --bump-revision 1000000000 --mark-compacted.%n%nOr, to change to MetaStore:%n"
                     .formatted(only);
         }
         return only;
