@@ -46,7 +46,7 @@ volumes:
 {{- define "backup.container" -}}
 image: {{ printf "%smetastore-service:%s" .Values.image.prefix (.Values.image.tag | default .Chart.AppVersion) | quote }}
 command: [metastore]
-workingDir: /
+workingDir: /tmp
 terminationMessagePolicy: FallbackToLogsOnError
 resources: {{ toJson .Values.resources }}
 securityContext: {{ toJson .Values.securityContext }}
