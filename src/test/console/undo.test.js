@@ -157,6 +157,32 @@ test('owners count across the steps of a large deletion, and its dialog stays op
   assert.ok(revisions.get('/steps/z/shop/owner') < revisions.get('/steps/a/shop/owned'));
 });
 
+test('in a living namespace a claim comes before its owner, and the restart is shown before and after', async t => {
+  const {page, store, open} = await openConsole(t);
+  const [set, claim] = ['/live/statefulsets/shop/db', '/live/persistentvolumeclaims/shop/data'];
+  const owned = JSON.stringify({apiVersion: 'v1', metadata: {uid: 'data', ownerReferences: [{kind: 'StatefulSet', name: 'db', uid: 'db'}]}});
+  const spec = {renewTime: new Date().toISOString(), leaseDurationSeconds: 3600};
+  const living = async () => {
+    for (const name of ['kube-system', 'shop']) await store.put(`/live/namespaces/${name}`, object(name));
+    await store.put('/live/leases/kube-system/kube-controller-manager',
+      JSON.stringify({apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata: {uid: 'lease'}, spec}));
+  };
+  await living();
+  await store.put(set, object('db'));
+  await store.put(claim, owned);
+  const dialog = await openPutBack({page, store, open}, '/live/', living);
+  await dialog.getByText('restart kube-controller-manager').waitFor();
+  await dialog.getByRole('button', {name: 'Put back 2 keys'}).click();
+  await dialog.getByText('One step is left').waitFor({timeout: 60_000});
+  await dialog.getByText('patch lease kube-controller-manager').waitFor();
+  const read = async (key, revision) => (await store.post('/v3/kv/range', {key: btoa(key), revision})).kvs[0];
+  const before = await read(claim, Number((await read(set)).mod_revision) - 1);
+  assert.deepEqual(JSON.parse(atob(before.value)).metadata, {uid: 'data'});
+  assert.equal(atob((await read(claim)).value), owned);
+  await page.keyboard.press('Escape');
+  await dialog.waitFor({state: 'detached'});
+});
+
 test('what an object owns is not written if that gets a conflict after the plan', async t => {
   const {page, store, open} = await openConsole(t);
   const service = uid => JSON.stringify({apiVersion: 'v1', metadata: {uid}, spec: {clusterIP: '10.0.0.1'}});

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Sourced by undo.sh: five deleted namespaces, each of which would do harm or not stay if its keys were simply written back.
+# Sourced by undo.sh: deleted namespaces, each of which would do harm or not stay if its keys were simply written back.
 # shellcheck disable=SC2154 # the variables of undo.sh
 
 # undo_ends CODE PATTERN ARGUMENT...
@@ -50,7 +50,32 @@ new_owner() {
 
 identities() { kubectl get "$@" --no-headers -o custom-columns=:.kind,:.metadata.name,:.metadata.uid,:.metadata.deletionTimestamp; }
 
-namespaces=(claims owners addresses ports keys)
+# device NAMESPACE   a resource claim that has the only GPU
+device() {
+    kubectl -n "$1" create -f - <<END
+apiVersion: resource.k8s.io/v1
+kind: ResourceClaim
+metadata: {name: gpu}
+spec: {devices: {requests: [{name: gpu, exactly: {deviceClassName: gpu}}]}}
+END
+    kubectl -n "$1" patch resourceclaim gpu --subresource status --type merge \
+        -p '{"status": {"allocation": {"devices": {"results": [{"request": "gpu", "driver": "a.io", "pool": "one", "device": "gpu0"}]}}}}'
+}
+
+# gadgets STORED_VERSION [OTHER_VERSION]   defines that custom resource
+gadgets() {
+    local rest='served: true, schema: {openAPIV3Schema: {type: object}}' other=
+    [[ -z ${2:-} ]] || other=", {name: $2, storage: false, $rest}"
+    kubectl apply -f - <<END
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: gadgets.a.io}
+spec: {group: a.io, scope: Namespaced, names: {plural: gadgets, kind: Gadget}, versions: [{name: $1, storage: true, $rest}$other]}
+END
+}
+
+gadgets v1alpha1
+namespaces=(claims owners addresses ports keys devices versions)
 for namespace in "${namespaces[@]}"; do kubectl create namespace "$namespace"; done
 claim claims old Delete
 kubectl -n claims create configmap prices
@@ -62,6 +87,8 @@ new_owner app widget/db
 identities -n owners widgets,pvc,configmaps,secrets >"$own/owned"
 service addresses 50
 service ports 60
+device devices
+kubectl -n versions create -f - <<<'{"apiVersion": "a.io/v1alpha1", "kind": "Gadget", "metadata": {"name": "old"}}'
 kubectl -n keys create secret generic card --from-literal=pin=1234
 revision=$(metastore put later 2 --tenant acme -w json | grep -oP '"revision":\K\d+')
 kubectl delete namespace "${namespaces[@]}" --timeout=180s
@@ -83,6 +110,20 @@ undo_ends 1 'shop2/web has its address 10.96.0.50, shop2/web has its node port 3
 
 echo "A restored node port comes with a warning."
 undo_ends 0 'counts a restored node port as free' /acme --namespace ports
+
+echo "No device is given to a second claim."
+device shop2
+undo_ends 1 'shop2/gpu has its device a.io/one/gpu0' /acme --namespace devices
+
+echo "A custom resource stays out while its definition lacks its version."
+gadgets v1 v1alpha1
+kubectl patch crd gadgets.a.io --subresource status --type merge -p '{"status": {"storedVersions": ["v1"]}}'
+gadgets v1
+undo_ends 1 'no longer has the version v1alpha1' /acme --namespace versions
+kubectl get --raw /apis/a.io/v1/gadgets
+gadgets v1 v1alpha1
+undo_ends 0 '^1 key restored$' /acme --namespace versions --only-deleted
+says '"name":"old"' kubectl get --raw /apis/a.io/v1/gadgets || store_fail "the custom resource cannot be listed"
 
 # The controllers have had the time of the later cases to act on the first two.
 identities -n owners widgets,pvc,configmaps,secrets | diff "$own/owned" - || store_fail "owned objects have not stayed"

@@ -106,7 +106,7 @@ for way in history backup; do
         from=("${backup[@]}")
     fi
     undo --namespace shop --yes "${from[@]}" >"$own/undo.log" || store_fail "$(<"$own/undo.log")"
-    tail -n 1 "$own/undo.log"
+    tail -n 2 "$own/undo.log"
     # The namespace controller waits five seconds before it acts.
     sleep 15
     objects | diff "$own/before" - || store_fail "the namespace is not as it was, with the $way"

@@ -7,13 +7,15 @@ import {orphansAmong, wavesOf} from '../../../../service/src/main/resources/cons
 /** The command's tests have the same cases. */
 const CASES = join(import.meta.dirname, '../../../../common/src/test/resources/owner-cases.json');
 
-const item = (key, owners = []) =>
-  ({type: 'put', key, kubernetes: key === 'plain' ? undefined : {uid: key === 'encrypted' ? '' : key, owners}});
+function item(key, owners = [], early = false, top = false) {
+  const order = {earlierOwners: early ? [] : owners, laterOwners: early ? owners : [], turn: top ? 'top' : 'any'};
+  return {type: 'put', key, kubernetes: key === 'plain' ? undefined : {uid: key === 'encrypted' ? '' : key, lost: true, owners, ...order}};
+}
 const keys = items => Array.from(items, ({key}) => key);
 
-for (const {name, owners, waves, orphans} of JSON.parse(readFileSync(CASES, 'utf8'))) {
+for (const {name, owners, early, top, waves, orphans} of JSON.parse(readFileSync(CASES, 'utf8'))) {
   test(name, () => {
-    const items = Object.entries(owners).map(entry => item(...entry));
+    const items = Object.entries(owners).map(([key, uids]) => item(key, uids, early.includes(key), top.includes(key)));
     const leftOut = [{...item('left-out'), absent: true}, {...item('living'), absent: false}];
     assert.deepEqual(wavesOf(items).map(keys), waves);
     assert.deepEqual(keys(orphansAmong(items, leftOut)), orphans);

@@ -408,7 +408,7 @@ paths:
         - name: override
           in: query
           description: The conflicts that leave no key out, with commas between them.
-          schema: { type: string, pattern: "^((recreated|volume|address|encryption|owner)(,|$))*$" }
+          schema: { type: string, pattern: "^((recreated|volume|address|encryption|owner|version|controllers)(,|$))*$" }
         - name: seen
           in: query
           description: From the step before.
@@ -441,16 +441,17 @@ paths:
                 seen: { type: integer, minimum: 0, description: From the step before. }
                 deletedBy: { type: integer, minimum: 0, description: As for GET. }
                 partial: { type: boolean, description: Leaves out the keys that have a conflict instead of failing with 409. }
+                link: { type: boolean, description: Only gives Kubernetes' objects their references to the living owners that they had. }
                 only:
                   type: array
-                  description: Puts back only these keys of the range, so that a client can write owners first.
+                  description: Puts back only these keys of the range, so that a client can order the writes.
                   items:
                     type: object
                     additionalProperties: false
                     properties:
                       key: { type: string }
                       key64: { type: string }
-                override: { type: string, pattern: "^((recreated|volume|address|encryption|owner)(,|$))*$" }
+                override: { type: string, pattern: "^((recreated|volume|address|encryption|owner|version|controllers)(,|$))*$" }
                 continue: { type: string }
             example: { prefix: team/, revision: 2 }
       responses:

@@ -95,6 +95,9 @@ function Commands({title, commands, onClose}) {
 /** A command of metastore, for what the console cannot do itself. */
 export const CommandLine = ({args}) => shown(tool('metastore', args, {}));
 
+/** A command as a member has printed it. @param {{text: string}} props */
+export const CommandText = ({text}) => shown(text);
+
 function shown(text) {
   return text === null
     ? html`<p class="quiet">${t('parts.noCommand')}</p>`

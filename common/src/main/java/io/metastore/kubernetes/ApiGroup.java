@@ -10,21 +10,21 @@ import java.util.Map;
  * @param complete false if a missing permission or a limit has left objects out
  */
 record ApiGroup(
-        Map<String, StoredObject> byUid, Map<String, String> unreadableKeys, boolean complete) {
+        Map<String, String> keysByUid, Map<String, String> unreadableKeys, boolean complete) {
     static ApiGroup read(StoredObjects objects, String folder) {
-        Map<String, StoredObject> byUid = new HashMap<>();
+        Map<String, String> keysByUid = new HashMap<>();
         Map<String, String> unreadableKeys = new HashMap<>();
         boolean complete =
                 objects.visit(
                         folder,
                         (key, object) -> {
                             if (object.isReadable()) {
-                                byUid.put(object.uid, object);
+                                keysByUid.put(object.uid, key);
                             } else {
                                 unreadableKeys.put(key.substring(key.lastIndexOf('/') + 1), key);
                             }
                             return true;
                         });
-        return new ApiGroup(byUid, unreadableKeys, complete);
+        return new ApiGroup(keysByUid, unreadableKeys, complete);
     }
 }

@@ -1,26 +1,24 @@
 package io.metastore.kubernetes;
 
 import java.util.ArrayDeque;
-import java.util.HashSet;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
-import java.util.function.Function;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The objects that living claims depend on. If a database owns a stateful set that owns a claim,
+ * The objects that claims depend on. If a database owns a stateful set that owns a claim,
  * Kubernetes deletes the claim when either of them is gone. One thread.
  */
 final class ClaimOwners {
-    /** An owner, with the namespace of the claim that has led to it. */
-    private record Owner(OwnerReference reference, String namespace) {}
+    static final String CLAIMS = "persistentvolumeclaims/";
 
-    private final StoredObjects present;
-    private final String prefix;
-    private final Set<String> uids = new HashSet<>();
-    private final Function<String, ApiGroup> groups;
+    /** An owner, with the key of the claim that has led to it. */
+    private record Owner(OwnerReference reference, String claim) {}
+
+    private final Map<String, String> claimsByOwnerUid = new HashMap<>();
 
     /** The key of a claim or an owner whose value does not tell its owners. */
     private @Nullable String unreadableKey;
@@ -30,44 +28,45 @@ final class ClaimOwners {
     /**
      * Reads the claims, and follows their owners.
      *
-     * @param namespace empty for all of them
-     * @param groups returns the API group in a folder
+     * @param place its namespace has the claims; all namespaces have if it has none
+     * @param wanted which claims count
      */
     ClaimOwners(
-            StoredObjects present,
-            String prefix,
-            String namespace,
-            Function<String, ApiGroup> groups) {
-        this.present = present;
-        this.prefix = prefix;
-        this.groups = groups;
+            StoredObjects objects,
+            KeyLayout.Place place,
+            OwnerSearch search,
+            BiPredicate<String, StoredObject> wanted) {
         Queue<Owner> unread = new ArrayDeque<>();
-        String claims = prefix + "persistentvolumeclaims/";
+        String claims = place.prefix() + CLAIMS;
         complete =
-                present.visit(
-                        namespace.isEmpty() ? claims : claims + namespace + "/",
+                objects.visit(
+                        place.namespace().isEmpty() ? claims : claims + place.namespace() + "/",
                         (key, claim) -> {
-                            if (!claim.isReadable()) {
-                                unreadableKey = key;
+                            if (wanted.test(key, claim)) {
+                                addOwners(key, claim, key, unread);
                             }
-                            addOwners(
-                                    claim,
-                                    key.substring(claims.length()).split("/", -1)[0],
-                                    unread);
                             return true;
                         });
         while (!unread.isEmpty()) {
             Owner owner = unread.remove();
-            StoredObject object = find(owner.reference, owner.namespace);
+            String namespace = owner.claim.substring(claims.length()).split("/", -1)[0];
+            OwnerSearch.Found found = search.find(owner.reference, place.prefix(), namespace);
+            complete &= found.complete();
+            StoredObject object = found.object();
             if (object != null) {
-                addOwners(object, owner.namespace, unread);
+                addOwners(found.key(), object, owner.claim, unread);
             }
         }
     }
 
+    /** The key of a claim that depends on an object. */
+    Optional<String> claimOf(StoredObject owner) {
+        return Optional.ofNullable(claimsByOwnerUid.get(owner.uid));
+    }
+
     /** The conflict of a change that may end the life of an object. */
     Optional<Conflict> check(StoredObject ending) {
-        if (uids.contains(ending.uid)) {
+        if (claimOf(ending).isPresent()) {
             return conflict("a living claim would lose its owner");
         }
         if (unreadableKey != null) {
@@ -84,43 +83,15 @@ final class ClaimOwners {
                                 /* unchecked= */ true));
     }
 
-    private void addOwners(StoredObject owned, String namespace, Queue<Owner> unread) {
+    private void addOwners(String key, StoredObject owned, String claim, Queue<Owner> unread) {
+        if (!owned.isReadable()) {
+            unreadableKey = key;
+        }
         for (OwnerReference reference : owned.ownerReferences) {
-            if (uids.add(reference.uid())) {
-                unread.add(new Owner(reference, namespace));
+            if (claimsByOwnerUid.putIfAbsent(reference.uid(), claim) == null) {
+                unread.add(new Owner(reference, claim));
             }
         }
-    }
-
-    /** A reference does not say whether the key has the group or the namespace. */
-    private @Nullable StoredObject find(OwnerReference owner, String namespace) {
-        boolean mayBeCustom = owner.group().contains(".");
-        boolean denied = false;
-        for (String group : mayBeCustom ? List.of(owner.group() + "/", "") : List.of("")) {
-            for (String folder : List.of(namespace + "/", "")) {
-                String key = prefix + group + owner.usualResource() + "/" + folder + owner.name();
-                StoredObject found = present.get(key);
-                if (found != null && found.uid.equals(owner.uid())) {
-                    return found;
-                }
-                if (found != null && !found.isReadable()) {
-                    unreadableKey = key;
-                }
-                denied |= !present.mayRead(key);
-            }
-        }
-        complete &= !denied;
-        return mayBeCustom ? findInGroup(owner) : null;
-    }
-
-    private @Nullable StoredObject findInGroup(OwnerReference owner) {
-        ApiGroup group = groups.apply(prefix + owner.group() + "/");
-        complete &= group.complete();
-        StoredObject found = group.byUid().get(owner.uid());
-        if (found == null && unreadableKey == null) {
-            unreadableKey = group.unreadableKeys().get(owner.name());
-        }
-        return found;
     }
 
     private static Optional<Conflict> conflict(String reason) {

@@ -23,12 +23,16 @@ public record Conflict(Kind kind, String reason, boolean unchecked) {
         RECREATED,
         /** A living volume could lose its claim or its data. */
         VOLUME,
-        /** Another service has the address or node port. */
+        /** Another service has the address or node port, or another claim the device. */
         ADDRESS,
         /** The API server may be unable to read the value. */
         ENCRYPTION,
         /** All owners of the object are left out. */
-        OWNER;
+        OWNER,
+        /** The definition of a custom resource lacks a version that is stored. */
+        VERSION,
+        /** No order of writes keeps Kubernetes' controllers from deleting or replacing objects. */
+        CONTROLLERS;
 
         /**
          * Reads names with commas between them.

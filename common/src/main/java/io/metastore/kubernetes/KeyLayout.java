@@ -2,6 +2,7 @@ package io.metastore.kubernetes;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Splits the keys of Kubernetes, which are {@code prefix/[group/]resource/[namespace/]name}. The
@@ -19,7 +20,25 @@ public final class KeyLayout {
      * @param resource as in {@code /registry/secrets/}
      * @param namespace empty for a cluster-scoped object
      */
-    public record Place(String prefix, String resource, String namespace) {}
+    public record Place(String prefix, String resource, String namespace) {
+        /** The resource without the prefix, as in {@code secrets/}. */
+        String kindFolder() {
+            return resource.substring(prefix.length());
+        }
+
+        /**
+         * Of a custom resource, as in {@code widgets.example.com}. Two built-in groups have such
+         * keys too.
+         */
+        Optional<String> definitionName() {
+            String group = name(parent(kindFolder()));
+            return group.contains(".")
+                            && !group.equals("apiextensions.k8s.io")
+                            && !group.equals("apiregistration.k8s.io")
+                    ? Optional.of(name(resource) + "." + group)
+                    : Optional.empty();
+        }
+    }
 
     private final StoredObjects past;
     private final StoredObjects present;

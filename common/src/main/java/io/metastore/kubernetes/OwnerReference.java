@@ -3,24 +3,32 @@ package io.metastore.kubernetes;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Locale;
 
-/**
- * An entry of an object's {@code ownerReferences}.
- *
- * @param group empty for Kubernetes' core group
- */
-record OwnerReference(String group, String kind, String name, String uid) {
+/** An entry of an object's {@code ownerReferences}. */
+record OwnerReference(
+        String apiVersion,
+        String kind,
+        String name,
+        String uid,
+        boolean controller,
+        boolean blockOwnerDeletion) {
     static OwnerReference of(JsonNode json) {
-        String apiVersion = json.path("apiVersion").asText("");
         return new OwnerReference(
-                apiVersion.substring(0, Math.max(0, apiVersion.indexOf('/'))),
+                json.path("apiVersion").asText(""),
                 json.path("kind").asText(""),
                 json.path("name").asText(""),
-                json.path("uid").asText(""));
+                json.path("uid").asText(""),
+                json.path("controller").asBoolean(),
+                json.path("blockOwnerDeletion").asBoolean());
+    }
+
+    /** Empty for Kubernetes' core group. */
+    String group() {
+        return apiVersion.substring(0, Math.max(0, apiVersion.indexOf('/')));
     }
 
     /** The name of its resource in keys. A custom resource may have chosen another plural. */
     String usualResource() {
-        return switch (group + "/" + kind) {
+        return switch (group() + "/" + kind) {
             case "/Node" -> "minions";
             case "/ReplicationController" -> "controllers";
             case "/Service" -> "services/specs";

@@ -25,6 +25,11 @@ public final class RestoreChecks {
             new Conflict(Kind.RECREATED, "it was created again since then");
     public static final Conflict ORPHAN = new Conflict(Kind.OWNER, "its owner is left out");
 
+    private static final Conflict UNORDERABLE =
+            new Conflict(
+                    Kind.CONTROLLERS,
+                    "the plan has encrypted owners or claims, and kube-controller-manager runs");
+
     private static final Pattern VOLUME =
             Pattern.compile(".*/(persistentvolumeclaims/[^/]+|persistentvolumes)/[^/]+");
 
@@ -32,7 +37,10 @@ public final class RestoreChecks {
     private final StoredObjects present;
     private final Set<Kind> overridden;
     private final Predicate<Conflict> tolerated;
-    private final ServiceAddresses addresses;
+    private final RunningControllers controllers;
+    private final Definitions definitions;
+    private final OwnerSearch presentOwners;
+    private TakenAddresses addresses;
     private final EncryptionKeys encryption;
     private final KeyLayout layout;
 
@@ -42,29 +50,24 @@ public final class RestoreChecks {
     /** By prefix and namespace. */
     private final Map<String, ClaimOwners> claimOwners = new HashMap<>();
 
-    /** By folder. All namespaces share them. */
-    private final Map<String, ApiGroup> groups = new HashMap<>();
-
     /** The UIDs of the objects that stay deleted because they are left out. */
     private final Set<String> absent = new HashSet<>();
 
-    public RestoreChecks(StoredObjects past, StoredObjects present, Set<Kind> overridden) {
-        this(past, present, overridden, conflict -> false);
-    }
-
-    /** Also lets a change pass despite the conflicts that {@code tolerated} accepts. */
+    /**
+     * A change passes despite the conflicts that are overridden, or that {@code tolerated} accepts.
+     */
     public RestoreChecks(
-            StoredObjects past,
-            StoredObjects present,
-            Set<Kind> overridden,
-            Predicate<Conflict> tolerated) {
-        this.past = past;
-        this.present = present;
+            RunningControllers controllers, Set<Kind> overridden, Predicate<Conflict> tolerated) {
+        this.controllers = controllers;
+        this.past = controllers.past;
+        this.present = controllers.present;
+        this.definitions = new Definitions(past, present, controllers.planned);
+        this.presentOwners = new OwnerSearch(present);
         this.overridden = overridden;
         this.tolerated = tolerated;
-        this.addresses = new ServiceAddresses(present);
+        this.addresses = new TakenAddresses(present);
         this.encryption = new EncryptionKeys(present);
-        this.layout = new KeyLayout(past, present);
+        this.layout = controllers.layout;
     }
 
     /**
@@ -77,20 +80,54 @@ public final class RestoreChecks {
             String key, @Nullable StoredObject then, @Nullable StoredObject now) {
         Optional<Conflict> conflict =
                 now == null ? Optional.empty() : ofLiving(key, then, now).filter(this::counts);
-        if (now != null && mayEnd(then, now)) {
+        if (now != null && mayEnd(key, then, now)) {
             conflict = conflict.or(() -> ofOwnedClaim(key, now).filter(this::counts));
         }
         if (then == null) {
             return conflict;
         }
-        String resource = layout.placeOf(key).resource();
+        Place place = layout.placeOf(key);
         conflict =
-                conflict.or(() -> encryption.check(resource, then, now).filter(this::counts))
-                        .or(() -> addresses.check(resource, key, then, now).filter(this::counts));
+                conflict.or(
+                                () ->
+                                        encryption
+                                                .check(place.resource(), then, now)
+                                                .filter(this::counts))
+                        .or(() -> checkAddresses(key, then, now))
+                        .or(() -> definitions.check(place, then, now).filter(this::counts))
+                        .or(() -> controllers.checkClaims(place, then, now).filter(this::counts));
         if (conflict.isPresent()) {
             skip(then, now);
         }
         return conflict;
+    }
+
+    /** Whether a key may be that of a service or a resource claim. */
+    public static boolean mayHaveAddresses(String key) {
+        return key.contains(TakenAddresses.SERVICES)
+                || key.contains(TakenAddresses.RESOURCE_CLAIMS);
+    }
+
+    /** The part of {@link #check} that can be repeated after the past has been compacted. */
+    public Optional<Conflict> checkAddresses(
+            String key, StoredObject then, @Nullable StoredObject now) {
+        return addresses.check(layout.placeOf(key).resource(), key, then, now).filter(this::counts);
+    }
+
+    /** Makes the next check read the addresses again. */
+    public void forgetAddresses() {
+        addresses = new TakenAddresses(present);
+    }
+
+    /**
+     * The conflict that all lost objects of a plan share if they cannot be ordered. Writing only
+     * some of them would let a controller create the others anew.
+     */
+    public Optional<Conflict> checkOrder(List<Handling> plan) {
+        boolean doomed =
+                plan.stream().anyMatch(Handling::unorderable)
+                        && plan.stream().filter(Handling::lost).count() > 1;
+        return doomed && counts(UNORDERABLE) ? Optional.of(UNORDERABLE) : Optional.empty();
     }
 
     /** Records that an object is not written, so that {@link #orphans} finds what it owns. */
@@ -101,8 +138,8 @@ public final class RestoreChecks {
     }
 
     /** Whether an object that is left out counts as a missing owner. */
-    public boolean staysAbsent(StoredObject object) {
-        return absent.contains(object.uid);
+    public boolean staysAbsent(String uid) {
+        return absent.contains(uid);
     }
 
     /**
@@ -140,7 +177,7 @@ public final class RestoreChecks {
 
     private Optional<Conflict> ofLiving(String key, @Nullable StoredObject then, StoredObject now) {
         if (VOLUME.matcher(key).matches()) {
-            return harmToVolume(then, now).map(reason -> new Conflict(Kind.VOLUME, reason));
+            return harmToVolume(key, then, now).map(reason -> new Conflict(Kind.VOLUME, reason));
         }
         if (then != null && !then.isComparableTo(now)) {
             return Optional.of(
@@ -161,8 +198,10 @@ public final class RestoreChecks {
     }
 
     /** Whether an object is deleted, replaced, or given an earlier owner, which may be gone. */
-    private static boolean mayEnd(@Nullable StoredObject then, StoredObject now) {
-        return then == null || !then.isSameAs(now) || !now.owners.containsAll(then.owners);
+    private boolean mayEnd(String key, @Nullable StoredObject then, StoredObject now) {
+        return then == null
+                || !then.isSameAs(now)
+                || !controllers.gainsOnlySafeOwners(key, then, now);
     }
 
     private Optional<Conflict> ofOwnedClaim(String key, StoredObject ending) {
@@ -175,15 +214,12 @@ public final class RestoreChecks {
                         place.prefix() + place.namespace(),
                         unused ->
                                 new ClaimOwners(
-                                        present, place.prefix(), place.namespace(), this::group))
+                                        present, place, presentOwners, (name, claim) -> true))
                 .check(ending);
     }
 
-    private ApiGroup group(String folder) {
-        return groups.computeIfAbsent(folder, unused -> ApiGroup.read(present, folder));
-    }
-
-    private static Optional<String> harmToVolume(@Nullable StoredObject then, StoredObject now) {
+    private Optional<String> harmToVolume(
+            String key, @Nullable StoredObject then, StoredObject now) {
         if (then == null) {
             return Optional.of("a living claim or volume would be deleted");
         }
@@ -196,7 +232,7 @@ public final class RestoreChecks {
         if (!now.claim.isEmpty() && !now.claim.equals(then.claim)) {
             return Optional.of("the volume has another claim now");
         }
-        if (!now.owners.containsAll(then.owners)) {
+        if (!controllers.gainsOnlySafeOwners(key, then, now)) {
             return Optional.of("it would depend on an earlier owner or claim, which may be gone");
         }
         return now.retained && !then.retained

@@ -4,8 +4,13 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.google.protobuf.ByteString;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,6 +22,8 @@ public final class StoredObject {
             FieldTree.of(
                     List.of(
                             List.of("apiVersion"),
+                            List.of("kind"),
+                            List.of("metadata", "finalizers"),
                             List.of("metadata", "uid"),
                             List.of("metadata", "deletionTimestamp"),
                             List.of("metadata", "ownerReferences"),
@@ -25,6 +32,12 @@ public final class StoredObject {
                             List.of("spec", "ports", "nodePort"),
                             List.of("spec", "healthCheckNodePort"),
                             List.of("spec", "claimRef", "uid"),
+                            List.of("spec", "renewTime"),
+                            List.of("spec", "leaseDurationSeconds"),
+                            List.of("spec", "versions", "name"),
+                            List.of("status", "storedVersions"),
+                            List.of("status", "phase"),
+                            List.of("status", "allocation", "devices", "results"),
                             List.of("spec", "persistentVolumeReclaimPolicy")));
 
     /** An encrypted value begins with its provider, that one's version, and the name of the key. */
@@ -33,7 +46,17 @@ public final class StoredObject {
     private static final int ENCRYPTION_BYTES_MAX = 512;
     private static final String NODE_PORT = "node port ";
 
-    private final long createRevision;
+    /** These finalizers only delay a deletion, and remove nothing outside the store. */
+    private static final Set<String> DELAYING_FINALIZERS =
+            Set.of(
+                    "kubernetes.io/pvc-protection",
+                    "kubernetes.io/pv-protection",
+                    "batch.kubernetes.io/job-tracking",
+                    "foregroundDeletion",
+                    "orphan");
+
+    final long createRevision;
+    private final boolean derived;
     private final boolean beingDeleted;
 
     /** Empty if the value is encrypted or of an unknown kind. */
@@ -49,7 +72,10 @@ public final class StoredObject {
      */
     final List<String> owners;
 
-    /** Of a service, as in {@code address 10.96.0.7} and {@code node port 30080}. */
+    /**
+     * Of a service, as in {@code address 10.96.0.7} and {@code node port 30080}. Of a resource
+     * claim, its devices.
+     */
     final List<String> addresses;
 
     /** Of a volume: the UID of its claim, or empty. */
@@ -57,6 +83,24 @@ public final class StoredObject {
 
     /** Of a volume: whether its data is kept when its claim is deleted. */
     final boolean retained;
+
+    /** Whether a controller wants to clean up before the object is deleted. */
+    final boolean needsCleanup;
+
+    /** Of a pod: whether it has ended. */
+    final boolean finished;
+
+    /** Its {@code apiVersion} without the group. */
+    final String version;
+
+    /** Of a definition of custom resources: all its versions. */
+    final List<String> versions;
+
+    /** Of a definition of custom resources: the versions in which objects may be stored. */
+    final List<String> storedVersions;
+
+    /** Of a lease: when it expires unless it is renewed. */
+    final @Nullable Instant leaseEnd;
 
     private StoredObject(JsonNode json, String encryptionKey, long createRevision) {
         this.createRevision = createRevision;
@@ -77,7 +121,25 @@ public final class StoredObject {
                 Stream.concat(ownerReferences.stream().map(OwnerReference::uid), Stream.of(claim))
                         .filter(owner -> !owner.isEmpty())
                         .toList();
-        addresses = addresses(spec);
+        String apiVersion = json.path("apiVersion").asText();
+        String kind = apiVersion + "/" + json.path("kind").asText();
+        addresses = apiVersion.startsWith("resource.k8s.io/") ? devices(json) : addresses(spec);
+        needsCleanup =
+                metadata.path("finalizers")
+                        .valueStream()
+                        .anyMatch(name -> !DELAYING_FINALIZERS.contains(name.asText()));
+        finished =
+                kind.equals("v1/Pod")
+                        && List.of("Succeeded", "Failed")
+                                .contains(json.at("/status/phase").asText());
+        derived =
+                kind.equals("discovery.k8s.io/v1/EndpointSlice")
+                        && ownerReferences.stream().anyMatch(OwnerReference::controller);
+        version = apiVersion.substring(apiVersion.indexOf('/') + 1);
+        versions = List.copyOf(json.at("/spec/versions").findValuesAsText("name"));
+        storedVersions =
+                json.at("/status/storedVersions").valueStream().map(JsonNode::asText).toList();
+        leaseEnd = kind.equals("coordination.k8s.io/v1/Lease") ? leaseEnd(json.path("spec")) : null;
     }
 
     /**
@@ -87,12 +149,8 @@ public final class StoredObject {
      */
     public static @Nullable StoredObject of(ByteString value, long createRevision) {
         if (KubernetesValues.isEncrypted(value)) {
-            ByteString head = value.substring(0, Math.min(value.size(), ENCRYPTION_BYTES_MAX));
-            Matcher name = ENCRYPTION.matcher(head.toStringUtf8());
             return new StoredObject(
-                    MissingNode.getInstance(),
-                    name.lookingAt() ? name.group(1) : "without a name",
-                    createRevision);
+                    MissingNode.getInstance(), encryptionKey(value), createRevision);
         }
         if (KubernetesValues.isProtobuf(value)) {
             DecodedObject object = KubernetesValues.decodePart(value, FIELDS);
@@ -128,6 +186,46 @@ public final class StoredObject {
         return beingDeleted;
     }
 
+    /**
+     * Whether Kubernetes computes all of it from other objects. It replaces an endpoint slice
+     * instead of adopting it, and nothing is lost by that.
+     */
+    public boolean isDerived() {
+        return derived;
+    }
+
+    /** Whether it has this UID and is not being deleted, so that others can depend on it. */
+    public boolean livesAs(String ownerUid) {
+        return isReadable() && uid.equals(ownerUid) && !beingDeleted;
+    }
+
+    /** Whether Kubernetes has begun to delete this very object since. */
+    public boolean isEndingAs(StoredObject now) {
+        return now.beingDeleted && !beingDeleted && isSameAs(now);
+    }
+
+    /** The UIDs of its owners that a later version lacks and can take. */
+    public List<String> ownersMissingIn(StoredObject now) {
+        return referencesMissingIn(now).stream().map(OwnerReference::uid).toList();
+    }
+
+    /** An object can have only one controller. */
+    List<OwnerReference> referencesMissingIn(StoredObject now) {
+        boolean controlled = now.ownerReferences.stream().anyMatch(OwnerReference::controller);
+        return ownerReferences.stream()
+                .filter(one -> now.livesAs(uid) && !now.owners.contains(one.uid()))
+                .filter(one -> !(controlled && one.controller()))
+                .toList();
+    }
+
+    /** Whether it has been deleted and put back. An API server never creates a UID again. */
+    boolean hasReturnedAs(@Nullable StoredObject now) {
+        return now != null
+                && now.livesAs(uid)
+                && createRevision != 0
+                && createRevision != now.createRevision;
+    }
+
     public boolean hasNodePort() {
         return addresses.stream().anyMatch(address -> address.startsWith(NODE_PORT));
     }
@@ -152,6 +250,52 @@ public final class StoredObject {
         return (isReadable() && other.isReadable())
                 ? uid.equals(other.uid)
                 : createRevision == other.createRevision;
+    }
+
+    /**
+     * A provider of KMS v2 keeps its name when its key is rotated, but the value has the key's ID.
+     */
+    private static String encryptionKey(ByteString value) {
+        ByteString head = value.substring(0, Math.min(value.size(), ENCRYPTION_BYTES_MAX));
+        Matcher name = ENCRYPTION.matcher(head.toString(StandardCharsets.ISO_8859_1));
+        if (!name.lookingAt()) {
+            return "without a name";
+        }
+        String provider = head.substring(name.start(1), name.end(1)).toStringUtf8();
+        if (!provider.startsWith("kms:v2:")) {
+            return provider;
+        }
+        try {
+            return provider
+                    + ":"
+                    + MessagePart.firstTwoFields(value.substring(name.end()))[1].toStringUtf8();
+        } catch (IOException damaged) {
+            return provider;
+        }
+    }
+
+    private static @Nullable Instant leaseEnd(JsonNode spec) {
+        try {
+            return Instant.parse(spec.path("renewTime").asText())
+                    .plusSeconds(spec.path("leaseDurationSeconds").asInt());
+        } catch (DateTimeException neverRenewed) {
+            return null;
+        }
+    }
+
+    /** Leaves out the devices that several claims may have. */
+    private static List<String> devices(JsonNode claim) {
+        return claim.at("/status/allocation/devices/results")
+                .valueStream()
+                .filter(one -> !one.path("adminAccess").asBoolean() && !one.hasNonNull("shareID"))
+                .map(
+                        one ->
+                                "device %s/%s/%s"
+                                        .formatted(
+                                                one.path("driver").asText(),
+                                                one.path("pool").asText(),
+                                                one.path("device").asText()))
+                .toList();
     }
 
     private static List<String> addresses(JsonNode spec) {

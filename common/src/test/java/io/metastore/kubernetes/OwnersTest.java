@@ -7,7 +7,6 @@ import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -16,8 +15,30 @@ final class OwnersTest {
     record Case(
             String name,
             Map<String, List<String>> owners,
+            List<String> early,
+            List<String> top,
             List<List<String>> waves,
             List<String> orphans) {
+        Handling handling(String name) {
+            StoredObject object = object(name);
+            if (object == null) {
+                return Handling.PLAIN;
+            }
+            boolean first = early.contains(name);
+            return new Handling(
+                    object.uid,
+                    true,
+                    first
+                            ? object.owners.stream()
+                                    .map(uid -> new Handling.Owner(uid, ""))
+                                    .toList()
+                            : List.of(),
+                    first ? List.of() : object.owners,
+                    top.contains(name) ? Handling.Turn.TOP : Handling.Turn.ANY,
+                    false,
+                    List.of());
+        }
+
         StoredObject object(String uid) {
             String value =
                     switch (uid) {
@@ -43,7 +64,7 @@ final class OwnersTest {
     void owners_decide_the_order_and_what_is_left_out(Case given) {
         List<String> uids = List.copyOf(given.owners.keySet());
         var empty = new RestoreChecksTest.Store();
-        var checks = new RestoreChecks(empty, empty, Set.of());
+        var checks = RestoreChecksTest.checks(empty, empty);
 
         assertThat(
                         checks.check(
@@ -53,6 +74,6 @@ final class OwnersTest {
                 .isPresent();
 
         assertThat(checks.orphans(uids, given::object)).hasSameElementsAs(given.orphans);
-        assertThat(OwnersFirst.waves(uids, given::object)).isEqualTo(given.waves);
+        assertThat(WriteOrder.waves(uids, given::handling)).isEqualTo(given.waves);
     }
 }

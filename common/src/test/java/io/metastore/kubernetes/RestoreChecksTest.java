@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.metastore.kubernetes.Conflict.Kind;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,9 +60,17 @@ final class RestoreChecksTest {
         return StoredObject.of(ByteString.copyFromUtf8(value), created);
     }
 
+    /** For a plan that brings back no other key. */
+    static RestoreChecks checks(Store past, Store present, Kind... overridden) {
+        return new RestoreChecks(
+                new RunningControllers(past, present, key -> false, key -> false, Instant.EPOCH),
+                Set.of(overridden),
+                conflict -> false);
+    }
+
     /** An empty value deletes the key. */
     private String conflict(String key, String value, Kind... overridden) {
-        return new RestoreChecks(past, present, Set.of(overridden))
+        return checks(past, present, overridden)
                 .check(key, parse(value, 2), present.get(key))
                 .map(found -> found.kind() + ": " + found.reason())
                 .orElse("");
@@ -168,7 +177,7 @@ final class RestoreChecksTest {
 
     @Test
     void an_api_group_is_read_once_for_all_namespaces() {
-        var checks = new RestoreChecks(past, present, Set.of());
+        var checks = checks(past, present);
 
         for (String namespace : List.of("shop", "blog")) {
             present.put(
@@ -252,6 +261,44 @@ final class RestoreChecksTest {
         assertThat(conflict(CARD, object("plain"))).startsWith("encryption");
         present.put("/r/secrets/c/a", encrypted("one"));
         assertThat(conflict(CARD, encrypted("one"))).isEmpty();
+    }
+
+    @Test
+    void the_key_of_kms_v2_is_known_by_its_id() {
+        // The data is field 1, of 3 bytes, and the ID is field 2, of 2 bytes.
+        String value = "k8s:enc:kms:v2:vault:\n\3%s\22\2%s";
+        present.put("/r/secrets/b/a", value.formatted("abc", "k2"));
+        assertThat(conflict(CARD, value.formatted("xyz", "k1"))).endsWith("key kms:v2:vault:k1");
+        assertThat(conflict(CARD, value.formatted("xyz", "k2"))).isEmpty();
+    }
+
+    @Test
+    void a_device_goes_to_a_second_claim_only_if_it_is_shared() {
+        String key = "/r/resourceclaims/shop/a";
+        String claim =
+                "{'apiVersion':'resource.k8s.io/v1','metadata':{'uid':'a'},'status':{'allocation':{'devices':{'results':[{'driver':'d','pool':'p','device':'%s','adminAccess':%s}]}}}}"
+                        .replace('\'', '"');
+        present.put("/r/resourceclaims/blog/b", claim.formatted("gpu0", false));
+        assertThat(conflict(key, claim.formatted("gpu0", false)))
+                .isEqualTo("address: blog/b has its device d/p/gpu0");
+        assertThat(conflict(key, claim.formatted("gpu0", true))).isEmpty();
+        assertThat(conflict(key, claim.formatted("gpu1", false))).isEmpty();
+    }
+
+    @Test
+    void a_definition_must_have_every_stored_version() {
+        String key = "/r/apiextensions.k8s.io/customresourcedefinitions/widgets.a.io";
+        String definition =
+                withSpec("d", "'versions':[{'name':'V'}]},'status':{'storedVersions':['V']");
+        String widget = "/r/a.io/widgets/shop/one";
+        past.put(key, definition.replace("\"V\"", "\"v1\""));
+        assertThat(conflict(widget, object("w"))).endsWith("is deleted");
+        present.put(key, definition.replace("\"V\"", "\"v2\""));
+        assertThat(conflict(widget, object("w").replace("v1", "a.io/v1")))
+                .isEqualTo("version: its definition no longer has the version v1");
+        assertThat(conflict(widget, object("w").replace("v1", "a.io/v2"))).isEmpty();
+        assertThat(conflict(key, definition.replace("\"V\"", "\"v1\"")))
+                .startsWith("version: it lacks the version v2");
     }
 
     @Test

@@ -39,6 +39,7 @@ final class RestLog implements RequestObserver {
         return exchange.target().query().contains("wait=")
                 || route.template().startsWith("/api/v1/top")
                 || route.template().equals("/api/v1/locks")
+                || route.template().equals("/api/v1/restore")
                 || route.template().equals("/debug/jfr");
     }
 }

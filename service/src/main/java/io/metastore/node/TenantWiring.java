@@ -208,7 +208,11 @@ final class TenantWiring {
 
     BrowseService browsing(KvService kv, Indexes indexes) {
         return new BrowseService(
-                reader, stores.keys().history(), new Restorer(kv), indexes, environment.nanoTime());
+                reader,
+                stores.keys().history(),
+                new Restorer(kv, environment.timer(), environment.wallMillis()),
+                indexes,
+                environment.nanoTime());
     }
 
     TimeService times() {

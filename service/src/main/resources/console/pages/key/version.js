@@ -8,7 +8,9 @@ import {Confirm} from '../../parts/dialog.js';
 import {Difference} from '../../parts/diff-view.js';
 import {State, useResource} from '../../parts/state.js';
 import {link} from '../../routes.js';
+import {AdviceList, StepLeft} from '../keys/advice.js';
 import {Conflicts} from '../keys/conflicts.js';
+import {planOf} from '../keys/plan.js';
 import {bodyOf, carryOut, shortfall} from '../keys/restore-steps.js';
 import {comparable, readVersion, readableAt} from './versions.js';
 
@@ -57,18 +59,24 @@ function PutBack({entry, version, revision, seen, then, onDone, onClose}) {
   const [leftOut, setLeftOut] = useState([]);
   const [override, setOverride] = useState([]);
   const request = {range: {key}, revision, seen: opened, override};
+  const plan = useResource(signal => planOf(request, signal), [override]);
+  const [restarts, setRestarts] = useState([]);
   const confirm = async () => {
     const outcome = await carryOut(request);
     setLeftOut(outcome.leftOut);
-    if (outcome.leftOut.length === 0) onDone();
     const failure = outcome.conflict ? new Problem({code: 'REVISION_MISMATCH'}) : shortfall(outcome, []);
+    if (!failure && outcome.restarts.length > 0) return setRestarts(outcome.restarts);
+    if (outcome.leftOut.length === 0) onDone();
     if (failure) throw failure;
+    return onClose();
   };
-  return html`<${Confirm} title=${t('key.putBackTitle', {revision: version.modRevision})} wide uninterruptible
+  if (restarts.length > 0) return html`<${StepLeft} advice=${restarts} onDone=${onDone} onClose=${onClose} />`;
+  return html`<${Confirm} title=${t('key.putBackTitle', {revision: version.modRevision})} wide uninterruptible stay
       action=${t('key.putBack')} disabled=${!now.data || !then} onConfirm=${confirm} onClose=${onClose}>
     <p class="quiet">${t('key.putBackHint')}</p>
     <${State} of=${now}>${current =>
       then && html`<${Difference} ...${comparable(current, then)} />`}<//>
+    <${AdviceList} advice=${plan.data?.advice ?? []} />
     <${Conflicts} leftOut=${leftOut} override=${override} onOverride=${setOverride} />
     <${AsCommand} commands=${{
       curl: {method: 'POST', path: 'api/v1/restore', body: bodyOf(request)},

@@ -1,6 +1,6 @@
 /**
  * The rules about owners in Kubernetes, which need a whole plan. A member sees only one step of it.
- * The command has the same rules in OwnersFirst and RestoreChecks, and both are tested with owner-cases.json.
+ * The command has the same rules in WriteOrder and RestoreChecks, and both are tested with owner-cases.json.
  */
 
 /**
@@ -35,22 +35,22 @@ export function orphansAmong(items, leftOut) {
 }
 
 /**
- * The order of writing. An object comes in a later wave than all its owners, and after all readable objects if it cannot
- * be read. Deletions come last. So does a namespace, because until then no controller can create anything in it.
+ * The order of writing. The member says of each object which owners come before and after it. Deletions come last. So does
+ * a namespace, because until then no controller can create anything in it.
  *
  * @param {Item[]} items
  * @returns {Item[][]}
  */
 export function wavesOf(items) {
   const waves = [];
-  let left = items.filter(item => !comesLast(item));
+  let left = items.filter(item => !comesLast(item)).sort((a, b) => Number(isUnreadable(a)) - Number(isUnreadable(b)));
   while (left.length > 0) {
-    const unwritten = new Set(left.flatMap(item => item.kubernetes?.uid || []));
-    const ready = left.filter(item => !waits(item, unwritten));
+    const waits = heldUpBy(left);
+    const ready = left.filter(item => !waits(item));
     // Objects may own each other in a circle.
     if (ready.length === 0) break;
     waves.push(ready);
-    left = left.filter(item => waits(item, unwritten));
+    left = left.filter(waits);
   }
   return [...waves, left, items.filter(comesLast)].filter(wave => wave.length > 0);
 }
@@ -58,11 +58,20 @@ export function wavesOf(items) {
 /** @param {Item} item */
 const comesLast = ({type, key}) => type === 'delete' || NAMESPACE.test(key ?? '');
 
+/** @param {Item} item */
+const isUnreadable = ({kubernetes: object}) => Boolean(object?.lost && !object.uid);
+
 /**
- * @param {Item} item
- * @param {Set<string>} unwritten
+ * @param {Item[]} unwritten
+ * @returns {(item: Item) => boolean}
  */
-function waits({kubernetes: object}, unwritten) {
-  if (!object) return false;
-  return object.uid ? object.owners.some(owner => unwritten.has(owner)) : unwritten.size > 0;
+function heldUpBy(unwritten) {
+  const returning = new Set(unwritten.flatMap(({kubernetes: object}) => (object?.lost && object.uid) || []));
+  const laterOwners = new Set(unwritten.flatMap(item => item.kubernetes?.laterOwners ?? []));
+  return item => {
+    const object = item.kubernetes;
+    if (!object) return false;
+    if (laterOwners.has(object.uid) || object.earlierOwners.some(owner => returning.has(owner))) return true;
+    return object.turn === 'top' ? laterOwners.size > 0 : isUnreadable(item) && returning.size > 0;
+  };
 }

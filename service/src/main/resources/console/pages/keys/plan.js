@@ -2,6 +2,7 @@ import {html} from '../../lib.js';
 import {t} from '../../i18n/text.js';
 import {fromEntry} from '../../parts/bytes.js';
 import {KeyName, nameText} from '../../parts/key-name.js';
+import {AdviceList} from './advice.js';
 import {orphansAmong, wavesOf} from './owners.js';
 import {restore} from './restore-steps.js';
 
@@ -9,7 +10,7 @@ import {restore} from './restore-steps.js';
  * @typedef {import('./restore-steps.js').Item} Item
  * @typedef {import('./restore-steps.js').Request} Request
  * @typedef {Request & {count: number, deleted: number, ended: number, nodePort: boolean, restricted: boolean, items: Item[],
- *   unreadable: boolean, beingDeleted?: Item, leftOut: import('./restore-steps.js').LeftOut[]}} Found
+ *   unreadable: boolean, advice: import('./advice.js').Advice[], beingDeleted?: Item, leftOut: import('./restore-steps.js').LeftOut[]}} Found
  */
 
 const SHOWN_MAX = 100;
@@ -39,6 +40,7 @@ export async function planOf(request, signal) {
     seen,
     leftOut,
     waves: admitted.some(item => item.kubernetes) ? wavesOf(items) : undefined,
+    advice: steps.flatMap(step => step.advice),
     count: items.length,
     deleted: items.filter(({type}) => type === 'delete').length,
     ended: items.filter(({leaseEnded}) => leaseEnded).length,
@@ -63,7 +65,8 @@ export function actionOf(plan) {
 
 /** @param {{plan: Found}} props */
 export function Plan({plan}) {
-  if (plan.count === 0) return plan.leftOut.length === 0 && html`<p role="status">${t('keys.restoreNothing')}</p>`;
+  const advice = html`<${AdviceList} advice=${plan.advice} />`;
+  if (plan.count === 0) return html`${plan.leftOut.length === 0 && html`<p role="status">${t('keys.restoreNothing')}</p>`}${advice}`;
   return html`<div class="plan">
     ${plan.deleted > 0 && html`<p class="bad" role="alert"><strong>${t('undo.deletes', {count: plan.deleted})}</strong></p>`}
     <p role="status">${t('keys.restorePlan', {count: plan.count})}</p>
@@ -77,5 +80,5 @@ export function Plan({plan}) {
       <span><${KeyName} bytes=${fromEntry(item)} />${item.leaseEnded && ` (${t('undo.noLease')})`}</span>
     </li>`)}</ul>
     ${plan.count > SHOWN_MAX && html`<p class="quiet">${t('keys.restoreMore', {count: plan.count - SHOWN_MAX})}</p>`}
-  </div>`;
+  </div>${advice}`;
 }

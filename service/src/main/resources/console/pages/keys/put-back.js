@@ -9,6 +9,7 @@ import {Confirm} from '../../parts/dialog.js';
 import {KeyName} from '../../parts/key-name.js';
 import {ProblemNotice} from '../../parts/problem-notice.js';
 import {revisionOf, RevisionTime} from '../../parts/revision-time.js';
+import {StepLeft} from './advice.js';
 import {Conflicts} from './conflicts.js';
 import {argument} from './place.js';
 import {actionOf, Plan, planOf} from './plan.js';
@@ -72,10 +73,13 @@ export function PutBack({place, onClose, onDone}) {
     event.preventDefault();
     if (problem) renew();
   };
+  const [restarts, setRestarts] = useState([]);
   const write = async () => {
-    const failure = shortfall(await carryOut(plan), plan.leftOut);
+    const outcome = await carryOut(plan);
+    const failure = shortfall(outcome, plan.leftOut);
+    if (!failure && outcome.restarts.length > 0) return setRestarts(outcome.restarts);
     onDone?.();
-    if (!failure) return;
+    if (!failure) return onClose();
     renew();
     throw failure;
   };
@@ -83,7 +87,8 @@ export function PutBack({place, onClose, onDone}) {
     setOverride(kinds);
     renew();
   };
-  return html`<${Confirm} title=${t('keys.restore')} wide uninterruptible
+  if (restarts.length > 0) return html`<${StepLeft} advice=${restarts} onDone=${onDone} onClose=${onClose} />`;
+  return html`<${Confirm} title=${t('keys.restore')} wide uninterruptible stay
       action=${actionOf(plan)} danger=${plan?.deleted > 0}
       disabled=${!plan || plan.count === 0 || !canWrite()} onConfirm=${write} onClose=${onClose}>
     <p>${prefix.length > 0 ? html`<${KeyName} bytes=${prefix} />` : t('keys.all')}</p>

@@ -9,18 +9,20 @@ import {lostAmong} from './read-back.js';
  * @typedef {{range: Range, revision: number, seen?: number, deletedBy?: number, override?: string[], waves?: Item[][]}} Request
  *   `seen` is the revision that the user has looked at: keys that have changed since are conflicts. With `waves`, only
  *   those keys are written, in that order
- * @typedef {{lost: boolean, nodePort: boolean, beingDeleted: boolean, uid: string, owners: string[]}} KubernetesObject
+ * @typedef {{lost: boolean, nodePort: boolean, beingDeleted: boolean, uid: string, owners: string[], derived: boolean,
+ *   earlierOwners: string[], laterOwners: string[], turn: string}} KubernetesObject
+ * @typedef {import('./advice.js').Advice} Advice
  * @typedef {{type: string, key?: string, key64?: string, leaseEnded?: boolean, kubernetes?: KubernetesObject}} Item
  * @typedef {Item & {conflict: string, reason: string, absent: boolean}} LeftOut
- * @typedef {{items: Item[], leftOut: LeftOut[], restricted: boolean, revision: number}} Step what one request has put
+ * @typedef {{items: Item[], leftOut: LeftOut[], advice: Advice[], restricted: boolean, revision: number}} Step what one request has put
  *   back, and what not
- * @typedef {{count: number, leftOut: LeftOut[], lost: Item[], unchecked?: boolean, conflict?: Uint8Array}} Outcome
+ * @typedef {{count: number, leftOut: LeftOut[], lost: Item[], restarts: Advice[], unchecked?: boolean, conflict?: Uint8Array}} Outcome
  */
 
 /** The time that Kubernetes' controllers get to react. */
 const SETTLE_MILLIS = 3000;
 
-/** The time that Kubernetes gets to see owners before what they own. */
+/** The time that Kubernetes gets to see one wave before the next. */
 const WAVE_PAUSE_MILLIS = 2000;
 
 /** The total length of the keys that one request names. It is well below the limits of a body. */
@@ -39,7 +41,7 @@ export const bodyOf = request =>
 /**
  * Puts keys back to a revision, step by step, until all is done or somebody else has changed a key.
  *
- * @param {Request & {dryRun?: boolean, only?: object[]}} request
+ * @param {Request & {dryRun?: boolean, only?: object[], link?: boolean}} request
  * @param {(step: Step) => void} onStep
  * @param {AbortSignal} [signal]
  * @returns {Promise<{seen: number, conflict?: Uint8Array}>}
@@ -50,8 +52,8 @@ export async function restore(request, onStep, signal) {
   do {
     const {data, revision} = request.dryRun
       ? await get('api/v1/restore', {...request.range, ...optionsOf(request), seen, continue: next}, {signal})
-      : await post('api/v1/restore', {...bodyOf(request), only: request.only, seen, continue: next}, {signal});
-    onStep({items: data.items, leftOut: data.leftOut ?? [], restricted: data.restricted ?? false, revision});
+      : await post('api/v1/restore', {...bodyOf(request), only: request.only, link: request.link, seen, continue: next}, {signal});
+    onStep({items: data.items, leftOut: data.leftOut ?? [], advice: data.advice ?? [], restricted: data.restricted ?? false, revision});
     seen = data.seen;
     next = data.continue;
     if ('conflict' in data || 'conflict64' in data) return {seen, conflict: fromEntry(data, 'conflict')};
@@ -61,7 +63,7 @@ export async function restore(request, onStep, signal) {
 
 /**
  * Like `restore`, wave by wave. It also stops at a conflict that the plan did not have, because the object that is left
- * out may own later ones.
+ * out may own later ones. In the end, the objects that came before their owners get their references to them.
  *
  * @param {Request} request
  * @param {(step: Step) => void} onStep
@@ -78,6 +80,12 @@ async function restoreInWaves(request, onStep) {
       });
       if (conflict || !complete) return {conflict};
     }
+  }
+  const unlinked = request.waves.flat().filter(item => item.kubernetes?.laterOwners.length);
+  if (unlinked.length > 0) await pause(WAVE_PAUSE_MILLIS);
+  for (const only of keyLists(unlinked)) {
+    const {conflict} = await restore({...request, only, link: true, seen: 0}, () => {});
+    if (conflict) return {conflict};
   }
   return {};
 }
@@ -104,13 +112,14 @@ function keyLists(items) {
  * @returns {Promise<Outcome>}
  */
 export async function carryOut(request) {
-  const outcome = {count: 0, leftOut: [], lost: []};
+  const outcome = {count: 0, leftOut: [], lost: [], restarts: []};
   const written = [];
   const write = request.waves ? restoreInWaves : restore;
-  const {conflict} = await write(request, ({items, leftOut, revision}) => {
+  const {conflict} = await write(request, ({items, leftOut, advice, revision}) => {
     outcome.count += items.length;
     outcome.leftOut.push(...leftOut);
-    const objects = items.filter(item => item.kubernetes);
+    outcome.restarts.push(...advice.filter(({type}) => type === 'restart'));
+    const objects = items.filter(item => item.kubernetes && !item.kubernetes.derived);
     if (objects.length > 0) written.push({objects, revision});
   });
   if (written.length > 0) {

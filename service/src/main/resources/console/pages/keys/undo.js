@@ -7,6 +7,7 @@ import {Button, Notice} from '../../parts/controls.js';
 import {Confirm} from '../../parts/dialog.js';
 import {KeyName} from '../../parts/key-name.js';
 import {State, useResource} from '../../parts/state.js';
+import {StepLeft} from './advice.js';
 import {Conflicts} from './conflicts.js';
 import {folderOf, wholeDeletion} from './deletion.js';
 import {NAMESPACE} from './owners.js';
@@ -41,17 +42,21 @@ function Question({keyBytes: key, revision, deletion, onDone, onClose}) {
     return {choice, ...await planOf({...request, override}, signal)};
   }, [choice]);
   const plan = found.data?.choice === choice ? found.data : undefined;
+  const [restarts, setRestarts] = useState(/** @type {import('./advice.js').Advice[]} */ ([]));
   const write = async () => {
-    const failure = shortfall(await carryOut(plan), plan.leftOut);
+    const outcome = await carryOut(plan);
+    const failure = shortfall(outcome, plan.leftOut);
+    if (!failure && outcome.restarts.length > 0) return setRestarts(outcome.restarts);
     onDone?.();
-    if (!failure) return;
+    if (!failure) return onClose();
     // A new choice gets a new plan.
     choose({...choice});
     throw failure;
   };
   const namespace = deletion && NAMESPACE.exec(textOf(key) ?? '');
+  if (restarts.length > 0) return html`<${StepLeft} advice=${restarts} onDone=${onDone} onClose=${onClose} />`;
   return html`<${Confirm} title=${t('undo.title', {revision: plan ? plan.revision + 1 : revision})} wide action=${actionOf(plan)}
-      danger=${plan?.deleted > 0 || override.length > 0} disabled=${!plan?.count} uninterruptible onConfirm=${write} onClose=${onClose}>
+      danger=${plan?.deleted > 0 || override.length > 0} disabled=${!plan?.count} uninterruptible stay onConfirm=${write} onClose=${onClose}>
     ${namespace && html`<${Notice} tone="warn" title=${t('undo.namespace')}>
       <${CommandLine} args=${['undo', namespace[1], '--namespace', namespace[2]]} /><//>`}
     ${scopes.length > 1 && html`<div role="radiogroup" aria-label=${t('undo.action')}>${scopes.map(one => html`<p><label>

@@ -166,12 +166,6 @@ public final class BrowseService {
 
     /** Puts keys back to an earlier revision, one step at a time, or shows what this would do. */
     public CompletionStage<Restored> restore(RestoreRequest request, Caller caller) {
-        CompletionStage<Differences> differences =
-                reader.read(
-                        Target.of(request.key(), request.rangeEnd()),
-                        false,
-                        caller,
-                        (txn, room) -> new DifferenceReader(txn, request, caller, room).read());
-        return differences.thenCompose(found -> restorer.carryOut(found, request.mode(), caller));
+        return restorer.restore(request, reader, caller);
     }
 }

@@ -2,6 +2,7 @@ package io.metastore.node.browse;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.kubernetes.Handling;
 import io.metastore.kubernetes.StoredObject;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,8 @@ record Difference(
         @Nullable KeyValue past,
         long lease,
         @Nullable StoredObject then,
-        @Nullable StoredObject now) {
+        @Nullable StoredObject now,
+        Handling handling) {
     Restored.Key shown() {
         return new Restored.Key(
                 key,
@@ -34,7 +36,13 @@ record Difference(
                                 then.hasNodePort(),
                                 then.isBeingDeleted(),
                                 then.uid(),
-                                then.owners()));
+                                then.owners(),
+                                then.isDerived(),
+                                handling));
+    }
+
+    Difference handled(Handling how) {
+        return new Difference(key, modRevision, past, lease, then, now, how);
     }
 
     /** The approximate size of the operation that puts the key back. */

@@ -3,8 +3,13 @@ package io.metastore.node.browse;
 import com.google.protobuf.ByteString;
 import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.kubernetes.Advice;
 import io.metastore.kubernetes.Conflict;
+import io.metastore.kubernetes.Handling;
+import io.metastore.kubernetes.OwnerEdits;
 import io.metastore.kubernetes.RestoreChecks;
+import io.metastore.kubernetes.RunningControllers;
+import io.metastore.kubernetes.StoredObject;
 import io.metastore.lease.LeaseRows;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.KeyWalk;
@@ -12,10 +17,14 @@ import io.metastore.mvcc.ReadTxn;
 import io.metastore.mvcc.row.KeyRange;
 import io.metastore.node.access.Caller;
 import io.metastore.undo.AddressGuard;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,25 +38,45 @@ final class DifferenceReader {
     /** Differences in one step. */
     static final int KEYS_MAX = 1_000;
 
+    private static final Conflict SEVERAL_STEPS =
+            new Conflict(
+                    Conflict.Kind.CONTROLLERS,
+                    "kube-controller-manager runs, and one step cannot order so many keys; use metastore undo or the console");
+
     private final ReadTxn txn;
     private final RestoreRequest request;
     private final PageBudget budget;
     private final List<Difference> differences = new ArrayList<>();
     private final List<Restored.LeftOut> leftOut = new ArrayList<>();
+    private final List<Difference> unchecked = new ArrayList<>();
+    private final Set<Advice> adviceOfKept = new HashSet<>();
+    private final RunningControllers controllers;
     private final RestoreChecks checks;
     private final Caller caller;
     private boolean restricted;
 
-    DifferenceReader(ReadTxn txn, RestoreRequest request, Caller caller, AnswerRoom room) {
+    /** The keys that are written in one order with those of this step. */
+    private KeyRange ordered;
+
+    DifferenceReader(
+            ReadTxn txn, RestoreRequest request, Caller caller, AnswerRoom room, Instant time) {
         this.txn = txn;
         this.request = request;
         this.caller = caller;
         this.budget = new PageBudget(room);
-        this.checks =
-                new RestoreChecks(
+        this.ordered = KeyRange.of(request.key(), request.rangeEnd());
+        Set<ByteString> only = request.only() == null ? null : Set.copyOf(request.only());
+        this.controllers =
+                new RunningControllers(
                         new ReadableObjects(txn, request.revision(), caller),
                         new ReadableObjects(txn, txn.revision(), caller),
-                        request.overridden());
+                        this::isPlanned,
+                        key ->
+                                isPlanned(key)
+                                        && (only == null
+                                                || only.contains(ByteString.copyFromUtf8(key))),
+                        time);
+        this.checks = new RestoreChecks(controllers, request.overridden(), conflict -> false);
     }
 
     Differences read() {
@@ -65,11 +94,55 @@ final class DifferenceReader {
                 ReadableWalk past = new ReadableWalk(txn, keys, request.revision(), ROWS_MAX)) {
             byte[] from = request.from().toByteArray();
             ByteString next = compare(new Side(present, from), new Side(past, from));
+            checkAll(next);
             Set<Difference> orphans = checks.orphans(differences, Difference::then);
             orphans.forEach(orphan -> leaveOut(orphan, RestoreChecks.ORPHAN));
             differences.removeAll(orphans);
             var guard = new AddressGuard(checks.serviceFolders(), txn.revision());
-            return new Differences(seen, differences, leftOut, restricted, guard, next);
+            List<Advice> advice =
+                    Advice.summary(
+                            Stream.concat(
+                                    differences.stream()
+                                            .flatMap(one -> one.handling().advice().stream()),
+                                    adviceOfKept.stream()));
+            return new Differences(seen, differences, leftOut, advice, restricted, guard, next);
+        }
+    }
+
+    private boolean isPlanned(String name) {
+        ByteString key = ByteString.copyFromUtf8(name);
+        return ordered.contains(key)
+                && (request.deletedBy() == 0 || (wasDeleted(key) && mayWrite(key)));
+    }
+
+    /** A client that names its keys orders the steps itself. For any other, a step stands alone. */
+    private void checkAll(@Nullable ByteString next) {
+        boolean alone = request.mode() != RestoreRequest.Mode.DRY_RUN && request.only() == null;
+        if (alone && !request.from().isEmpty()) {
+            ordered = ordered.startingAt(request.from().toByteArray());
+        }
+        if (alone && next != null) {
+            ordered = ordered.before(next.toByteArray());
+        }
+        unchecked.forEach(this::check);
+        List<Difference> lost = differences.stream().filter(one -> one.handling().lost()).toList();
+        boolean split =
+                alone
+                        && (next != null || !request.from().isEmpty())
+                        && !request.overridden().contains(Conflict.Kind.CONTROLLERS)
+                        && lost.stream()
+                                .anyMatch(one -> controllers.mayRaceFor(one.key().toStringUtf8()));
+        Optional<Conflict> shared =
+                split
+                        ? Optional.of(SEVERAL_STEPS)
+                        : checks.checkOrder(
+                                differences.stream().map(Difference::handling).toList());
+        if (shared.isPresent()) {
+            for (Difference one : lost) {
+                checks.skip(Objects.requireNonNull(one.then()), null);
+                leaveOut(one, shared.get());
+            }
+            differences.removeIf(one -> one.handling().lost());
         }
     }
 
@@ -78,7 +151,9 @@ final class DifferenceReader {
             int order = order(present.key, past.key);
             ByteString key = order <= 0 ? present.key : past.key;
             boolean undecided = (order <= 0 && !present.exists) || (order >= 0 && !past.exists);
-            if (undecided || differences.size() + leftOut.size() == KEYS_MAX || budget.isUsedUp()) {
+            if (undecided
+                    || differences.size() + unchecked.size() == KEYS_MAX
+                    || budget.isUsedUp()) {
                 return key;
             }
             boolean written = order != 0 || present.walk.modRevision() != past.walk.modRevision();
@@ -108,7 +183,11 @@ final class DifferenceReader {
     private void addIfChanged(ByteString key, @Nullable KeyValue past, @Nullable KeyValue now) {
         KeyValue present = now == null ? KeyValue.getDefaultInstance() : now;
         budget.read((long) present.getValue().size() + (past == null ? 0 : past.getValue().size()));
-        if (past == null || now == null || !now.getValue().equals(past.getValue())) {
+        if (request.mode() == RestoreRequest.Mode.LINK) {
+            if (past != null && now != null) {
+                addLink(past, now);
+            }
+        } else if (past == null || now == null || !now.getValue().equals(past.getValue())) {
             long lease = past == null ? 0 : lease(past, present.getLease());
             add(
                     new Difference(
@@ -117,7 +196,40 @@ final class DifferenceReader {
                             past,
                             lease,
                             ReadableObjects.of(past),
-                            ReadableObjects.of(now)));
+                            ReadableObjects.of(now),
+                            Handling.PLAIN));
+        } else {
+            StoredObject then = ReadableObjects.of(past);
+            StoredObject back = ReadableObjects.of(now);
+            if (then != null && back != null) {
+                controllers.restartFor(key.toStringUtf8(), then, back).ifPresent(adviceOfKept::add);
+            }
+        }
+    }
+
+    private void addLink(KeyValue past, KeyValue present) {
+        StoredObject then = ReadableObjects.of(past);
+        StoredObject now = ReadableObjects.of(present);
+        if (then == null || now == null) {
+            return;
+        }
+        List<String> uids = controllers.linkableOwners(past.getKey().toStringUtf8(), then, now);
+        if (!uids.isEmpty()) {
+            KeyValue linked =
+                    present.toBuilder()
+                            .setValue(OwnerEdits.with(present.getValue(), past.getValue(), uids))
+                            .build();
+            var link =
+                    new Difference(
+                            past.getKey(),
+                            present.getModRevision(),
+                            linked,
+                            present.getLease(),
+                            then,
+                            now,
+                            Handling.PLAIN);
+            budget.show(link.bytes());
+            differences.add(link);
         }
     }
 
@@ -133,15 +245,26 @@ final class DifferenceReader {
             return;
         }
         budget.show(difference.bytes());
-        Optional<Conflict> conflict =
-                checks.check(difference.key().toStringUtf8(), difference.then(), difference.now());
-        boolean deletedAndBack = request.deletedBy() != 0 && difference.modRevision() != 0;
+        unchecked.add(difference);
+    }
+
+    private void check(Difference difference) {
+        String key = difference.key().toStringUtf8();
+        StoredObject then = difference.then();
+        StoredObject now = difference.now();
+        Optional<Conflict> conflict = checks.check(key, then, now);
+        boolean deletedAndBack =
+                request.deletedBy() != 0
+                        && difference.modRevision() != 0
+                        && (then == null
+                                || now == null
+                                || controllers.unlinkedOwners(key, then, now).isEmpty());
         if (conflict.isPresent()) {
             leaveOut(difference, conflict.get());
         } else if (deletedAndBack && !request.overridden().contains(Conflict.Kind.RECREATED)) {
             leaveOut(difference, RestoreChecks.RECREATED);
         } else {
-            differences.add(difference);
+            differences.add(difference.handled(controllers.handling(key, then, now)));
         }
     }
 
@@ -152,7 +275,7 @@ final class DifferenceReader {
 
     private void leaveOut(Difference difference, Conflict conflict) {
         budget.show(conflict.reason().length());
-        boolean absent = difference.then() != null && checks.staysAbsent(difference.then());
+        boolean absent = difference.then() != null && checks.staysAbsent(difference.then().uid());
         leftOut.add(new Restored.LeftOut(difference.shown(), conflict, absent));
     }
 

@@ -1,6 +1,7 @@
 package io.metastore.node.browse;
 
 import com.google.protobuf.ByteString;
+import io.metastore.kubernetes.Advice;
 import io.metastore.undo.AddressGuard;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ record Differences(
         long seen,
         List<Difference> list,
         List<Restored.LeftOut> leftOut,
+        List<Advice> advice,
         boolean restricted,
         AddressGuard guard,
         @Nullable ByteString next) {}

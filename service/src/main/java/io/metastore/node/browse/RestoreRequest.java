@@ -38,7 +38,9 @@ public record RestoreRequest(
         /** All its keys, or none if one would be left out. */
         COMPLETE,
         /** The keys that are not left out. */
-        PARTIAL
+        PARTIAL,
+        /** Only the references of living objects to the living owners that they had. */
+        LINK
     }
 
     /** Rejects revisions that never exist. */
@@ -46,6 +48,26 @@ public record RestoreRequest(
         if (revision < 1 || seen < 0) {
             throw new IllegalArgumentException("revision=" + revision + " seen=" + seen);
         }
+    }
+
+    /** The request that gives these keys their owner references. */
+    RestoreRequest linking(List<ByteString> keys) {
+        return new RestoreRequest(
+                key,
+                rangeEnd,
+                revision,
+                0,
+                ByteString.EMPTY,
+                Mode.LINK,
+                deletedBy,
+                overridden,
+                keys);
+    }
+
+    /** The same request from a key on, compared with the current revision. */
+    RestoreRequest resumedAt(ByteString next) {
+        return new RestoreRequest(
+                key, rangeEnd, revision, 0, next, mode, deletedBy, overridden, only);
     }
 
     /**

@@ -5,6 +5,7 @@ import io.metastore.api.etcdserverpb.Compare;
 import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.etcdserverpb.TxnResponse;
+import io.metastore.kubernetes.OwnerEdits;
 import java.util.List;
 
 /** The transaction that puts some keys back if none of them has changed. */
@@ -26,7 +27,10 @@ final class RestoreTxn {
                 txn.addSuccessBuilder()
                         .getRequestPutBuilder()
                         .setKey(key)
-                        .setValue(difference.past().getValue())
+                        .setValue(
+                                OwnerEdits.without(
+                                        difference.past().getValue(),
+                                        difference.handling().laterUids()))
                         .setLease(difference.lease());
             }
             txn.addFailureBuilder().getRequestRangeBuilder().setKey(key).setKeysOnly(true);

@@ -1,8 +1,11 @@
 package io.metastore.node.browse;
 
 import com.google.protobuf.ByteString;
+import io.metastore.kubernetes.Advice;
 import io.metastore.kubernetes.Conflict;
+import io.metastore.kubernetes.Handling;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +26,7 @@ public record Restored(
         long seen,
         List<Key> keys,
         List<LeftOut> leftOut,
+        List<Advice> advice,
         boolean restricted,
         @Nullable ByteString conflict,
         @Nullable ByteString next) {
@@ -30,6 +34,26 @@ public record Restored(
     public Restored {
         keys = List.copyOf(keys);
         leftOut = List.copyOf(leftOut);
+        advice = List.copyOf(advice);
+    }
+
+    /** With a conflict at a key, unless that is null or the step has a conflict already. */
+    Restored interruptedAt(@Nullable ByteString key) {
+        return key == null || conflict != null
+                ? this
+                : new Restored(seen, keys, leftOut, advice, restricted, key, key);
+    }
+
+    /** With the keys of an earlier attempt. */
+    Restored after(Restored earlier) {
+        return new Restored(
+                seen,
+                Stream.concat(earlier.keys.stream(), keys.stream()).toList(),
+                leftOut,
+                advice,
+                restricted,
+                conflict,
+                next);
     }
 
     /**
@@ -45,7 +69,11 @@ public record Restored(
             boolean deleted,
             int valueBytes,
             boolean leaseEnded,
-            @Nullable Kubernetes kubernetes) {}
+            @Nullable Kubernetes kubernetes) {
+        Handling handling() {
+            return kubernetes == null ? Handling.PLAIN : kubernetes.handling();
+        }
+    }
 
     /**
      * An object of Kubernetes that comes back.
@@ -55,13 +83,16 @@ public record Restored(
      * @param beingDeleted whether Kubernetes had already begun to delete it at the earlier revision
      * @param uid empty if the object cannot be read
      * @param owners their UIDs
+     * @param derived whether Kubernetes may replace it without any loss
      */
     public record Kubernetes(
             boolean lost,
             boolean nodePort,
             boolean beingDeleted,
             String uid,
-            List<String> owners) {}
+            List<String> owners,
+            boolean derived,
+            Handling handling) {}
 
     /**
      * A change that is not made.

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.google.protobuf.ByteString;
 import io.metastore.input.JsonInput;
 import io.metastore.input.Range;
+import io.metastore.kubernetes.Advice;
 import io.metastore.kubernetes.Conflict;
 import io.metastore.node.browse.BrowseService;
 import io.metastore.node.browse.RestoreRequest;
@@ -57,12 +58,17 @@ public final class RestoreEndpoint {
                                             Range.required(input::bytes),
                                             name -> input.number(name, 0),
                                             input::text,
-                                            input.flag("partial") ? Mode.PARTIAL : Mode.COMPLETE,
+                                            mode(input),
                                             input.has("only") ? keys(input.objects("only")) : null);
                             input.end();
                             return request;
                         })
                 .thenCompose(request -> restore(call, request));
+    }
+
+    private static Mode mode(JsonInput input) {
+        Mode writing = input.flag("partial") ? Mode.PARTIAL : Mode.COMPLETE;
+        return input.flag("link") ? Mode.LINK : writing;
     }
 
     private CompletionStage<Reply> restore(Call call, RestoreRequest request) {
@@ -158,6 +164,7 @@ public final class RestoreEndpoint {
                         json.writeEndObject();
                     }
                     json.writeEndArray();
+                    writeAdvice(json, restored.advice());
                     if (restored.restricted()) {
                         json.writeBooleanField("restricted", true);
                     }
@@ -185,12 +192,36 @@ public final class RestoreEndpoint {
             json.writeBooleanField("nodePort", object.nodePort());
             json.writeBooleanField("beingDeleted", object.beingDeleted());
             json.writeStringField("uid", object.uid());
-            json.writeArrayFieldStart("owners");
-            for (String owner : object.owners()) {
-                json.writeString(owner);
-            }
-            json.writeEndArray();
+            json.writeBooleanField("derived", object.derived());
+            json.writeStringField("turn", object.handling().turn().toString());
+            writeTexts(json, "owners", object.owners());
+            writeTexts(json, "earlierOwners", object.handling().earlierOwners());
+            writeTexts(json, "laterOwners", object.handling().laterUids());
             json.writeEndObject();
         }
+    }
+
+    private static void writeTexts(JsonGenerator json, String name, List<String> texts)
+            throws IOException {
+        json.writeArrayFieldStart(name);
+        for (String text : texts) {
+            json.writeString(text);
+        }
+        json.writeEndArray();
+    }
+
+    private static void writeAdvice(JsonGenerator json, List<Advice> all) throws IOException {
+        if (all.isEmpty()) {
+            return;
+        }
+        json.writeArrayFieldStart("advice");
+        for (Advice advice : all) {
+            json.writeStartObject();
+            for (var field : advice.fields().entrySet()) {
+                json.writeStringField(field.getKey(), field.getValue());
+            }
+            json.writeEndObject();
+        }
+        json.writeEndArray();
     }
 }

@@ -148,7 +148,8 @@ final class ImportObjectsTest {
 
         assertThat(run(advised)).isZero();
 
-        assertThat(importer.err()).isEqualTo("2 keys written, 0 existed already\n");
+        assertThat(importer.err())
+                .contains("restart kube-controller-manager", "2 keys written, 0 existed already\n");
         assertThat(ok("get --prefix /r/ --print-value-only").lines())
                 .containsExactly(object("system"), object("pod", "old"), object("old"));
     }
@@ -263,7 +264,7 @@ final class ImportObjectsTest {
         ok("put /r/leases/nodes/a " + object("lease"));
 
         assertThat(exitCode.get()).isZero();
-        assertThat(importer.err()).startsWith(counts);
+        assertThat(importer.err()).contains(counts);
     }
 
     @Test

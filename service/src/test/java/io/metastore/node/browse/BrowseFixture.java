@@ -68,7 +68,11 @@ final class BrowseFixture {
                         new Budget(() -> Long.MAX_VALUE),
                         guard,
                         member.environment.environment());
-        restorer = new Restorer(kv(memory, guard, reads, limits));
+        restorer =
+                new Restorer(
+                        kv(memory, guard, reads, limits),
+                        new TestEnvironment(member.timer).environment().timer(),
+                        () -> 0);
         service =
                 new BrowseService(
                         new StateReader(

@@ -12,11 +12,14 @@ import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.command.Command;
+import io.metastore.kubernetes.Advice;
 import io.metastore.kubernetes.Samples;
+import io.metastore.kubernetes.WriteOrder;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.ReadTxn;
 import io.metastore.node.access.Caller;
 import io.metastore.node.browse.RestoreRequest.Mode;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -27,6 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 final class RestoreTest {
     private static final Caller ALICE = BrowseFixture.user("alice");
     private static final int WRITES = 100;
+    private static final ByteString SET = bytes("/r/statefulsets/shop/db");
+    private static final ByteString CLAIM = bytes("/r/persistentvolumeclaims/shop/data");
 
     private final BrowseFixture member = new BrowseFixture(Runnable::run);
     private final PastStates model = new PastStates();
@@ -184,7 +189,9 @@ final class RestoreTest {
                         null);
         Differences checked;
         try (ReadTxn txn = member.member.store.read()) {
-            checked = new DifferenceReader(txn, request, ALICE, AnswerRoom.UNBOUNDED).read();
+            checked =
+                    new DifferenceReader(txn, request, ALICE, AnswerRoom.UNBOUNDED, Instant.EPOCH)
+                            .read();
         }
         ByteString rival = bytes("/r/services/specs/blog/web");
         put(rival, bytes(Samples.service("rival", "None", 30000)));
@@ -193,6 +200,65 @@ final class RestoreTest {
 
         assertThat(done.conflict()).isEqualTo(rival);
         assertThat(state()).containsOnlyKeys(rival);
+    }
+
+    @Test
+    void a_claim_comes_before_its_owner_and_keeps_what_a_controller_changes_meanwhile() {
+        long revision = deleteSetWithClaim();
+        var request =
+                new RestoreRequest(
+                        bytes("/r/"),
+                        bytes("/r0"),
+                        revision,
+                        0,
+                        ByteString.EMPTY,
+                        Mode.COMPLETE,
+                        0,
+                        Set.of(),
+                        null);
+
+        var done = member.service.restore(request, ALICE);
+        member.member.applySent();
+        assertThat(state()).doesNotContainKey(SET);
+        assertThat(state().get(CLAIM).toStringUtf8()).doesNotContain("ownerReferences");
+        member.put(CLAIM, bytes(Samples.withSpec("data", "'volumeName':'one'")));
+        member.member.timer.passMillis(WriteOrder.PAUSE_MILLIS);
+        member.member.applySent();
+        assertThat(state()).containsKey(SET);
+        member.member.timer.passMillis(WriteOrder.PAUSE_MILLIS);
+
+        assertThat(member.await(done).advice()).singleElement().matches(Advice::isRestart);
+        assertThat(state().get(CLAIM).toStringUtf8()).contains("StatefulSet", "volumeName");
+    }
+
+    @Test
+    void objects_in_several_steps_are_refused_while_controllers_run() {
+        long revision = deleteSetWithClaim();
+        for (int i = 0; i < DifferenceReader.KEYS_MAX; i++) {
+            member.put(bytes("/r/q" + i), bytes("between"));
+        }
+
+        Restored refused = restore(bytes("/r/"), revision, 0, false);
+
+        assertThat(refused.leftOut())
+                .extracting(left -> left.conflict().kind().toString())
+                .containsExactly("controllers");
+        assertThat(state()).doesNotContainKeys(CLAIM, SET);
+    }
+
+    /** Returns the revision before that. */
+    private long deleteSetWithClaim() {
+        put(bytes("/r/namespaces/kube-system"), bytes(Samples.object("system")));
+        put(bytes("/r/namespaces/shop"), bytes(Samples.object("shop")));
+        put(
+                bytes("/r/leases/kube-system/kube-controller-manager"),
+                bytes(Samples.lease(Instant.EPOCH)));
+        put(SET, bytes(Samples.object("db")));
+        put(CLAIM, bytes(Samples.ownedBy("data", "StatefulSet", "db")));
+        long revision = model.revision();
+        delete(SET);
+        delete(CLAIM);
+        return revision;
     }
 
     /** Returns the revision at which all of them existed. */

@@ -76,7 +76,7 @@ final class KeyImport implements ObjectImport.Writer {
             throw e;
         }
         report("");
-        return objects.missing() == 0 ? ExitCodes.OK : ExitCodes.ERROR;
+        return objects.isComplete() ? ExitCodes.OK : ExitCodes.ERROR;
     }
 
     @Override
@@ -99,6 +99,7 @@ final class KeyImport implements ObjectImport.Writer {
     private void report(String progress) {
         objects.warnOfUnchecked();
         call.note(counts() + progress + missingObjects());
+        objects.remindOfRestart();
     }
 
     private String counts() {

@@ -7,6 +7,7 @@ import io.metastore.cli.flags.Flag;
 import io.metastore.cli.output.LineAnswer;
 import io.metastore.kubernetes.Conflict;
 import io.metastore.kubernetes.RestoreChecks;
+import io.metastore.kubernetes.RunningControllers;
 import io.metastore.kubernetes.StoredObject;
 import io.metastore.undo.AddressGuard;
 import java.io.IOException;
@@ -18,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +29,7 @@ final class Conflicts {
     static final Flag OVERRIDE =
             Flag.text(
                     "override",
-                    "Write Kubernetes' objects despite these conflicts: recreated,volume,address,encryption,owner.");
+                    "Write Kubernetes' objects despite these conflicts: recreated,volume,address,encryption,owner,version,controllers.");
 
     /** The services that have a conflict by now, and the guard for writing the others. */
     record ServiceCheck(Map<ByteString, Conflict> conflicts, AddressGuard guard) {}
@@ -38,7 +38,7 @@ final class Conflicts {
 
     private final Invocation call;
     private final History history;
-    private final Supplier<RestoreChecks> newChecks;
+
     private final RestoreChecks checks;
     private final Map<ByteString, Conflict> leftOut =
             new TreeMap<>(ByteString.unsignedLexicographicalComparator());
@@ -47,20 +47,13 @@ final class Conflicts {
 
     Conflicts(
             Invocation call,
-            Past past,
+            RunningControllers controllers,
             History history,
             Set<Conflict.Kind> overridden,
             Predicate<Conflict> tolerated) {
         this.call = call;
         this.history = history;
-        this.newChecks =
-                () ->
-                        new RestoreChecks(
-                                new KubernetesObjects(past),
-                                new KubernetesObjects(history.at(0)),
-                                overridden,
-                                tolerated);
-        this.checks = newChecks.get();
+        this.checks = new RestoreChecks(controllers, overridden, tolerated);
     }
 
     static Set<Conflict.Kind> overridden(Invocation call) {
@@ -72,15 +65,14 @@ final class Conflicts {
     }
 
     /** Returns whether the change can be made, and otherwise keeps its conflict. */
-    boolean admit(Difference change, @Nullable StoredObject then) {
+    boolean admit(Difference change, @Nullable StoredObject then, @Nullable StoredObject now) {
         String key = change.key().toStringUtf8();
-        StoredObject now = change.after().map(KubernetesObjects::of).orElse(null);
         Optional<Conflict> conflict = checks.check(key, then, now);
         if (conflict.isPresent()) {
             leftOut.put(change.key(), conflict.get());
             return false;
         }
-        if (then != null && key.contains("/services/specs/")) {
+        if (then != null && RestoreChecks.mayHaveAddresses(key)) {
             services.add(new Service(key, then, now));
         }
         // Secrets are often encrypted, but rarely own anything.
@@ -90,18 +82,27 @@ final class Conflicts {
     }
 
     /** Records a change that the user does not want. What its object owns may then be an orphan. */
-    void skip(Difference change) {
-        change.before()
-                .map(KubernetesObjects::of)
-                .ifPresent(
-                        then ->
-                                checks.skip(
-                                        then,
-                                        change.after().map(KubernetesObjects::of).orElse(null)));
+    void skip(StoredObject then, @Nullable StoredObject now) {
+        checks.skip(then, now);
     }
 
-    /** Removes the steps whose owners are left out. */
-    void removeOrphans(List<Step> steps, PlanFile file) throws IOException {
+    boolean staysAbsent(String uid) {
+        return checks.staysAbsent(uid);
+    }
+
+    /** Removes the steps that cannot be ordered, and those whose owners are left out. */
+    void removeDoomed(List<Step> steps, PlanFile file) throws IOException {
+        Optional<Conflict> shared = checks.checkOrder(steps.stream().map(Step::handling).toList());
+        if (shared.isPresent()) {
+            for (Step step : steps) {
+                StoredObject object = step.object();
+                if (object != null && step.handling().lost()) {
+                    leftOut.put(file.read(step.place()).key(), shared.get());
+                    checks.skip(object, null);
+                }
+            }
+            steps.removeIf(step -> step.handling().lost());
+        }
         Set<Step> orphans = checks.orphans(steps, Step::object);
         for (Step orphan : orphans) {
             leftOut.put(file.read(orphan.place()).key(), RestoreChecks.ORPHAN);
@@ -124,14 +125,14 @@ final class Conflicts {
     /** Checks the services of the plan against the present ones. */
     ServiceCheck checkServices() {
         long revision = services.isEmpty() ? 0 : history.currentRevision();
-        RestoreChecks again = newChecks.get();
+        checks.forgetAddresses();
         Map<ByteString, Conflict> found = new LinkedHashMap<>();
         for (Service service : services) {
-            again.check(service.key, service.then, service.now)
+            checks.checkAddresses(service.key, service.then, service.now)
                     .ifPresent(
                             conflict -> found.put(ByteString.copyFromUtf8(service.key), conflict));
         }
-        return new ServiceCheck(found, new AddressGuard(again.serviceFolders(), revision));
+        return new ServiceCheck(found, new AddressGuard(checks.serviceFolders(), revision));
     }
 
     boolean isEmpty() {
@@ -193,11 +194,15 @@ final class Conflicts {
             case VOLUME ->
                     "Living claims and volumes stay as they are. --override volume changes them, and Kubernetes may then erase each volume without the policy Retain.";
             case ADDRESS ->
-                    "A service is left out if its address or node port may be in use. If this command frees that by deleting or changing the other service, run it again afterwards. Otherwise create the service anew, or delete the other one and run this again. With --override address, both have the same one.";
+                    "A service is left out if its address or node port may be in use. If this command frees that by deleting or changing the other service, run it again afterwards. Otherwise create the service anew, or delete the other one and run this again. The same holds for a resource claim and its device. With --override address, both have the same one.";
             case ENCRYPTION ->
                     "A value that the API server cannot decrypt keeps it from becoming ready. Make sure that its --encryption-provider-config has that key, or identity for plain values. Then add --override encryption.";
             case OWNER ->
                     "Kubernetes deletes an object whose owners are missing. Resolve their conflicts. An owner that is not listed may have been created again. To replace it, use import --overwrite --override recreated, or undo --override recreated without --only-deleted; both can change other keys too. --override owner writes the object without its owner.";
+            case VERSION ->
+                    "An object of a version that its definition lacks breaks the lists of its kind. Bring back the definition or add the version to it, and run this command again. --override version writes the keys anyway.";
+            case CONTROLLERS ->
+                    "Kubernetes' controllers would replace or delete what comes back too late. Bring back an owner together with its claims, as undo --namespace NAME --before TIME --only-deleted does. If these are encrypted, stop kube-controller-manager, wait 30 seconds, and run this command again; with kubeadm, move its file out of /etc/kubernetes/manifests on each node of the control plane. --override controllers writes the objects anyway.";
         };
     }
 }

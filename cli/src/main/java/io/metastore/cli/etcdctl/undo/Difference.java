@@ -44,6 +44,12 @@ record Difference(Optional<KeyValue> before, Optional<KeyValue> after) {
         return before.map(KeyValue::getValue).equals(after.map(KeyValue::getValue));
     }
 
+    /** Whether the key has not even been changed and put back. */
+    boolean isUntouched() {
+        return isNone()
+                && before.map(KeyValue::getModRevision).equals(after.map(KeyValue::getModRevision));
+    }
+
     boolean isNone() {
         return hasOneValue()
                 && before.map(KeyValue::getLease).equals(after.map(KeyValue::getLease));

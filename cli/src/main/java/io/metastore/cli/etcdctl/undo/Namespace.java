@@ -58,7 +58,7 @@ record Namespace(String prefix, String name) {
     /**
      * An object is at [group/]resource/[namespace/]name. Groups have a dot, apart from "services".
      */
-    private boolean contains(ByteString key) {
+    boolean contains(ByteString key) {
         String[] parts = key.toStringUtf8().substring(prefix.length()).split("/", -1);
         boolean namespaced = parts.length == 4 || (parts.length == 3 && !parts[0].contains("."));
         return namespaced && parts[parts.length - 2].equals(name);

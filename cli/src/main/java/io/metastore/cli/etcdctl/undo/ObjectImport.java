@@ -6,10 +6,12 @@ import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.Flag;
+import io.metastore.cli.output.GoQuote;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.kubernetes.Conflict;
 import io.metastore.kubernetes.KeyLayout;
 import io.metastore.kubernetes.StoredObject;
+import io.metastore.kubernetes.WriteOrder;
 import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -47,7 +49,7 @@ public final class ObjectImport implements AutoCloseable {
 
     private final Invocation call;
     private final boolean overwrite;
-    private final Set<Conflict.Kind> overridden;
+
     private final KubernetesObjects present;
     private final KeyLayout layout;
 
@@ -59,13 +61,15 @@ public final class ObjectImport implements AutoCloseable {
     private final Set<ByteString> written = new HashSet<>();
     private final Set<String> reasonsUnchecked = new TreeSet<>();
     private @Nullable PlanFile file;
+    private @Nullable Selection selection;
     private long existing;
     private long lost;
 
     public ObjectImport(Invocation call, boolean overwrite) {
         this.call = call;
         this.overwrite = overwrite;
-        this.overridden = Conflicts.overridden(call);
+        // An unknown name is rejected before any key is written.
+        var unused = Conflicts.overridden(call);
         this.present = new KubernetesObjects(new ClusterKeys(call, 0));
         var noPast = new KubernetesObjects(prefix -> Collections.emptyIterator());
         this.layout = new KeyLayout(noPast, present);
@@ -90,12 +94,27 @@ public final class ObjectImport implements AutoCloseable {
             return;
         }
         var history = new History(call, kept.firstKey(), null);
-        var conflicts = new Conflicts(call, present.source(), history, overridden, this::tolerate);
+        PlanFile values = file;
+        var chosen =
+                new Selection(
+                        call,
+                        prefix -> keptBelow(prefix, values),
+                        history,
+                        this::writes,
+                        this::tolerate);
+        selection = chosen;
         try {
-            List<Step> steps = plan(conflicts, file, writer);
-            conflicts.show();
-            writeInWaves(steps, file, writer);
-            readBack(steps, file);
+            plan(chosen, values, writer);
+            chosen.links
+                    .keptKeys()
+                    .forEach(
+                            key ->
+                                    call.note(
+                                            GoQuote.of(key) + " exists, and gets its owners back"));
+            chosen.show();
+            writeInWaves(chosen.steps, values, writer);
+            chosen.links.write(values, Set.of());
+            readBack(chosen.steps, values);
         } catch (IOException e) {
             throw fileFailure(e);
         }
@@ -121,6 +140,17 @@ public final class ObjectImport implements AutoCloseable {
                             "warning: not every object of Kubernetes was checked: "
                                     + String.join("; ", reasonsUnchecked));
         }
+    }
+
+    public void remindOfRestart() {
+        if (selection != null) {
+            selection.remindOfRestart();
+        }
+    }
+
+    /** Whether all objects are in the store, with their owners. */
+    public boolean isComplete() {
+        return missing() == 0 && (selection == null || selection.links.isComplete());
     }
 
     public boolean isEmpty() {
@@ -167,6 +197,26 @@ public final class ObjectImport implements AutoCloseable {
         return false;
     }
 
+    private boolean writes(String key) {
+        return kept.containsKey(ByteString.copyFromUtf8(key))
+                && (overwrite || present.get(key) == null);
+    }
+
+    /** The input is the past to which the import returns. */
+    private Iterator<KeyValue> keptBelow(ByteString prefix, PlanFile values) {
+        return Streams.stream(kept.tailMap(prefix).entrySet().iterator())
+                .takeWhile(entry -> entry.getKey().startsWith(prefix))
+                .map(
+                        entry -> {
+                            try {
+                                return values.read(entry.getValue().place()).before().orElseThrow();
+                            } catch (IOException e) {
+                                throw fileFailure(e);
+                            }
+                        })
+                .iterator();
+    }
+
     private boolean tolerate(Conflict conflict) {
         if (conflict.unchecked()) {
             reasonsUnchecked.add(
@@ -188,34 +238,32 @@ public final class ObjectImport implements AutoCloseable {
     }
 
     /**
-     * Returns the changes that pass the checks. What has nothing to check goes to the writer at
+     * Selects the changes that pass the checks. What has nothing to check goes to the writer at
      * once.
      */
-    private List<Step> plan(Conflicts conflicts, PlanFile values, Writer writer)
-            throws IOException {
-        List<Step> steps = new ArrayList<>();
+    private void plan(Selection chosen, PlanFile values, Writer writer) throws IOException {
+
         Iterator<NamedKeys.Read> reads = new NamedKeys(call).read(kept.keySet());
         while (reads.hasNext()) {
             NamedKeys.Read now = reads.next();
             long place = Objects.requireNonNull(kept.get(now.key())).place();
             var change = new Difference(values.read(place).before(), now.value());
-            StoredObject object = change.before().map(KubernetesObjects::of).orElse(null);
+
             if (now.denied()) {
                 reasonsUnchecked.add(DENIED);
                 put(change, writer);
             } else if (now.value().isPresent() && !overwrite) {
-                conflicts.skip(change);
+                chosen.keep(change, values);
                 existing++;
             } else if (change.hasOneValue()) {
                 // The put detaches the key from its lease.
                 put(change, writer);
-            } else if (conflicts.admit(change, object)) {
-                steps.add(Step.of(place, change, object));
+            } else {
+                chosen.add(change, place);
             }
         }
         writer.flush();
-        conflicts.removeOrphans(steps, values);
-        return steps;
+        chosen.finish(values);
     }
 
     private void writeInWaves(List<Step> steps, PlanFile values, Writer writer) throws IOException {
@@ -223,10 +271,10 @@ public final class ObjectImport implements AutoCloseable {
         for (List<Step> wave : Step.waves(steps)) {
             call.pause(pauseMillis);
             for (Step step : wave) {
-                put(values.read(step.place()), writer);
+                put(step.toWrite(values), writer);
             }
             writer.flush();
-            pauseMillis = Step.WAVE_PAUSE_MILLIS;
+            pauseMillis = WriteOrder.PAUSE_MILLIS;
         }
     }
 

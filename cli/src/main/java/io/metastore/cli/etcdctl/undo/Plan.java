@@ -1,5 +1,6 @@
 package io.metastore.cli.etcdctl.undo;
 
+import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.etcdserverpb.LeaseGrpc;
 import io.metastore.api.etcdserverpb.LeaseTimeToLiveRequest;
@@ -11,12 +12,12 @@ import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.output.GoQuote;
+import io.metastore.cli.output.LineAnswer;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.kubernetes.StoredObject;
 import io.metastore.text.ByteSize;
 import io.metastore.text.Reasons;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -48,7 +49,8 @@ final class Plan {
     private final Scope scope;
     private final Past past;
     private final Conflicts conflicts;
-    private final List<Step> steps = new ArrayList<>();
+    private final Selection selection;
+    private final List<Step> steps;
     private final Map<Long, Boolean> leases = new HashMap<>();
     private RestoreCount count = RestoreCount.NONE;
     private long bytes;
@@ -62,8 +64,9 @@ final class Plan {
         this.history = history;
         this.scope = scope;
         this.past = past;
-        this.conflicts =
-                new Conflicts(call, past, history, Conflicts.overridden(call), conflict -> false);
+        this.selection = new Selection(call, past, history, scope::contains, conflict -> false);
+        this.conflicts = selection.conflicts;
+        this.steps = selection.steps;
     }
 
     /**
@@ -78,8 +81,9 @@ final class Plan {
             show(file);
             boolean dry = call.arguments().isOn("dry-run");
             requireRoom(dry);
-            if (dry || steps.isEmpty()) {
+            if (dry || count.equals(RestoreCount.NONE)) {
                 call.note(count.summary(dry) + conflicts.summary());
+                selection.remindOfRestart();
                 return dry || conflicts.isEmpty() ? ExitCodes.OK : ExitCodes.ERROR;
             }
             if (!call.arguments().isOn("yes") && asks.test(count)) {
@@ -102,19 +106,28 @@ final class Plan {
                             .formatted(GoQuote.of(scope.prefix())));
         }
         for (Difference pair : Difference.pairs(then, now)) {
-            if (pair.isNone()) {
-                continue;
-            }
-            if (chosen.test(pair)) {
+            if (!pair.isNone() && (chosen.test(pair) || isBeingDeleted(pair))) {
                 consider(pair, file);
-            } else {
-                conflicts.skip(pair);
+            } else if (!pair.isUntouched()) {
+                selection.keep(pair, file);
             }
         }
-        conflicts.removeOrphans(steps, file);
+        selection.finish(file);
+        count = new RestoreCount(selection.links.keptKeys().size(), 0);
         for (Step step : steps) {
-            tally(file.read(step.place()));
+            // Adding its owner references writes an object a second time.
+            tally(file.read(step.place()), step.handling().laterOwners().isEmpty() ? 1 : 2);
         }
+    }
+
+    /**
+     * An object that only waits for its finalizers, or for its containers to end, counts as
+     * deleted.
+     */
+    private static boolean isBeingDeleted(Difference pair) {
+        StoredObject then = pair.before().map(KubernetesObjects::of).orElse(null);
+        return then != null
+                && pair.after().map(KubernetesObjects::of).filter(then::isEndingAs).isPresent();
     }
 
     private void consider(Difference pair, PlanFile file) throws IOException {
@@ -126,13 +139,13 @@ final class Plan {
             return;
         }
         if (old.getLease() == 0 || leases.computeIfAbsent(old.getLease(), this::exists)) {
-            add(pair, file);
+            selection.add(pair, file.add(pair));
         } else if (!pair.hasOneValue() && call.arguments().isOn("ended-leases")) {
             long present = pair.after().map(KeyValue::getLease).orElse(0L);
-            add(
+            var change =
                     new Difference(
-                            Optional.of(old.toBuilder().setLease(present).build()), pair.after()),
-                    file);
+                            Optional.of(old.toBuilder().setLease(present).build()), pair.after());
+            selection.add(change, file.add(change));
         } else if (!pair.hasOneValue()) {
             call.note(
                     "%s is left out, because its lease has ended; --ended-leases brings it back"
@@ -146,14 +159,7 @@ final class Plan {
                 >= 0;
     }
 
-    private void add(Difference change, PlanFile file) throws IOException {
-        StoredObject object = change.before().map(KubernetesObjects::of).orElse(null);
-        if (conflicts.admit(change, object)) {
-            steps.add(Step.of(file.add(change), change, object));
-        }
-    }
-
-    private void tally(Difference change) {
+    private void tally(Difference change, int writes) {
         if (change.before().isPresent()) {
             KeyValue old = change.before().get();
             long created = old.getCreateRevision();
@@ -161,11 +167,12 @@ final class Plan {
             // Rather too much: copies of the key, RocksDB's of small values, and the gaps in etcd's
             // pages.
             long value = old.getValue().size();
-            bytes +=
+            long each =
                     460
                             + 5L * old.getKey().size()
                             + value
                             + Math.max(Math.min(value, 1024), value / 4);
+            bytes += writes * each;
             if ((marked == null || created < marked.getCreateRevision())
                     && Namespace.isMarked(old)) {
                 marked = old;
@@ -182,7 +189,10 @@ final class Plan {
         for (Step step : steps) {
             call.print(file.read(step.place()).line(true));
         }
-        conflicts.show();
+        for (ByteString key : selection.links.keptKeys()) {
+            call.print(new LineAnswer("~ ", key, Map.of("key", key, "type", "changed")));
+        }
+        selection.show();
         if (marked != null) {
             call.terminal().alert(history.explainMark(marked));
         }
@@ -225,16 +235,22 @@ final class Plan {
     private int write(PlanFile file) throws IOException {
         var writer = new PlanWriter(call, conflicts, conflicts.requireAddressesStillFree());
         long lost = 0;
+        OwnerLinks links = selection.links;
         try {
             writer.writeInWaves(steps, file);
+            links.write(file, writer.skipped);
             lost =
                     new ReadBack(call, steps, file)
                             .reportLost(() -> scope.keysIn(history.current()), writer.skipped);
         } finally {
-            var kept = new RestoreCount(writer.done.restored() - lost, writer.done.deleted());
+            var kept =
+                    new RestoreCount(
+                            writer.done.restored() + links.keptDone() - lost,
+                            writer.done.deleted());
             call.note(kept.summary(false) + conflicts.summary());
+            selection.remindOfRestart();
         }
-        return writer.done.equals(count) && lost == 0 && conflicts.isEmpty()
+        return writer.skipped.isEmpty() && links.isComplete() && lost == 0 && conflicts.isEmpty()
                 ? ExitCodes.OK
                 : ExitCodes.ERROR;
     }

@@ -14,6 +14,7 @@ import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.output.GoQuote;
 import io.metastore.client.grpc.Failover;
 import io.metastore.kubernetes.Conflict;
+import io.metastore.kubernetes.WriteOrder;
 import io.metastore.undo.AddressGuard;
 import java.io.IOException;
 import java.time.Instant;
@@ -62,12 +63,11 @@ If the quota is full, raise it and run metastore alarm disarm.""";
         this.services = services;
     }
 
-    /** Writes owners before what they own. */
     void writeInWaves(List<Step> steps, PlanFile file) throws IOException {
         for (List<Step> wave : Step.waves(steps)) {
-            call.pause(done.equals(RestoreCount.NONE) ? 0 : Step.WAVE_PAUSE_MILLIS);
+            call.pause(done.equals(RestoreCount.NONE) ? 0 : WriteOrder.PAUSE_MILLIS);
             for (Step step : wave) {
-                add(file.read(step.place()));
+                add(step.toWrite(file));
             }
             flush();
         }
@@ -86,7 +86,9 @@ If the quota is full, raise it and run metastore alarm disarm.""";
     }
 
     private void flush() {
-        write(waiting);
+        if (!waiting.isEmpty()) {
+            write(waiting);
+        }
         waiting.clear();
         waitingBytes = 0;
     }
@@ -161,7 +163,7 @@ If the quota is full, raise it and run metastore alarm disarm.""";
     }
 
     /** The member, or the tenant's rate, asks to wait. */
-    private static boolean isBusy(StatusRuntimeException e) {
+    static boolean isBusy(StatusRuntimeException e) {
         return e.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED
                 && !EtcdError.NO_SPACE.message().equals(e.getStatus().getDescription());
     }
@@ -176,7 +178,7 @@ If the quota is full, raise it and run metastore alarm disarm.""";
         }
     }
 
-    private static TxnRequest txn(List<Difference> batch) {
+    static TxnRequest txn(List<Difference> batch) {
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         for (Difference difference : batch) {
             ByteString key = difference.key();

@@ -83,6 +83,9 @@ record ReadBack(Invocation call, List<Step> steps, PlanFile file) {
                 now = Iterators.getNext(present, null);
             }
             StoredObject object = step.object();
+            if (object != null && object.isDerived()) {
+                continue;
+            }
             if (now == null
                     || !now.getKey().equals(written.getKey())
                     || (object != null && object.isLost(KubernetesObjects.of(now)))) {

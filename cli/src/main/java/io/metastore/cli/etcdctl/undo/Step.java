@@ -1,8 +1,11 @@
 package io.metastore.cli.etcdctl.undo;
 
 import io.metastore.api.mvccpb.KeyValue;
-import io.metastore.kubernetes.OwnersFirst;
+import io.metastore.kubernetes.Handling;
+import io.metastore.kubernetes.OwnerEdits;
 import io.metastore.kubernetes.StoredObject;
+import io.metastore.kubernetes.WriteOrder;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,9 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param turn within a wave, lower ones are written first
  * @param object what comes back, if it is an object of Kubernetes
  */
-record Step(long place, long turn, @Nullable StoredObject object) {
-    /** The time that Kubernetes gets to see owners before what they own. */
-    static final long WAVE_PAUSE_MILLIS = 2_000;
+record Step(long place, long turn, @Nullable StoredObject object, Handling handling) {
 
     private static final long LAST = Long.MAX_VALUE;
 
@@ -26,22 +27,42 @@ record Step(long place, long turn, @Nullable StoredObject object) {
      * Keys come back in the order of their creation. Deletions come last. So does a namespace,
      * because until then no controller can create anything in it.
      */
-    static Step of(long place, Difference change, @Nullable StoredObject object) {
+    static Step of(
+            long place, Difference change, @Nullable StoredObject object, Handling handling) {
         boolean namespace = Namespace.KEY.matcher(change.key().toStringUtf8()).matches();
         return new Step(
                 place,
-                namespace ? LAST : change.before().map(KeyValue::getCreateRevision).orElse(LAST),
-                object);
+                namespace && !handling.lost()
+                        ? LAST
+                        : change.before().map(KeyValue::getCreateRevision).orElse(LAST),
+                object,
+                handling);
     }
 
-    /** The order of writing: owners come a wave before what they own. */
+    /** The change as it is written: without the references to the owners that come later. */
+    Difference toWrite(PlanFile file) throws IOException {
+        Difference change = file.read(place);
+        return new Difference(
+                change.before()
+                        .map(
+                                old ->
+                                        old.toBuilder()
+                                                .setValue(
+                                                        OwnerEdits.without(
+                                                                old.getValue(),
+                                                                handling.laterUids()))
+                                                .build()),
+                change.after());
+    }
+
+    /** The order of writing. */
     static List<List<Step>> waves(List<Step> steps) {
         List<Step> early =
                 steps.stream()
                         .filter(step -> step.turn != LAST)
                         .sorted(Comparator.comparingLong(Step::turn))
                         .toList();
-        List<List<Step>> waves = new ArrayList<>(OwnersFirst.waves(early, Step::object));
+        List<List<Step>> waves = new ArrayList<>(WriteOrder.waves(early, Step::handling));
         List<Step> last = waves.isEmpty() ? List.of() : waves.remove(waves.size() - 1);
         waves.add(
                 Stream.concat(last.stream(), steps.stream().filter(step -> step.turn == LAST))

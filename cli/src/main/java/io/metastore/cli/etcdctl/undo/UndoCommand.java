@@ -29,6 +29,7 @@ With one, it shows what would bring all keys below the prefix back to that momen
 + comes back, ~ gets its old value, - is deleted because it did not exist then.
 ! is left out, because it would harm Kubernetes. The plan says why, and the exit code is 1.
 Keys get their leases back if these still exist. A key that somebody changes meanwhile stays as it is.
+Objects of Kubernetes stay only if you do what the last line says. If it is interrupted, run it again.
 --namespace needs no time: it goes back to just before Kubernetes began to delete that namespace.""";
 
     private final Invocation call;
@@ -62,7 +63,7 @@ Keys get their leases back if these still exist. A key that somebody changes mea
                         Flag.integer("rev", 0, "Instead, the end of this revision."),
                         Flag.bool(
                                 "only-deleted",
-                                "Only bring back deleted keys; change and delete none."),
+                                "Only bring back deleted keys, and Kubernetes' owner references to them."),
                         Flag.text(
                                 "namespace",
                                 "Only this namespace of Kubernetes. The prefix is then /registry/ by default."),

@@ -8,30 +8,38 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the addresses and node ports that are in use. Reads the services once. One thread. */
-final class ServiceAddresses {
-    /** The services of one API server. */
-    private static final class Services {
+/**
+ * Finds the addresses and node ports that services use, and the devices of resource claims. Reads
+ * each resource once. One thread.
+ */
+final class TakenAddresses {
+    static final String SERVICES = "/services/specs/";
+    static final String RESOURCE_CLAIMS = "/resourceclaims/";
+
+    /** The services or the resource claims of one API server. */
+    private static final class Holders {
         final Map<String, String> byAddress = new HashMap<>();
         boolean complete = true;
         boolean visitedAll;
     }
 
     private final StoredObjects present;
-    private final Map<String, Services> byResource = new HashMap<>();
+    private final Map<String, Holders> byResource = new HashMap<>();
 
-    ServiceAddresses(StoredObjects present) {
+    TakenAddresses(StoredObjects present) {
         this.present = present;
     }
 
     /** Checks an object in the folder of a resource, such as {@code /registry/services/specs/}. */
     Optional<Conflict> check(
             String resource, String key, StoredObject then, @Nullable StoredObject now) {
-        if (!resource.endsWith("/services/specs/")) {
+        boolean devices = resource.endsWith(RESOURCE_CLAIMS);
+        if (!devices && !resource.endsWith(SERVICES)) {
             return Optional.empty();
         }
+        String what = devices ? "devices" : "addresses";
         if (!then.isReadable()) {
-            return conflict("its addresses cannot be read, and may be in use");
+            return conflict("its %s cannot be read, and may be in use".formatted(what));
         }
         List<String> wanted =
                 then.addresses.stream()
@@ -40,35 +48,33 @@ final class ServiceAddresses {
         if (wanted.isEmpty()) {
             return Optional.empty();
         }
-        Services services = byResource.computeIfAbsent(resource, this::read);
-        // If the check is repeated, this service may have been written already.
+        Holders holders = byResource.computeIfAbsent(resource, this::read);
+        // If the check is repeated, this object may have been written already.
         String name = key.substring(resource.length());
         String taken =
                 wanted.stream()
                         .filter(
                                 address ->
-                                        !services.byAddress
-                                                .getOrDefault(address, name)
-                                                .equals(name))
+                                        !holders.byAddress.getOrDefault(address, name).equals(name))
                         .map(
                                 address ->
                                         "%s has its %s"
-                                                .formatted(
-                                                        services.byAddress.get(address), address))
+                                                .formatted(holders.byAddress.get(address), address))
                         .collect(Collectors.joining(", "));
         if (!taken.isEmpty()) {
             return conflict(taken);
         }
-        return services.complete
+        return holders.complete
                 ? Optional.empty()
                 : Optional.of(
                         new Conflict(
                                 Conflict.Kind.ADDRESS,
-                                "not all services can be read, so its addresses may be in use",
-                                !services.visitedAll));
+                                "not all %s can be read, so its %s may be in use"
+                                        .formatted(devices ? "resource claims" : "services", what),
+                                !holders.visitedAll));
     }
 
-    /** The folders all of whose services have been read. */
+    /** The folders all of whose objects have been read. */
     Set<String> completeFolders() {
         return byResource.entrySet().stream()
                 .filter(folder -> folder.getValue().complete)
@@ -76,20 +82,20 @@ final class ServiceAddresses {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    private Services read(String resource) {
-        var services = new Services();
-        services.visitedAll =
+    private Holders read(String resource) {
+        var holders = new Holders();
+        holders.visitedAll =
                 present.visit(
                         resource,
-                        (key, service) -> {
+                        (key, holder) -> {
                             String name = key.substring(resource.length());
-                            service.addresses.forEach(
-                                    address -> services.byAddress.put(address, name));
-                            services.complete &= service.isReadable();
+                            holder.addresses.forEach(
+                                    address -> holders.byAddress.put(address, name));
+                            holders.complete &= holder.isReadable();
                             return true;
                         });
-        services.complete &= services.visitedAll;
-        return services;
+        holders.complete &= holders.visitedAll;
+        return holders;
     }
 
     private static Optional<Conflict> conflict(String reason) {
