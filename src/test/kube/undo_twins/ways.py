@@ -1,0 +1,82 @@
+"""The ways in which a user takes a deletion back."""
+
+import json
+import os
+import re
+import subprocess
+import time
+import urllib.error
+import urllib.request
+
+from cluster import PATIENCE_SECONDS, until
+
+from client import Failure
+
+DIRECT = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+
+
+def post(path, body):
+    request = urllib.request.Request(os.environ["ETCDCTL_ENDPOINTS"] + path, json.dumps(body).encode(), {"Content-Type": "application/json"})
+    try:
+        with DIRECT.open(request, timeout=PATIENCE_SECONDS) as response:
+            return json.load(response)
+    except urllib.error.HTTPError as refusal:
+        raise Failure(refusal.read().decode()) from refusal
+
+
+def current_revision():
+    return int(post("/v3/kv/range", {"key": "AA=="})["header"]["revision"])
+
+
+class Ways:
+    """Goes back to the moment at which it was created."""
+
+    def __init__(self, options):
+        self.options = options
+        self.revision = current_revision()
+        export = subprocess.check_output([options.launcher, "export", "/registry/"], text=True)
+        self.lines = {json.loads(line)["key"]: line for line in export.splitlines()}
+
+    def leave_only_the_backup(self):
+        revision, now = current_revision(), time.time()
+        metrics = (self.options.directory / "agent.url").read_text().strip() + "/metrics"
+
+        def is_saved():
+            with DIRECT.open(metrics, timeout=PATIENCE_SECONDS) as page:
+                return float(re.findall(r"(?m)^metastore_backup_restorable_timestamp_seconds (.*)", page.read().decode())[0]) > now
+
+        until("the backup has the deletions", is_saved)
+        post("/v3/kv/compaction", {"revision": revision})
+
+    def take_back(self, pair):
+        """Returns the commands that the user is told to run afterwards."""
+        name = pair.harmed.name
+        keys = [key for key in self.lines if name in key.split("/") and "/events/" not in key]
+        if pair.way == "REST":
+            body = {"prefix": "/registry/", "revision": self.revision, "only": [{"key": key} for key in keys]}
+            data = post("/api/v1/restore", body)["data"]
+            if "conflict" in data:
+                raise Failure(f"a conflict at {data['conflict']}")
+            return [advice["command"] for advice in data.get("advice", []) if "command" in advice]
+        command = [self.options.launcher, *pair.way.split(), f"--work-dir={self.options.directory}/{name}"]
+        if pair.way != "import":
+            command += ["--namespace", name, "--yes"]
+            command += [f"--rev={self.revision}"] if pair.workload.victims else []
+            command += [f"--backup={self.options.directory}/backup"] if self.options.backup else []
+        export = "\n".join(self.lines[key] for key in keys) if pair.way == "import" else ""
+        if pair.kill_seconds is not None:
+            kill_after_plan(command, export, pair.kill_seconds)
+        result = subprocess.run(command, input=export, capture_output=True, text=True, timeout=PATIENCE_SECONDS, check=False)
+        (self.options.directory / f"{name}.log").write_text(result.stdout + result.stderr)
+        if result.returncode != 0:
+            raise Failure(f"exit code {result.returncode}: {result.stderr.strip()}")
+        return re.findall(r"kubectl .*", result.stderr.splitlines()[-1])
+
+
+def kill_after_plan(command, export, seconds):
+    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True) as process:
+        process.stdin.write(export)
+        process.stdin.close()
+        if any("kube-controller-manager" in line for line in process.stderr):
+            time.sleep(seconds)
+        process.kill()
