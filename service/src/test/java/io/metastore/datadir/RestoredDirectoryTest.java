@@ -212,7 +212,7 @@ class RestoredDirectoryTest {
         assertThat(directory.resolve("a.new")).doesNotExist();
         try (var files = Files.list(directory.resolve("a/member"))) {
             assertThat(files.map(file -> file.getFileName().toString()))
-                    .containsExactlyInAnyOrder("cluster", "history", "log", "snapshot", "vote");
+                    .containsExactlyInAnyOrder("cluster", "history", "log", "snap", "snapshot", "vote");
         }
     }
 

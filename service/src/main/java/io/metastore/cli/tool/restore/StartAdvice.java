@@ -45,7 +45,7 @@ record StartAdvice(
                 .flatMap(List::stream)
                 .map(URI::create)
                 .anyMatch(UrlList::isSecure)) {
-            return "The member needs its certificates, which a restore only knows with --config-file.%nStart metastore server with all its settings as before, and these values:%n  %s%n"
+            return "The member needs its certificates, which a restore only knows with --config-file.%nStart MetaStore with all its settings as before, and these values:%n  %s%n"
                     .formatted(memberFlags());
         }
         return "Add the member's settings for clients, the engine, the quota and compaction, if it had any.%nNext:%n  %s server %s%s%n"
