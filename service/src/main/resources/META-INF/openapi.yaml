@@ -441,6 +441,7 @@ paths:
                 seen: { type: integer, minimum: 0, description: From the step before. }
                 deletedBy: { type: integer, minimum: 0, description: As for GET. }
                 partial: { type: boolean, description: Leaves out the keys that have a conflict instead of failing with 409. }
+                wave: { type: boolean, description: "Like partial, and Kubernetes' objects lack their references to later owners until a request with link." }
                 link: { type: boolean, description: Only gives Kubernetes' objects their references to the living owners that they had. }
                 only:
                   type: array

@@ -20,11 +20,13 @@ public record Advice(Kind kind, String key, ControllerManager manager) {
         FINALIZERS,
         /** An object comes back whose controller is not known. */
         UNJUDGED,
+        /** A claim stays deleted, and what comes back may need it. */
+        CLAIM,
         /** The garbage collector remembers an object that comes back as deleted. */
         RESTART
     }
 
-    Advice(Kind kind, String key) {
+    public Advice(Kind kind, String key) {
         this(kind, key, ControllerManager.UNKNOWN);
     }
 
@@ -49,6 +51,9 @@ public record Advice(Kind kind, String key, ControllerManager manager) {
                             .formatted(key);
             case UNJUDGED ->
                     "It cannot be judged what the controllers of objects such as %s do when these return, and what their finalizers have removed stays gone. If you can, stop such an operator until the objects are back. Check them afterwards."
+                            .formatted(key);
+            case CLAIM ->
+                    "Deleted claims such as %s do not come back. If an object of this plan needs one, its controller may create an empty one, so bring back the claim first."
                             .formatted(key);
             case RESTART -> manager.restartAdvice();
         };

@@ -23,6 +23,7 @@ final class ClaimOwners {
     /** The key of a claim or an owner whose value does not tell its owners. */
     private @Nullable String unreadableKey;
 
+    private @Nullable String anyClaim;
     private boolean complete;
 
     /**
@@ -43,6 +44,7 @@ final class ClaimOwners {
                         place.namespace().isEmpty() ? claims : claims + place.namespace() + "/",
                         (key, claim) -> {
                             if (wanted.test(key, claim)) {
+                                anyClaim = key;
                                 addOwners(key, claim, key, unread);
                             }
                             return true;
@@ -62,6 +64,17 @@ final class ClaimOwners {
     /** The key of a claim that depends on an object. */
     Optional<String> claimOf(StoredObject owner) {
         return Optional.ofNullable(claimsByOwnerUid.get(owner.uid));
+    }
+
+    /**
+     * For an object that returns without these claims. By default, a stateful set needs claims that
+     * do not name it as their owner.
+     */
+    Optional<Advice> warningFor(String key) {
+        if (anyClaim != null) {
+            return Optional.of(new Advice(Advice.Kind.CLAIM, anyClaim));
+        }
+        return complete ? Optional.empty() : Optional.of(new Advice(Advice.Kind.UNJUDGED, key));
     }
 
     /** The conflict of a change that may end the life of an object. */

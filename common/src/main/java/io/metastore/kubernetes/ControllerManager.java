@@ -37,7 +37,7 @@ public enum ControllerManager {
         return switch (this) {
             case RUNNING ->
                     restart
-                            + "Change none of them until its lease has a new holder, about 30 seconds after this: "
+                            + "With k3s, that restarts its whole server. Change none of them until the lease has a holder other than \"restart\", about 30 seconds after you run this in their cluster: "
                             + RESTART_COMMAND;
             case STOPPED ->
                     "When the objects are back, start kube-controller-manager, whose lease has expired. If it runs after all, restart it, or its garbage collector may delete what they own.";

@@ -53,6 +53,10 @@ public record Handling(
         return laterOwners.stream().map(Owner::uid).toList();
     }
 
+    boolean isLiving() {
+        return !lost && !uid.isEmpty();
+    }
+
     boolean isUnreadable() {
         return lost && uid.isEmpty();
     }

@@ -55,6 +55,7 @@ public final class RunningControllers {
     private final Map<String, Optional<Fate>> fatesByUid = new HashMap<>();
     private final Map<String, Boolean> apiServersByPrefix = new HashMap<>();
     private final Map<String, Advice> restartsByPrefix = new HashMap<>();
+    private final Map<String, Optional<StoredObject>> namespacesByKey = new HashMap<>();
     private final Map<String, Boolean> livingNamespaces = new HashMap<>();
     private final Map<String, ClaimOwners> ownersOfLostClaims = new HashMap<>();
 
@@ -106,6 +107,9 @@ public final class RunningControllers {
         if (lost && (custom || then.needsCleanup) && isOfApiServer(place)) {
             advice.add(new Advice(Advice.Kind.UNJUDGED, key));
         }
+        lostClaimsBeside(place, then, now)
+                .flatMap(claims -> claims.warningFor(key))
+                .ifPresent(advice::add);
         if (((lost || then.hasReturnedAs(now)) && mayOwn(place))
                 || fates.stream().anyMatch(fate -> fate.returns || fate.hasReturned())) {
             advice.add(restart(place));
@@ -157,10 +161,35 @@ public final class RunningControllers {
         boolean needed =
                 (then.hasReturnedAs(now) && mayOwn(layout.placeOf(key)))
                         || !unlinkedOwners(key, then, now).isEmpty()
-                        || (then.createRevision != 0
-                                && fates(layout.placeOf(key), then.ownerReferences).stream()
-                                        .anyMatch(Fate::hasReturned));
+                        || hasReturnedOwner(layout.placeOf(key), then, now);
         return needed ? Optional.of(restart(layout.placeOf(key))) : Optional.empty();
+    }
+
+    /**
+     * An export has no revisions. There, an owner or a namespace that is younger than the object
+     * has returned.
+     */
+    private boolean hasReturnedOwner(Place place, StoredObject then, StoredObject now) {
+        List<Fate> fates = fates(place, then.ownerReferences);
+        if (then.createRevision != 0) {
+            return fates.stream().anyMatch(Fate::hasReturned);
+        }
+        if (fates.isEmpty() || !now.livesAs(then.uid)) {
+            return false;
+        }
+        return fates.stream().anyMatch(fate -> wasInterrupted(fate, then, now))
+                || namespaceOf(place)
+                        .filter(one -> one.createRevision > now.createRevision)
+                        .isPresent();
+    }
+
+    private Optional<StoredObject> namespaceOf(Place place) {
+        return namespacesByKey.computeIfAbsent(
+                namespaceKey(place), key -> Optional.ofNullable(present.get(key)));
+    }
+
+    private static String namespaceKey(Place place) {
+        return place.prefix() + "namespaces/" + place.namespace();
     }
 
     /** Whether a controller manager is known to run, and could create objects beside this key. */
@@ -183,15 +212,8 @@ public final class RunningControllers {
 
     /** The conflict of an owner that would come back without its claims. */
     Optional<Conflict> checkClaims(Place place, StoredObject then, @Nullable StoredObject now) {
-        if (!then.isLost(now) || isNamespace(place) || !mayOwn(place) || !isExposed(place)) {
-            return Optional.empty();
-        }
-        return ownersOfLostClaims
-                .computeIfAbsent(
-                        place.prefix() + place.namespace(),
-                        unused -> new ClaimOwners(past, place, pastOwners, this::staysLost))
-                .claimOf(then)
-                .filter(claim -> restart(place).manager() != ControllerManager.STOPPED)
+        return lostClaimsBeside(place, then, now)
+                .flatMap(claims -> claims.claimOf(then))
                 .map(
                         claim ->
                                 new Conflict(
@@ -200,8 +222,20 @@ public final class RunningControllers {
                                                 .formatted(claim)));
     }
 
+    /** The claims that stay deleted where an object returns whose controller may need them. */
+    private Optional<ClaimOwners> lostClaimsBeside(
+            Place place, StoredObject then, @Nullable StoredObject now) {
+        if (!then.isLost(now) || isNamespace(place) || !mayOwn(place) || !isExposed(place)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                ownersOfLostClaims.computeIfAbsent(
+                        place.prefix() + place.namespace(),
+                        unused -> new ClaimOwners(past, place, pastOwners, this::staysLost)));
+    }
+
     private boolean staysLost(String claimKey, StoredObject then) {
-        if (then.owners.isEmpty() || then.isBeingDeleted() || writtenNow.test(claimKey)) {
+        if (then.isBeingDeleted() || writtenNow.test(claimKey)) {
             return false;
         }
         StoredObject now = present.get(claimKey);
@@ -273,9 +307,7 @@ public final class RunningControllers {
     private boolean isExposed(Place place) {
         return isOfApiServer(place)
                 && (place.namespace().isEmpty()
-                        || livingNamespaces.computeIfAbsent(
-                                place.prefix() + "namespaces/" + place.namespace(),
-                                this::mayExist));
+                        || livingNamespaces.computeIfAbsent(namespaceKey(place), this::mayExist));
     }
 
     private boolean isOfApiServer(Place place) {

@@ -15,13 +15,23 @@ public final class WriteOrder {
     /** The time that Kubernetes gets to see one wave before the next. */
     public static final long PAUSE_MILLIS = 2_000;
 
+    /** Real owners have a few levels. A longer chain must not keep a request open for hours. */
+    private static final int WAVES_MAX = 20;
+
     private WriteOrder() {}
 
-    /** Each wave keeps the given order, except that objects that cannot be read are at its end. */
+    /**
+     * Each wave keeps the given order, except that living objects follow the others, and those that
+     * cannot be read are at its end. So a stateful set grows again only after its claims are back.
+     */
     public static <T> List<List<T>> waves(List<T> changes, Function<T, Handling> handlingOf) {
         List<List<T>> waves = new ArrayList<>();
         List<T> left = new ArrayList<>(changes);
-        left.sort(Comparator.comparing(change -> handlingOf.apply(change).isUnreadable()));
+        left.sort(
+                Comparator.comparing(
+                        handlingOf,
+                        Comparator.comparing(Handling::isUnreadable)
+                                .thenComparing(Handling::isLiving)));
         while (!left.isEmpty()) {
             Unwritten unwritten = new Unwritten();
             left.forEach(change -> unwritten.add(handlingOf.apply(change)));
@@ -30,9 +40,9 @@ public final class WriteOrder {
             for (T change : left) {
                 (unwritten.holdUp(handlingOf.apply(change)) ? waiting : ready).add(change);
             }
-            if (ready.isEmpty()) {
-                // Objects own each other in a circle.
-                waves.add(waiting);
+            // None is ready if objects own each other in a circle.
+            if (ready.isEmpty() || waves.size() == WAVES_MAX - 1) {
+                waves.add(left);
                 break;
             }
             waves.add(ready);

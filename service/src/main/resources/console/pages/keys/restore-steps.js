@@ -41,7 +41,7 @@ export const bodyOf = request =>
 /**
  * Puts keys back to a revision, step by step, until all is done or somebody else has changed a key.
  *
- * @param {Request & {dryRun?: boolean, only?: object[], link?: boolean}} request
+ * @param {Request & {dryRun?: boolean, only?: object[], wave?: boolean, link?: boolean}} request
  * @param {(step: Step) => void} onStep
  * @param {AbortSignal} [signal]
  * @returns {Promise<{seen: number, conflict?: Uint8Array}>}
@@ -52,7 +52,7 @@ export async function restore(request, onStep, signal) {
   do {
     const {data, revision} = request.dryRun
       ? await get('api/v1/restore', {...request.range, ...optionsOf(request), seen, continue: next}, {signal})
-      : await post('api/v1/restore', {...bodyOf(request), only: request.only, link: request.link, seen, continue: next}, {signal});
+      : await post('api/v1/restore', {...bodyOf(request), only: request.only, wave: request.wave, link: request.link, seen, continue: next}, {signal});
     onStep({items: data.items, leftOut: data.leftOut ?? [], advice: data.advice ?? [], restricted: data.restricted ?? false, revision});
     seen = data.seen;
     next = data.continue;
@@ -74,7 +74,7 @@ async function restoreInWaves(request, onStep) {
   for (const [index, wave] of request.waves.entries()) {
     if (index > 0) await pause(WAVE_PAUSE_MILLIS);
     for (const only of keyLists(wave)) {
-      const {conflict} = await restore({...request, only}, step => {
+      const {conflict} = await restore({...request, only, wave: true}, step => {
         complete &&= step.leftOut.length === 0;
         onStep(step);
       });

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +50,7 @@ final class DifferenceReader {
     private final List<Difference> differences = new ArrayList<>();
     private final List<Restored.LeftOut> leftOut = new ArrayList<>();
     private final List<Difference> unchecked = new ArrayList<>();
-    private final Set<Advice> adviceOfKept = new HashSet<>();
+    private final Set<Advice> furtherAdvice = new HashSet<>();
     private final RunningControllers controllers;
     private final RestoreChecks checks;
     private final Caller caller;
@@ -66,15 +67,16 @@ final class DifferenceReader {
         this.budget = new PageBudget(room);
         this.ordered = KeyRange.of(request.key(), request.rangeEnd());
         Set<ByteString> only = request.only() == null ? null : Set.copyOf(request.only());
+        Predicate<String> writtenNow =
+                key ->
+                        isPlanned(key)
+                                && (only == null || only.contains(ByteString.copyFromUtf8(key)));
         this.controllers =
                 new RunningControllers(
                         new ReadableObjects(txn, request.revision(), caller),
                         new ReadableObjects(txn, txn.revision(), caller),
-                        this::isPlanned,
-                        key ->
-                                isPlanned(key)
-                                        && (only == null
-                                                || only.contains(ByteString.copyFromUtf8(key))),
+                        request.mode() == RestoreRequest.Mode.WAVE ? this::isPlanned : writtenNow,
+                        writtenNow,
                         time);
         this.checks = new RestoreChecks(controllers, request.overridden(), conflict -> false);
     }
@@ -104,7 +106,7 @@ final class DifferenceReader {
                             Stream.concat(
                                     differences.stream()
                                             .flatMap(one -> one.handling().advice().stream()),
-                                    adviceOfKept.stream()));
+                                    furtherAdvice.stream()));
             return new Differences(seen, differences, leftOut, advice, restricted, guard, next);
         }
     }
@@ -115,9 +117,11 @@ final class DifferenceReader {
                 && (request.deletedBy() == 0 || (wasDeleted(key) && mayWrite(key)));
     }
 
-    /** A client that names its keys orders the steps itself. For any other, a step stands alone. */
+    /** A client that sends waves orders the steps itself. For any other, a step stands alone. */
     private void checkAll(@Nullable ByteString next) {
-        boolean alone = request.mode() != RestoreRequest.Mode.DRY_RUN && request.only() == null;
+        boolean alone =
+                request.mode() != RestoreRequest.Mode.DRY_RUN
+                        && request.mode() != RestoreRequest.Mode.WAVE;
         if (alone && !request.from().isEmpty()) {
             ordered = ordered.startingAt(request.from().toByteArray());
         }
@@ -126,9 +130,12 @@ final class DifferenceReader {
         }
         unchecked.forEach(this::check);
         List<Difference> lost = differences.stream().filter(one -> one.handling().lost()).toList();
+        boolean oneOfSeveral = alone && (next != null || !request.from().isEmpty());
+        if (oneOfSeveral && !lost.isEmpty()) {
+            furtherAdvice.add(new Advice(Advice.Kind.UNJUDGED, lost.get(0).key().toStringUtf8()));
+        }
         boolean split =
-                alone
-                        && (next != null || !request.from().isEmpty())
+                oneOfSeveral
                         && !request.overridden().contains(Conflict.Kind.CONTROLLERS)
                         && lost.stream()
                                 .anyMatch(one -> controllers.mayRaceFor(one.key().toStringUtf8()));
@@ -202,7 +209,9 @@ final class DifferenceReader {
             StoredObject then = ReadableObjects.of(past);
             StoredObject back = ReadableObjects.of(now);
             if (then != null && back != null) {
-                controllers.restartFor(key.toStringUtf8(), then, back).ifPresent(adviceOfKept::add);
+                controllers
+                        .restartFor(key.toStringUtf8(), then, back)
+                        .ifPresent(furtherAdvice::add);
             }
         }
     }

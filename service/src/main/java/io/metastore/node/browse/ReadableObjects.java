@@ -8,6 +8,9 @@ import io.metastore.mvcc.KeyWalk;
 import io.metastore.mvcc.ReadTxn;
 import io.metastore.mvcc.row.KeyRange;
 import io.metastore.node.access.Caller;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +22,10 @@ final class ReadableObjects implements StoredObjects {
     private final ReadTxn txn;
     private final long revision;
     private final Caller caller;
+
+    /** Any number of owner references can name the same large object. */
+    private final Map<String, Optional<StoredObject>> decoded = new HashMap<>();
+
     private long rowsLeft = 2 * DifferenceReader.ROWS_MAX;
     private long bytesLeft = PageBudget.READ_BYTES_MAX;
 
@@ -41,7 +48,11 @@ final class ReadableObjects implements StoredObjects {
             return null;
         }
         try (KeyWalk walk = txn.walk(range, revision, DifferenceReader.ROWS_MAX)) {
-            return walk.next() ? of(walk.version()) : null;
+            return walk.next()
+                    ? decoded.computeIfAbsent(
+                                    key, unused -> Optional.ofNullable(of(walk.version())))
+                            .orElse(null)
+                    : null;
         }
     }
 

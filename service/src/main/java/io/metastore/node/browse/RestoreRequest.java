@@ -39,6 +39,11 @@ public record RestoreRequest(
         COMPLETE,
         /** The keys that are not left out. */
         PARTIAL,
+        /**
+         * The same, for a client that orders the keys of the whole range, and ends with {@link
+         * #LINK}.
+         */
+        WAVE,
         /** Only the references of living objects to the living owners that they had. */
         LINK
     }

@@ -68,7 +68,8 @@ public final class RestoreEndpoint {
 
     private static Mode mode(JsonInput input) {
         Mode writing = input.flag("partial") ? Mode.PARTIAL : Mode.COMPLETE;
-        return input.flag("link") ? Mode.LINK : writing;
+        Mode ordered = input.flag("wave") ? Mode.WAVE : writing;
+        return input.flag("link") ? Mode.LINK : ordered;
     }
 
     private CompletionStage<Reply> restore(Call call, RestoreRequest request) {
@@ -89,7 +90,7 @@ public final class RestoreEndpoint {
         if (!restored.leftOut().isEmpty()) {
             Restored.LeftOut first = restored.leftOut().get(0);
             throw ProblemCode.FAILED_PRECONDITION.exception(
-                    ("this request has changed nothing, because %s has the conflict %s: %s. A GET lists all conflicts."
+                    ("this request has changed nothing, because %s has the conflict %s: %s. A GET lists the conflicts of single keys."
                                     + " Name them in \"override\", or set \"partial\" to write only the other keys")
                             .formatted(
                                     first.change().key().toStringUtf8(),

@@ -81,6 +81,9 @@ final class UndoControllersTest {
 
         assertThat(script.err().lines()).last().asString().contains("patch lease");
         assertThat(ok("get " + CLAIM)).contains("StatefulSet", "newer");
+        // It may also be killed before its last line.
+        ok(command);
+        assertThat(script.err()).contains("patch lease");
     }
 
     @Test
@@ -116,12 +119,38 @@ final class UndoControllersTest {
     @Test
     void an_owner_does_not_come_back_without_its_claim() {
         String undo = "undo " + SET + " --rev 6 -y";
+        put(LEASE, lease(Instant.EPOCH));
 
         assertThat(run(undo)).isOne();
 
         assertThat(script.out())
                 .startsWith("! %s (controllers: its claim %s".formatted(SET, CLAIM));
         assertThat(ok(undo + " --dry-run --override controllers")).startsWith("+ " + SET);
+    }
+
+    @Test
+    void the_plan_warns_of_a_deleted_claim_that_names_no_owner() {
+        put(SET, object("db"));
+        put(CLAIM, object("data"));
+        ok("del /r/p /r/t");
+
+        ok("undo " + SET + " --rev 9 --dry-run");
+
+        assertThat(script.err()).contains("Deleted claims such as " + CLAIM);
+    }
+
+    @Test
+    @Tag("real-time")
+    void an_owner_waits_if_its_claim_has_changed_since_the_plan() {
+        put(CLAIM, with(OWNED, "'deletionTimestamp':'2020-01-05T09:41:03Z'"));
+        // The claim vanishes while the user reads the question.
+        var answer = UndoTest.yesAfter(() -> ok("del " + CLAIM));
+        var person = new EtcdctlRun(server.endpoint()).forPeople();
+
+        assertThat(person.run(answer, List.of("undo", "/r/", "--rev=6"))).isOne();
+
+        assertThat(person.err()).contains("would replace what has not come back");
+        assertThat(ok("get " + SET)).isEmpty();
     }
 
     @Test

@@ -172,7 +172,7 @@ final class UndoTest {
     }
 
     /** A person who does something before saying yes. */
-    private static InputStream yesAfter(Runnable meanwhile) {
+    static InputStream yesAfter(Runnable meanwhile) {
         return new ByteArrayInputStream("y\n".getBytes(StandardCharsets.UTF_8)) {
             @Override
             public synchronized int read() {

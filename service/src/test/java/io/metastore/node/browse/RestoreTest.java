@@ -20,6 +20,7 @@ import io.metastore.mvcc.ReadTxn;
 import io.metastore.node.access.Caller;
 import io.metastore.node.browse.RestoreRequest.Mode;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -229,6 +230,25 @@ final class RestoreTest {
 
         assertThat(member.await(done).advice()).singleElement().matches(Advice::isRestart);
         assertThat(state().get(CLAIM).toStringUtf8()).contains("StatefulSet", "volumeName");
+    }
+
+    @Test
+    void an_object_keeps_its_references_unless_the_client_has_promised_to_add_them() {
+        var request =
+                new RestoreRequest(
+                        bytes("/r/"),
+                        bytes("/r0"),
+                        deleteSetWithClaim(),
+                        0,
+                        ByteString.EMPTY,
+                        Mode.COMPLETE,
+                        0,
+                        Set.of(),
+                        List.of(CLAIM));
+
+        member.await(member.service.restore(request, ALICE));
+
+        assertThat(state().get(CLAIM).toStringUtf8()).contains("StatefulSet");
     }
 
     @Test

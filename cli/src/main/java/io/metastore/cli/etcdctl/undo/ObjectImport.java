@@ -256,6 +256,7 @@ public final class ObjectImport implements AutoCloseable {
                 chosen.keep(change, values);
                 existing++;
             } else if (change.hasOneValue()) {
+                chosen.keep(change, values);
                 // The put detaches the key from its lease.
                 put(change, writer);
             } else {

@@ -64,13 +64,36 @@ If the quota is full, raise it and run metastore alarm disarm.""";
     }
 
     void writeInWaves(List<Step> steps, PlanFile file) throws IOException {
+        Set<String> heldOwners = new HashSet<>();
         for (List<Step> wave : Step.waves(steps)) {
             call.pause(done.equals(RestoreCount.NONE) ? 0 : WriteOrder.PAUSE_MILLIS);
             for (Step step : wave) {
-                add(step.toWrite(file));
+                Difference change = step.toWrite(file);
+                if (heldOwners.contains(step.handling().uid())) {
+                    skipped.add(change.key());
+                    call.note(
+                            GoQuote.of(change.key())
+                                    + " is left out, because its controller would replace what has not come back. Run this command again");
+                } else {
+                    add(change);
+                }
             }
             flush();
+            heldOwners.addAll(ownersOfSkipped(wave, file));
         }
+    }
+
+    /** A stateful set must not return if its claim has not: it would create an empty one. */
+    private List<String> ownersOfSkipped(List<Step> wave, PlanFile file) throws IOException {
+        List<String> uids = new ArrayList<>();
+        for (Step step : wave) {
+            if (!skipped.isEmpty()
+                    && step.handling().lost()
+                    && skipped.contains(file.read(step.place()).key())) {
+                uids.addAll(step.handling().laterUids());
+            }
+        }
+        return uids;
     }
 
     private void add(Difference next) {
