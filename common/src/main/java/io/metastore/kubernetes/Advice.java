@@ -1,10 +1,11 @@
 package io.metastore.kubernetes;
 
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -32,12 +33,12 @@ public record Advice(Kind kind, String key, ControllerManager manager) {
 
     /** The first of each kind, and one restart for each API server. */
     public static List<Advice> summary(Stream<Advice> all) {
-        Map<String, Advice> first = new TreeMap<>();
-        all.forEach(
-                one ->
-                        first.putIfAbsent(
-                                one.kind.ordinal() + (one.isRestart() ? one.key : ""), one));
-        return List.copyOf(first.values());
+        var first =
+                new TreeSet<Advice>(
+                        Comparator.comparing(Advice::kind)
+                                .thenComparing(one -> one.isRestart() ? one.key : ""));
+        all.forEach(first::add);
+        return List.copyOf(first);
     }
 
     public boolean isRestart() {
