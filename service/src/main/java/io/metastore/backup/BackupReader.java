@@ -1,7 +1,10 @@
 package io.metastore.backup;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.metastore.api.EtcdVersion;
 import io.metastore.api.TenantNames;
+import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.api.tenant.TenantSettings;
 import io.metastore.bbolt.BoltBucket;
 import io.metastore.bbolt.BoltCursor;
@@ -17,13 +20,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /**
  * Reads a backup or the database of a data directory, written by MetaStore or by etcd 3.4 to 3.7.
@@ -129,6 +135,32 @@ public final class BackupReader implements StateSource {
         revision.accumulate(BackupMeta.of(database).compaction().scheduled());
         database.visit(Buckets.KEY, (key, value) -> revision.accumulate(Buckets.mainRevision(key)));
         return revision.get();
+    }
+
+    /**
+     * The latest versions of some keys. Reads the whole history, and keeps only these in memory.
+     */
+    public List<KeyValue> keys(Predicate<ByteString> wanted) {
+        Map<ByteString, KeyValue> latest = new HashMap<>();
+        database.visit(
+                Buckets.KEY,
+                (revision, row) -> {
+                    KeyValue version = versionIn(row);
+                    if (Buckets.isTombstone(revision)) {
+                        latest.remove(version.getKey());
+                    } else if (wanted.test(version.getKey())) {
+                        latest.put(version.getKey(), version);
+                    }
+                });
+        return List.copyOf(latest.values());
+    }
+
+    private KeyValue versionIn(byte[] row) {
+        try {
+            return KeyValue.parseFrom(row);
+        } catch (InvalidProtocolBufferException e) {
+            throw new CorruptBackupException(file + ": a key is damaged", e);
+        }
     }
 
     /** The names of the tenants in the backup besides "default". */

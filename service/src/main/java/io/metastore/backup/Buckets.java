@@ -59,6 +59,11 @@ final class Buckets {
         return ByteBuffer.wrap(revision).getLong();
     }
 
+    /** In the bucket {@code key}, the revision of a deletion has one more byte. */
+    static boolean isTombstone(byte[] revision) {
+        return revision.length > REVISION_BYTES;
+    }
+
     static byte[] concat(String front, byte[] back) {
         byte[] first = text(front);
         return ByteBuffer.allocate(first.length + back.length).put(first).put(back).array();

@@ -24,7 +24,7 @@ public final class Dispatch {
     private static final Set<String> REPLAYING = Set.of("--backup", "--to-time", "--to-revision");
 
     /** Commands of etcdctl that also read a continuous backup if only a variable names it. */
-    private static final Set<String> CONSULTING = Set.of("undo", "diagnose");
+    private static final Set<String> CONSULTING = Set.of("undo", "history", "diagnose");
 
     private Dispatch() {}
 

@@ -59,7 +59,7 @@ public final class Replay implements StateSource {
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
     /** Revisions get a time only between marks that are at most this far apart. */
-    private static final long DATED_MILLIS_MAX = 2500;
+    static final long DATED_MILLIS_MAX = 2500;
 
     /** Receives the progress, in bytes for the base and in revisions after it. */
     public record Watchers(ProgressListener base, ProgressListener revisions) {

@@ -47,6 +47,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -313,6 +314,91 @@ class ContinuousBackupTest {
         assertThat(tool.out())
                 .contains("backup snapshot", "--before")
                 .doesNotContain("snapshot restore", "--to-time string", "--skip-hash-check");
+    }
+
+    private String history(SoloServer server, int exitCode, String... flags) {
+        var out = new ByteArrayOutputStream();
+        var both = new PrintStream(out, true, UTF_8);
+        var variables =
+                Map.of(
+                        "ETCDCTL_ENDPOINTS",
+                        server.endpoint(),
+                        "ETCDCTL_COMMAND_TIMEOUT",
+                        "60s",
+                        "METASTORE_BACKUP",
+                        place().toString());
+        var commands =
+                new Etcdctl(
+                        "metastore",
+                        new Terminal(
+                                InputStream.nullInputStream(),
+                                both,
+                                both,
+                                variables,
+                                Interaction.NONE),
+                        UndoBackups::new);
+        assertThat(
+                        commands.run(
+                                Stream.concat(
+                                                Stream.of("history", "k", "--timeline=1"),
+                                                Stream.of(flags))
+                                        .toList()))
+                .as("%s", out)
+                .isEqualTo(exitCode);
+        return out.toString(UTF_8);
+    }
+
+    private Feed twoBases() throws IOException {
+        var feed = new Feed(null);
+        feed.puts(8);
+        feed.base();
+        feed.puts(8);
+        return feed;
+    }
+
+    private static List<Integer> seconds(String history) {
+        return Pattern.compile("\"at(\\d+)")
+                .matcher(history)
+                .results()
+                .map(value -> Integer.valueOf(value.group(1)))
+                .toList();
+    }
+
+    @Test
+    void history_reads_one_base_and_each_version_once() throws Exception {
+        Feed feed = twoBases();
+        Path later = place().resolve(feed.writer.state().getBase().getName());
+        Files.write(later, new byte[(int) Files.size(later)]);
+        try (var server = new SoloServer(SoloMember.ofCluster(7))) {
+            assertThat(seconds(history(server, 0, "--rev=12")))
+                    .containsExactly(1, 2, 3, 4, 5, 6, 7, 8, 10, 11, 12);
+            assertThat(
+                            seconds(
+                                    history(
+                                            server,
+                                            0,
+                                            "--since=" + START.plusSeconds(2),
+                                            "--before=" + START.plusSeconds(5))))
+                    .containsExactly(3, 4, 5);
+        }
+    }
+
+    @Test
+    void history_goes_on_after_damage_and_names_the_gap() throws Exception {
+        var unused = twoBases();
+        Files.writeString(place().resolve("segments/000000000002"), "damaged");
+        try (var server = new SoloServer(SoloMember.ofCluster(7))) {
+            String said = history(server, 1);
+            assertThat(said)
+                    .contains(
+                            "segments/000000000002",
+                            "to revision 9 are neither",
+                            "Only the backup is read");
+            assertThat(seconds(said)).contains(8, 10).doesNotContain(7);
+            // A later span begins with the later base.
+            assertThat(seconds(history(server, 0, "--since=" + START.plusSeconds(11))))
+                    .startsWith(12);
+        }
     }
 
     @Test

@@ -37,10 +37,14 @@ import io.metastore.cli.etcdctl.lock.LockCommand;
 import io.metastore.cli.etcdctl.top.TopCommand;
 import io.metastore.cli.etcdctl.transfer.FileCommands;
 import io.metastore.cli.etcdctl.transfer.MirrorCommand;
+import io.metastore.cli.etcdctl.undo.Backups;
 import io.metastore.cli.etcdctl.undo.RevisionCommands;
 import io.metastore.cli.flags.ExitCodes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PUT;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -93,7 +97,7 @@ enum CommandTable {
                 .toList();
     }
 
-    static Command create(String name) {
+    static Command create(String name, Supplier<Backups> backups) {
         return switch (valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'))) {
             case GET -> GetCommand.command();
             case PUT -> PutCommand.command();
@@ -128,7 +132,7 @@ enum CommandTable {
             case DU -> SizeCommand.command();
             case FIND -> FindCommand.command();
             case INDEX -> IndexCommands.command();
-            case HISTORY -> HistoryCommand.command();
+            case HISTORY -> HistoryCommand.command(backups);
             case DIFF -> RevisionCommands.diff();
             case RESTORE_KEYS -> RevisionCommands.restoreKeys();
             case EDIT -> EditCommand.command();

@@ -49,11 +49,11 @@ public final class Etcdctl {
                 terminal,
                 () -> {
                     throw CommandFailure.arguments(
-                            "--backup works only in a command of its own: metastore undo");
+                            "--backup works only in a command of its own: metastore undo, or metastore history");
                 });
     }
 
-    /** Lets only {@code undo} read continuous backups. */
+    /** Lets only {@code undo} and {@code history} read continuous backups. */
     public Etcdctl(String program, Terminal terminal, Supplier<Backups> backups) {
         this(
                 program,
@@ -93,7 +93,7 @@ public final class Etcdctl {
                                     "Prints a script with which a shell completes commands.",
                                     this::completion)
                             .examples("completion bash > /etc/bash_completion.d/" + program);
-            default -> CommandTable.create(name);
+            default -> CommandTable.create(name, backups);
         };
     }
 

@@ -14,6 +14,13 @@ public final class BackupFlags {
     /** Names the continuous backup for commands that are given none. */
     public static final String LOCATION_VARIABLE = "METASTORE_BACKUP";
 
+    /** For the commands that read a cluster's history. */
+    public static final Flag FOR_COMPACTED =
+            Flag.text(
+                            "backup",
+                            "A continuous backup for what is compacted: a directory or s3://bucket/prefix.")
+                    .orFrom(LOCATION_VARIABLE);
+
     private static final Flag KEY_FILE =
             Flag.text(
                     "key-file",

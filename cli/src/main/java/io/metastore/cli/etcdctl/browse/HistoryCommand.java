@@ -9,12 +9,19 @@ import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
 import io.metastore.cli.etcdctl.kv.WatchStream;
+import io.metastore.cli.etcdctl.objects.ObjectHistory;
+import io.metastore.cli.etcdctl.versions.BackupVersions;
+import io.metastore.cli.etcdctl.versions.KeyChange;
+import io.metastore.cli.etcdctl.versions.KeyChoice;
+import io.metastore.cli.etcdctl.versions.VersionReader;
+import io.metastore.cli.etcdctl.versions.VersionSpan;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Numbers;
 import io.metastore.cli.output.GoQuote;
 import io.metastore.cli.output.LineAnswer;
+import io.metastore.cli.tool.BackupFlags;
 import io.metastore.text.Times;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -22,9 +29,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Shows all versions of a key since the last compaction, with a watch that starts in the past. */
+/** Shows all known versions of a key, and leaves objects of Kubernetes to {@link ObjectHistory}. */
 public final class HistoryCommand {
 
     private static final int SHOWN_BYTES_MAX = 100;
@@ -39,26 +47,80 @@ public final class HistoryCommand {
         this.key = key;
     }
 
-    public static Command command() {
-        String summary = "Lists the versions of a key since the last compaction, the oldest first.";
-        return Command.of("history", "<key>", summary, HistoryCommand::run)
+    public static Command command(Supplier<? extends BackupVersions> backups) {
+        String summary =
+                "Lists the versions of a key, or the changes of Kubernetes' objects, the oldest first.";
+        return Command.of("history", "<key|kind/name>", summary, call -> run(call, backups))
+                .explained(
+                        "It goes back to the last compaction, or with --backup to the beginning of the backup.\nObjects have the names of kubectl. With -n alone, it lists a namespace without its events and leases.")
                 .with(
-                        TimeFlags.flag(TimeFlags.SINCE, "Only the changes from this time on"),
-                        TimeFlags.flag(TimeFlags.AT, "Only the changes up to this time"),
+                        Flag.text(
+                                TimeFlags.SINCE,
+                                "",
+                                "Only the changes from this time on, such as "
+                                        + Times.EXAMPLES
+                                        + "."),
+                        Flag.text(
+                                TimeFlags.AT,
+                                "",
+                                "Only the changes up to this time. Needs MetaStore or --backup."),
                         Flag.integer("rev", 0, "Only the changes up to this revision."),
                         TimeFlags.BEFORE)
+                .with(ObjectHistory.FLAGS)
+                .with(BackupFlags.FOR_COMPACTED, BackupFlags.TIMELINE, BackupFlags.WORK_DIR)
+                .with(BackupFlags.LOCATION)
                 .examples(
-                        "history greeting", "history greeting --since 1h", "get greeting --rev 7");
+                        "history greeting",
+                        "history greeting --since 1h",
+                        "get greeting --rev 7",
+                        "history deployment/web -n shop",
+                        "history -n shop --since 1h -o brief",
+                        "history deployment/web -n shop --before 1042 -o yaml | kubectl apply -f -");
     }
 
-    private static int run(Invocation call) {
+    private static int run(Invocation call, Supplier<? extends BackupVersions> backups) {
+        BackupVersions backup = call.arguments().text("backup").isEmpty() ? null : backups.get();
+        return new ObjectHistory(call, backup).run().orElseGet(() -> listKey(call, backup));
+    }
+
+    private static int listKey(Invocation call, @Nullable BackupVersions backup) {
         List<String> words = call.words(count -> count == 1, "history needs one key");
         HistoryCommand history = new HistoryCommand(call, Numbers.bytes(words.get(0)));
+        if (backup != null) {
+            return history.listWith(backup);
+        }
         long from = history.beforeFirst() + 1;
         long to = TimeFlags.revision(call, false);
         long now = history.read(0).revision();
         history.list(from, to > 0 ? Math.min(to, now) : now);
         return ExitCodes.OK;
+    }
+
+    private int listWith(BackupVersions backup) {
+        VersionSpan span = VersionSpan.ofFlags(call, backup);
+        var reader =
+                new VersionReader(
+                        call,
+                        KeyChoice.only(key),
+                        span,
+                        change -> {
+                            if (!span.beginsAfter(change)
+                                    && !(change.isOldest() && span.sinceSecond() != 0)) {
+                                show(eventOf(change), change.second());
+                            }
+                        });
+        reader.read(backup, /* dated= */ true);
+        return reader.reportGaps();
+    }
+
+    private Event eventOf(KeyChange change) {
+        KeyValue after = change.after();
+        return after != null
+                ? Event.newBuilder().setKv(after).build()
+                : Event.newBuilder()
+                        .setType(Event.EventType.DELETE)
+                        .setKv(KeyValue.newBuilder().setKey(key).setModRevision(change.revision()))
+                        .build();
     }
 
     private void list(long from, long to) {

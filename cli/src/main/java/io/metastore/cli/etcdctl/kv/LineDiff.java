@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The lines that differ between two texts. */
-final class LineDiff {
+public final class LineDiff {
     /** Above this product of lines, finding what two texts have in common takes too long. */
     private static final long COMPARISONS_MAX = 4_000_000;
 
@@ -19,6 +19,11 @@ final class LineDiff {
 
     /** Returns removed lines with a minus sign and added ones with a plus sign, in order. */
     static List<String> of(String before, String after) {
+        return aligned(before, after).stream().filter(line -> !line.startsWith(" ")).toList();
+    }
+
+    /** The same with the common lines between them, each after a space. */
+    public static List<String> aligned(String before, String after) {
         LineDiff diff = new LineDiff(before.lines().toList(), after.lines().toList());
         diff.compare();
         return diff.differences;
@@ -28,7 +33,7 @@ final class LineDiff {
         int start = 0;
         while (start < Math.min(before.size(), after.size())
                 && before.get(start).equals(after.get(start))) {
-            start++;
+            differences.add(" " + before.get(start++));
         }
         int end = 0;
         while (end < Math.min(before.size(), after.size()) - start
@@ -43,6 +48,8 @@ final class LineDiff {
         } else {
             compare(old, changed, common(old, changed));
         }
+        before.subList(before.size() - end, before.size())
+                .forEach(line -> differences.add(" " + line));
     }
 
     /** For each pair of positions, how many lines the rests of the texts have in common. */
@@ -65,7 +72,7 @@ final class LineDiff {
         while (i < old.size() || j < changed.size()) {
             boolean both = i < old.size() && j < changed.size();
             if (both && old.get(i).equals(changed.get(j))) {
-                i++;
+                differences.add(" " + old.get(i++));
                 j++;
             } else if (j == changed.size() || (both && common[i + 1][j] >= common[i][j + 1])) {
                 differences.add("-" + old.get(i++));

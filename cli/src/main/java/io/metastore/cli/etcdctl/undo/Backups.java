@@ -3,13 +3,14 @@ package io.metastore.cli.etcdctl.undo;
 import com.google.protobuf.ByteString;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.Point;
+import io.metastore.cli.etcdctl.versions.BackupVersions;
 import java.util.function.ToIntFunction;
 
 /**
  * Reads the continuous backup that the flags of a command name. That takes the libraries of a
  * member.
  */
-public interface Backups {
+public interface Backups extends BackupVersions {
     /** Adds the changes up to a revision, the newest first, until the list is full. */
     void readLatest(Invocation call, ByteString prefix, long upTo, LatestChanges list);
 

@@ -10,6 +10,7 @@ import io.metastore.cli.etcdctl.kv.Point;
 import io.metastore.cli.etcdctl.undo.Backups;
 import io.metastore.cli.etcdctl.undo.LatestChanges;
 import io.metastore.cli.etcdctl.undo.Past;
+import io.metastore.cli.etcdctl.versions.VersionReader;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.flags.Terminal;
@@ -33,7 +34,7 @@ import java.time.ZoneId;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 
-/** The continuous backup of {@code undo}. */
+/** The continuous backup of {@code undo} and {@code history}. */
 public final class UndoBackups implements Backups {
     /** With the default limit and interval, about three hours. */
     private static final int SEGMENTS_PER_ROW = 200;
@@ -130,6 +131,23 @@ public final class UndoBackups implements Backups {
             }
         }
         return second;
+    }
+
+    @Override
+    public void readVersions(Invocation call, VersionReader reader) {
+        var unused =
+                use(
+                        call,
+                        catalog -> {
+                            new VersionScan(call, reader).read(catalog, isOwn(call));
+                            return true;
+                        });
+    }
+
+    @Override
+    public long revisionAt(Invocation call, Instant second) {
+        var wanted = new PointOptions(new Point(0, second), call.arguments().number("timeline"));
+        return use(call, catalog -> wanted.find(catalog, call.console()).revision());
     }
 
     @Override

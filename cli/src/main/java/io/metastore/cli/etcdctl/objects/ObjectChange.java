@@ -1,0 +1,92 @@
+package io.metastore.cli.etcdctl.objects;
+
+import io.metastore.cli.etcdctl.kubectl.ObjectContent.Legibility;
+import io.metastore.cli.etcdctl.kubectl.ObjectName;
+import io.metastore.cli.output.Answer;
+import io.metastore.cli.output.GoJson;
+import io.metastore.cli.output.Lines;
+import io.metastore.kubernetes.KubernetesValues;
+import io.metastore.text.ControlCharacters;
+import io.metastore.text.Times;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * One entry in the history of objects.
+ *
+ * @param second 0 if it is not known
+ * @param manager empty if it is not known
+ */
+record ObjectChange(
+        ObjectName object,
+        Verb verb,
+        long revision,
+        long second,
+        String manager,
+        Legibility legibility,
+        List<String> diff)
+        implements Answer {
+    /** What has happened to the object. JSON has the name in lower case. */
+    enum Verb {
+        OLDEST("oldest known version"),
+        CREATED("created"),
+        CHANGED("changed"),
+        TERMINATING("marked for deletion"),
+        DELETED("deleted"),
+        RESTORED("restored");
+
+        private final String text;
+
+        Verb(String text) {
+            this.text = text;
+        }
+    }
+
+    @Override
+    public void simple(Lines lines) {
+        String time =
+                second == 0
+                        ? "(no time)"
+                        : Times.show(Instant.ofEpochSecond(second), ZoneId.systemDefault());
+        String remark =
+                switch (legibility) {
+                    case WHOLE -> "";
+                    case PARTIAL ->
+                            " (has fields that Kubernetes %s lacks)"
+                                    .formatted(KubernetesValues.RELEASE);
+                    case ENCRYPTED -> " (encrypted by Kubernetes)";
+                    case NO_OBJECT -> " (the value is no object)";
+                };
+        lines.line(
+                ControlCharacters.escaped(
+                        "%10d  %s  %s  %s%s%s"
+                                .formatted(
+                                        revision,
+                                        time,
+                                        object.text(),
+                                        verb.text,
+                                        manager.isEmpty() ? "" : " by " + manager,
+                                        remark)));
+        diff.forEach(line -> lines.line(" ".repeat(12) + line.charAt(0) + " " + line.substring(1)));
+    }
+
+    @Override
+    public String json(boolean hex) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("type", verb.name().toLowerCase(Locale.ROOT));
+        fields.put("revision", revision);
+        fields.put("time", second == 0 ? "" : Times.inUtc(second));
+        fields.put("object", object.text());
+        fields.put("namespace", object.namespace());
+        fields.put("key", object.key());
+        fields.put("manager", manager);
+        fields.put("content", legibility.name().toLowerCase(Locale.ROOT));
+        fields.put("diff", String.join("\n", diff));
+        fields.values().removeIf(""::equals);
+        return GoJson.readableLine(fields);
+    }
+}

@@ -1,0 +1,183 @@
+package io.metastore.cli.etcdctl.objects;
+
+import com.google.protobuf.ByteString;
+import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.etcdctl.kubectl.ObjectContent;
+import io.metastore.cli.etcdctl.kubectl.ObjectName;
+import io.metastore.cli.etcdctl.kubectl.ObjectYaml;
+import io.metastore.cli.etcdctl.kv.TimeFlags;
+import io.metastore.cli.etcdctl.versions.BackupVersions;
+import io.metastore.cli.etcdctl.versions.KeyChange;
+import io.metastore.cli.etcdctl.versions.KeyChoice;
+import io.metastore.cli.etcdctl.versions.VersionReader;
+import io.metastore.cli.etcdctl.versions.VersionSpan;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.Flag;
+import io.metastore.kubernetes.KubernetesValues;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The command {@code history} for an object, a kind or a namespace of Kubernetes. Used once. */
+public final class ObjectHistory {
+    public static final List<Flag> FLAGS =
+            List.of(
+                    Flag.text(
+                                    "namespace",
+                                    "The namespace of the object. Without an object, all that is in it.")
+                            .or('n'),
+                    Flag.text(
+                                    "output",
+                                    "diff",
+                                    "For objects: diff, brief (a line for each change), or yaml (one version, for kubectl apply).")
+                            .or('o'),
+                    Flag.bool("show-secrets", "Show the values of Kubernetes' Secrets."),
+                    ObjectArguments.ETCD_PREFIX);
+
+    private final Invocation call;
+    private final @Nullable BackupVersions backup;
+    private final ObjectArguments names;
+
+    public ObjectHistory(Invocation call, @Nullable BackupVersions backup) {
+        this.call = call;
+        this.backup = backup;
+        this.names = new ObjectArguments(call, backup);
+    }
+
+    /** Returns the exit code, or nothing if the command is about a key. */
+    public Optional<Integer> run() {
+        if (FLAGS.stream().map(Flag::name).noneMatch(call.arguments()::isGiven)) {
+            return names.unlessKey().map(this::list);
+        }
+        String output = call.arguments().text("output");
+        if (!List.of("diff", "brief", "yaml").contains(output)) {
+            throw CommandFailure.arguments("-o must be diff, brief or yaml; for JSON, use -w json");
+        }
+        String namespace = call.arguments().text("namespace");
+        boolean yaml = output.equals("yaml");
+        if (call.arguments().words().isEmpty() && !namespace.isEmpty() && !yaml) {
+            return Optional.of(listNamespace(namespace));
+        }
+        List<String> words =
+                call.words(
+                        count -> count == 1 || count == 2,
+                        "history needs one object, as in: history deployment/web -n shop");
+        ObjectName object = names.require(String.join("/", words));
+        return Optional.of(yaml ? printManifest(object) : list(object));
+    }
+
+    private int listNamespace(String namespace) {
+        Predicate<ObjectName> belongs =
+                object ->
+                        !object.kind().isRoutine()
+                                && namespace.equals(
+                                        object.kind().isNamespace()
+                                                ? object.name()
+                                                : object.namespace());
+        return print(
+                objectsBelow(ByteString.copyFromUtf8(names.prefix()), belongs),
+                "the namespace " + namespace,
+                /* single= */ false);
+    }
+
+    private int list(ObjectName object) {
+        boolean single = !object.name().isEmpty();
+        return print(
+                single ? KeyChoice.only(object.key()) : objectsBelow(object.key(), any -> true),
+                object.arguments(),
+                single);
+    }
+
+    private KeyChoice objectsBelow(ByteString folder, Predicate<ObjectName> wanted) {
+        return KeyChoice.below(
+                folder, key -> ObjectName.ofKey(names.prefix(), key).filter(wanted).isPresent());
+    }
+
+    private int print(KeyChoice keys, String subject, boolean single) {
+        call.output().requireOneOf("simple", "json");
+        VersionSpan span = VersionSpan.ofFlags(call, backup);
+        var printer = new ChangePrinter(call, names.prefix(), span, single);
+        var reader = new VersionReader(call, keys, span, printer::add);
+        reader.read(backup, /* dated= */ true);
+        boolean found = printer.finish();
+        int exitCode = reader.reportGaps();
+        if (!found) {
+            throw notFound(subject);
+        }
+        if (backup == null && !reader.clusterHasTimes()) {
+            call.note(
+                    "etcd keeps no times, so these are from the objects, and a change without one may be of any age. A continuous backup has times: add --backup LOCATION.");
+        }
+        return exitCode;
+    }
+
+    private int printManifest(ObjectName object) {
+        call.output().requireOneOf("simple");
+        if (object.name().isEmpty() || call.arguments().isGiven(TimeFlags.SINCE)) {
+            throw CommandFailure.arguments(
+                    "-o yaml prints one version of one object, as in: history deployment/web -n shop --rev 1042 -o yaml");
+        }
+        KeyValue version = chosenVersion(object);
+        ObjectContent content = ObjectContent.of(version.getValue());
+        String obstacle =
+                switch (content.legibility()) {
+                    case WHOLE -> "";
+                    case PARTIAL ->
+                            "has fields that Kubernetes %s lacks, and the YAML would lose them"
+                                    .formatted(KubernetesValues.RELEASE);
+                    case ENCRYPTED -> "is encrypted by Kubernetes";
+                    case NO_OBJECT -> "cannot be decoded";
+                };
+        if (!obstacle.isEmpty()) {
+            throw new CommandFailure(
+                    "%s %s. To bring it back as it was stored, use: undo %s"
+                            .formatted(object.text(), obstacle, object.arguments()));
+        }
+        if (content.isSecret() && !call.arguments().isOn("show-secrets")) {
+            throw new CommandFailure(
+                    "the YAML of a Secret has its values; to print them, add --show-secrets");
+        }
+        call.note("This is the version of revision %d.".formatted(version.getModRevision()));
+        call.terminal().print(ObjectYaml.of(content.manifest()));
+        return ExitCodes.OK;
+    }
+
+    /**
+     * The version at the point that the flags name. Without one, the last version, also of a
+     * deleted object.
+     */
+    private KeyValue chosenVersion(ObjectName object) {
+        long to = VersionSpan.ofFlags(call, backup).to();
+        boolean newest = to == VersionSpan.ALL.to();
+        var last = new AtomicReference<KeyChange>();
+        var reader =
+                new VersionReader(
+                        call,
+                        KeyChoice.only(object.key()),
+                        new VersionSpan(newest ? 0 : to, 0, to),
+                        last::set);
+        reader.read(backup);
+        if (reader.reportGaps() != ExitCodes.OK || (!newest && reader.reached() < to)) {
+            throw new CommandFailure(
+                    "that version cannot be read; without -o yaml, history lists the known ones");
+        }
+        return Optional.ofNullable(last.get())
+                .map(change -> newest && change.after() == null ? change.before() : change.after())
+                .orElseThrow(() -> notFound(object.arguments()));
+    }
+
+    private CommandFailure notFound(String subject) {
+        return new CommandFailure(
+                "found no version of %s. %s"
+                        .formatted(
+                                subject,
+                                names.hasApiServer(names.prefix())
+                                        ? "Check the name, the namespace and the time"
+                                        : "No API server has the prefix %s; check --etcd-prefix, --endpoints and --tenant"
+                                                .formatted(names.prefix())));
+    }
+}
