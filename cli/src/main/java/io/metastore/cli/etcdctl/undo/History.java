@@ -52,7 +52,7 @@ final class History {
 
     /** When Kubernetes last began to delete an object, up to a revision; 0 if that is not known. */
     long deletionBegan(ByteString key, long upTo) {
-        var list = new LatestChanges(LatestChanges.LIMIT_MAX);
+        var list = new LatestChanges(LatestChanges.LIMIT_MAX, null);
         long compacted = new History(call, key, null).readLatest(list);
         long began = list.lastBeginning(key, upTo);
         if (compacted == 0

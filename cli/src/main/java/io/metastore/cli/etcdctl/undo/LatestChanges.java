@@ -3,12 +3,15 @@ package io.metastore.cli.etcdctl.undo;
 import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.Event;
 import io.metastore.cli.command.Invocation;
+import io.metastore.cli.etcdctl.kubectl.ObjectName;
 import io.metastore.cli.output.LineAnswer;
+import io.metastore.text.ShellWord;
 import io.metastore.text.Times;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,15 +29,33 @@ public final class LatestChanges {
     /** So many revisions with deletions are kept, to find where a series of them begins. */
     private static final int DELETIONS_MAX = 50_000;
 
+    /** So many deleted objects are read for each row, because one row may stand for many. */
+    private static final int OBJECTS_PER_ROW = 500;
+
     /**
      * Changes of one kind, in a revision or in a series.
      *
      * @param second 0 if it is not known
      * @param key the first one
+     * @param object the name of that key, if Kubernetes has deleted it
      */
-    private record Row(long revision, long second, ByteString key, long keys) {
+    record Row(long revision, long second, ByteString key, long keys, @Nullable ObjectName object) {
         Row plus(Row later) {
-            return new Row(revision, second, key, keys + later.keys);
+            return new Row(revision, second, key, keys + later.keys, object);
+        }
+
+        /** Kubernetes deletes one object in a revision. Only events expire together. */
+        Row plusInRevision(Row other) {
+            return new Row(
+                    revision,
+                    second,
+                    key,
+                    keys + other.keys,
+                    isRoutine() && other.isRoutine() ? object : null);
+        }
+
+        boolean isRoutine() {
+            return object != null && object.kind().isRoutine();
         }
 
         /** Many programs delete a folder key by key. */
@@ -49,13 +70,15 @@ public final class LatestChanges {
     }
 
     private final int limit;
+    private final @Nullable DeletionGroups groups;
     private final NavigableMap<Long, Row> deletions = new TreeMap<>();
     private final NavigableMap<Long, Row> writes = new TreeMap<>();
 
     /** The writes of objects that Kubernetes was deleting. */
     private final NavigableMap<Long, Row> marks = new TreeMap<>();
 
-    LatestChanges(int limit) {
+    LatestChanges(int limit, @Nullable DeletionGroups groups) {
+        this.groups = groups;
         this.limit = limit;
     }
 
@@ -66,7 +89,14 @@ public final class LatestChanges {
      */
     public void add(Event event, long second) {
         boolean deletion = event.getType() == Event.EventType.DELETE;
-        var row = new Row(event.getKv().getModRevision(), second, event.getKv().getKey(), 1);
+        ByteString key = event.getKv().getKey();
+        var row =
+                new Row(
+                        event.getKv().getModRevision(),
+                        second,
+                        key,
+                        1,
+                        deletion && groups != null ? groups.nameOf(key) : null);
         keep(row, deletion ? deletions : writes, deletion ? DELETIONS_MAX : limit + 1);
         if (!deletion && Namespace.isMarked(event.getKv())) {
             keep(row, marks, DELETIONS_MAX);
@@ -74,7 +104,7 @@ public final class LatestChanges {
     }
 
     private static void keep(Row row, NavigableMap<Long, Row> rows, int rowsMax) {
-        rows.merge(row.revision, row, Row::plus);
+        rows.merge(row.revision, row, Row::plusInRevision);
         if (rows.size() > rowsMax) {
             rows.pollFirstEntry();
         }
@@ -104,20 +134,49 @@ public final class LatestChanges {
             List<Long> found = seconds.apply(open.stream().map(Row::revision).toList());
             for (int i = 0; i < found.size(); i++) {
                 Row row = open.get(i);
-                rows.put(row.revision, new Row(row.revision, found.get(i), row.key, row.keys));
+                rows.put(
+                        row.revision,
+                        new Row(row.revision, found.get(i), row.key, row.keys, row.object));
             }
         }
     }
 
     /** Whether older changes would not be shown. */
     public boolean isFull() {
-        return deletions.size() == DELETIONS_MAX || series().size() > limit;
+        // Which objects share a row is known only at the end. Those of different minutes rarely do.
+        List<Row> objects = objects().stream().filter(row -> !row.isRoutine()).toList();
+        long minutes = objects.stream().map(row -> row.second / 60).distinct().count();
+        return deletions.size() == DELETIONS_MAX
+                || objects.size() > OBJECTS_PER_ROW * limit
+                || series().size() + minutes > limit;
     }
 
-    /** The newest first. */
+    private List<Row> objects() {
+        return deletions.values().stream().filter(row -> row.object != null).toList();
+    }
+
+    /** The rows of all deletions, the newest first. */
+    private List<Row> deleted() {
+        List<Row> rows = series();
+        List<Row> objects = objects();
+        if (groups != null && !objects.isEmpty()) {
+            long oldest = objects.get(0).revision;
+            rows.addAll(
+                    groups.join(
+                            objects,
+                            marks.isEmpty() ? oldest : Math.min(oldest, marks.firstKey())));
+            rows.sort(Comparator.comparingLong(Row::revision).reversed());
+        }
+        return rows;
+    }
+
+    /** The deletions of other keys than objects, the newest first. */
     private List<Row> series() {
         List<Row> series = new ArrayList<>();
         for (Row row : deletions.descendingMap().values()) {
+            if (row.object != null) {
+                continue;
+            }
             int last = series.size() - 1;
             if (last >= 0 && row.isContinuedBy(series.get(last))) {
                 series.set(last, row.plus(series.get(last)));
@@ -132,7 +191,7 @@ public final class LatestChanges {
      * @param whole whether all revisions have been read
      */
     void print(Invocation call, boolean whole) {
-        List<Row> deleted = series();
+        List<Row> deleted = deleted();
         List<Row> written = List.copyOf(writes.descendingMap().values());
         if (deleted.isEmpty() && written.isEmpty()) {
             String which = whole ? "No changes" : "No later changes";
@@ -147,21 +206,32 @@ public final class LatestChanges {
         }
         deleted.stream().limit(limit).forEach(row -> print(call, row, true));
         written.stream().limit(limit).forEach(row -> print(call, row, false));
-        if (isFull() || written.size() > limit) {
+        if (isFull() || deleted.size() > limit || written.size() > limit) {
             call.note("There are older changes; --limit shows more.");
         }
+        adviseNarrowly(call, deleted.stream().limit(limit).toList());
         Row latest = (deleted.isEmpty() ? written : deleted).get(0);
         call.note(
                 "To undo the latest %s and all changes since, add: --before %d"
                         .formatted(
                                 deleted.isEmpty() ? "write" : "deletion",
                                 beginning(latest.key, latest.revision)));
+    }
+
+    private void adviseNarrowly(Invocation call, List<Row> shown) {
+        if (groups != null) {
+            groups.advice(shown).forEach(call::note);
+        }
         String hint = "To bring back only the deleted namespace, run: undo %s --namespace %s";
         marks.descendingMap().values().stream()
                 .map(row -> Namespace.KEY.matcher(row.key.toStringUtf8()))
                 .filter(Matcher::matches)
                 .findFirst()
-                .ifPresent(key -> call.note(hint.formatted(key.group(1), key.group(2))));
+                .ifPresent(
+                        key ->
+                                call.note(
+                                        hint.formatted(
+                                                ShellWord.quote(key.group(1)), key.group(2))));
     }
 
     private static void print(Invocation call, Row row, boolean deletion) {
@@ -170,6 +240,10 @@ public final class LatestChanges {
         fields.put("revision", row.revision);
         fields.put("keys", row.keys);
         fields.put("key", row.key);
+        if (row.object != null) {
+            fields.put("object", row.object.text());
+            fields.put("namespace", row.object.namespace());
+        }
         String time = "(no time)";
         if (row.second != 0) {
             fields.put("time", Times.inUtc(row.second));

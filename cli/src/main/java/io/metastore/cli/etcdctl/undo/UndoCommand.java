@@ -6,13 +6,17 @@ import io.metastore.api.admin.RevisionAtResponse;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
+import io.metastore.cli.etcdctl.kubectl.ObjectName;
 import io.metastore.cli.etcdctl.kv.Point;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
+import io.metastore.cli.etcdctl.objects.ObjectArguments;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.output.GoQuote;
 import io.metastore.cli.tool.BackupFlags;
+import io.metastore.kubernetes.KubernetesValues;
+import io.metastore.text.ShellWord;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
@@ -30,32 +34,46 @@ With one, it shows what would bring all keys below the prefix back to that momen
 ! is left out, because it would harm Kubernetes. The plan says why, and the exit code is 1.
 Keys get their leases back if these still exist. A key that somebody changes meanwhile stays as it is.
 Objects of Kubernetes stay only if you do what the last line says. If it is interrupted, run it again.
---namespace needs no time: it goes back to just before Kubernetes began to delete that namespace.""";
+--namespace needs no time: it goes back to just before Kubernetes began to delete that namespace.
+Neither does a deleted object, such as deployment/web. It comes back with what it owned.""";
 
     private final Invocation call;
     private final ByteString prefix;
     private final History history;
     private final @Nullable Backups backups;
     private final @Nullable Namespace namespace;
+    private final @Nullable ObjectUndo object;
 
     private UndoCommand(Invocation call, Supplier<Backups> backups) {
         this.call = call;
-        if (call.arguments().isGiven("namespace")) {
-            String given = call.arguments().prefix().toStringUtf8();
-            String folder = given.isEmpty() ? "/registry/" : given.replaceFirst("/?$", "/");
+        this.backups = call.arguments().text("backup").isEmpty() ? null : backups.get();
+        var names = new ObjectArguments(call, this.backups);
+        String given = call.arguments().prefix().toStringUtf8();
+        ObjectName named = names.unlessKey().orElse(null);
+        if (named != null) {
+            namespace =
+                    named.kind().isNamespace() ? new Namespace(named.prefix(), named.name()) : null;
+            prefix = ByteString.copyFromUtf8(named.prefix());
+        } else if (call.arguments().isGiven("namespace")) {
+            String folder = given.isEmpty() ? names.prefix() : given.replaceFirst("/?$", "/");
             namespace = new Namespace(folder, call.arguments().text("namespace"));
             prefix = ByteString.copyFromUtf8(folder);
         } else {
             namespace = null;
             prefix = call.arguments().prefix("undo needs a prefix, as in: undo /config/");
         }
-        this.backups = call.arguments().text("backup").isEmpty() ? null : backups.get();
         this.history = new History(call, prefix, this.backups);
+        this.object =
+                named == null || namespace != null ? null : new ObjectUndo(call, history, named);
     }
 
     public static Command command(Supplier<Backups> backups) {
         String summary = "Lists the latest changes below a prefix, or takes them back.";
-        return Command.of(NAME, "<prefix>", summary, call -> new UndoCommand(call, backups).run())
+        return Command.of(
+                        NAME,
+                        "<prefix|kind/name>",
+                        summary,
+                        call -> new UndoCommand(call, backups).run())
                 .explained(DETAILS)
                 .with(
                         TimeFlags.BEFORE,
@@ -65,15 +83,14 @@ Objects of Kubernetes stay only if you do what the last line says. If it is inte
                                 "only-deleted",
                                 "Only bring back deleted keys, and Kubernetes' owner references to them."),
                         Flag.text(
-                                "namespace",
-                                "Only this namespace of Kubernetes. The prefix is then /registry/ by default."),
+                                        "namespace",
+                                        "The namespace of the object. Without an object, all that is in it.")
+                                .or('n'),
+                        ObjectArguments.ETCD_PREFIX,
                         Flag.bool("yes", "Do not ask. Needed without a terminal.").or('y'),
                         Flag.integer("limit", 10, "How many deletions and writes are listed."),
                         Flag.PREFIX,
-                        Flag.text(
-                                        "backup",
-                                        "A continuous backup for what is compacted: a directory or s3://bucket/prefix.")
-                                .orFrom(BackupFlags.LOCATION_VARIABLE),
+                        BackupFlags.FOR_COMPACTED,
                         Flag.bool(
                                 "other-cluster",
                                 "Use the backup although it is not of this cluster or tenant."),
@@ -85,11 +102,15 @@ Objects of Kubernetes stay only if you do what the last line says. If it is inte
                         "undo /config/ --before 14:02:11",
                         "undo /config/ --before 1042 --only-deleted",
                         "undo --namespace shop",
+                        "undo deployment/web -n shop",
                         "undo /config/ --before 'yesterday 14:02' --backup s3://backups/prod");
     }
 
     private int run() {
         List<Point> points = TimeFlags.points(call);
+        if (points.isEmpty() && object != null) {
+            return undo(object.beforeDeletion(backups));
+        }
         if (points.isEmpty()) {
             return namespace == null ? list() : undo(beforeDeletion(namespace));
         }
@@ -102,9 +123,27 @@ Objects of Kubernetes stay only if you do what the last line says. If it is inte
 
     private Point beforeDeletion(Namespace wanted) {
         long began = history.deletionBegan(wanted.key(), Long.MAX_VALUE);
+        if (began == 0
+                && history.at(0)
+                        .get(wanted.key())
+                        .filter(
+                                now ->
+                                        !Namespace.isMarked(now)
+                                                && !KubernetesValues.isEncrypted(now.getValue()))
+                        .isPresent()) {
+            String flags =
+                    "-n "
+                            + ShellWord.quote(wanted.name())
+                            + (wanted.prefix().equals(ObjectName.USUAL_PREFIX)
+                                    ? ""
+                                    : " --etcd-prefix " + ShellWord.quote(wanted.prefix()));
+            throw new CommandFailure(
+                    "the namespace exists, and no deletion of it is known. To see what has happened in it, run: history %1$s\nTo bring back one object, run: undo KIND/NAME %1$s\nTo take all of it back, add --before. %2$s"
+                            .formatted(flags, history.backupAdvice()));
+        }
         if (began == 0) {
             throw new CommandFailure(
-                    "cannot find when Kubernetes began to delete %s. Check the name. If the API server has another --etcd-prefix, give that as the prefix. If it encrypts namespaces, give --before.\nThe deletion may also be compacted. %s"
+                    "cannot find when Kubernetes began to delete %s. Check the name. If the API server has another --etcd-prefix, give that flag too. If it encrypts namespaces, give --before.\nThe deletion may also be compacted. %s"
                             .formatted(GoQuote.of(wanted.key()), history.backupAdvice()));
         }
         call.note("The deletion of the namespace began at revision %d.".formatted(began));
@@ -134,6 +173,9 @@ Objects of Kubernetes stay only if you do what the last line says. If it is inte
     }
 
     private int undo(Past past) {
+        if (object != null) {
+            return object.run(past);
+        }
         if (namespace != null) {
             requireItStays(namespace.key(), past);
         }
@@ -193,7 +235,9 @@ Objects of Kubernetes stay only if you do what the last line says. If it is inte
             throw CommandFailure.arguments("--yes needs --before with a time or a revision");
         }
         call.output().requireOneOf("simple", "json");
-        var list = new LatestChanges((int) limit);
+        var list =
+                new LatestChanges(
+                        (int) limit, DeletionGroups.below(call, prefix, backups).orElse(null));
         long compacted = history.readLatest(list);
         if (backups != null) {
             backups.readLatest(call, prefix, compacted, list);

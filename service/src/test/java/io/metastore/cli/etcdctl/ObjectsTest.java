@@ -1,0 +1,234 @@
+package io.metastore.cli.etcdctl;
+
+import static io.metastore.kubernetes.Samples.encrypted;
+import static io.metastore.kubernetes.Samples.object;
+import static io.metastore.kubernetes.Samples.ownedBy;
+import static io.metastore.kubernetes.Samples.withSpec;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.metastore.grpc.SoloServer;
+import io.metastore.node.SoloMember;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The commands history and undo with the names of objects. history.sh has a real API server. */
+@Tag("slow")
+final class ObjectsTest {
+    private static final String WEB = "deployments/shop/web";
+    private static final String SET = "replicasets/shop/set";
+    private static final String POD = "pods/shop/pod";
+
+    private SoloServer server;
+    private EtcdctlRun script;
+
+    /** Ends at revision 6. */
+    @BeforeEach
+    void start() throws Exception {
+        server = new SoloServer(new SoloMember());
+        script = new EtcdctlRun(server.endpoint()).asMetastore();
+        put("namespaces/kube-system", object("system"));
+        put("namespaces/shop", object("shop"));
+        put(WEB, withSpec("web", "'replicas':1"));
+        put(SET, ownedBy("set", "Deployment", "web"));
+        put(POD, ownedBy("pod", "ReplicaSet", "set"));
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        server.close();
+    }
+
+    @CanIgnoreReturnValue
+    private String ok(String command) {
+        assertThat(script.run(command.split(" ", -1))).as(script::err).isZero();
+        return script.out();
+    }
+
+    private String refused(String command) {
+        assertThat(script.run(command.split(" ", -1))).as(script::err).isNotZero();
+        return script.err();
+    }
+
+    private void put(String key, String value) {
+        ok("put /registry/" + key + " " + value.replace('\'', '"'));
+    }
+
+    private void delete(String... keys) {
+        Stream.of(keys).forEach(key -> ok("del /registry/" + key));
+    }
+
+    private static String marked(String object) {
+        return object.replace(
+                "\"metadata\":{", "'metadata':{'deletionTimestamp':'2026-01-01T00:00:00Z',");
+    }
+
+    @Test
+    void a_change_is_shown_with_its_neighbours_and_the_fields_above_it() {
+        String spec = "'a':1,'list':[{'a':1},{'b':1,'c':1,'d':1,'e':1,'f':%s}]";
+        put(WEB, withSpec("web", spec.formatted("1")));
+        put(WEB, withSpec("web", spec.formatted("'y'")));
+
+        assertThat(ok("history Deployments.v1.apps/web -n shop").replaceAll("(?m)^ {12}", ""))
+                .endsWith(
+                        """
+                        deployment/web  changed
+                          spec:
+                            list:
+                            - b: 1
+                              d: 1
+                              e: 1
+                        -     f: 1
+                        +     f: "y"
+                        """);
+    }
+
+    @Test
+    void a_key_keeps_its_meaning_even_when_it_is_deleted() {
+        put("services/specs/default/db", object("db"));
+        assertThat(ok("history service/db")).contains("service/db  created");
+        ok("put service/db plain");
+        ok("del service/db");
+
+        assertThat(ok("history service/db")).contains("version 1  \"plain\"");
+        assertThat(ok("undo service/d --before 9 -y")).isEqualTo("+ service/db\n");
+        assertThat(ok("history unknown/db")).isEmpty();
+        delete("namespaces/kube-system");
+        assertThat(ok("history svc/db")).isEmpty();
+    }
+
+    @Test
+    void a_namespace_has_only_its_own_objects_and_says_what_is_compacted() {
+        ok("compaction 6");
+        put("pods/shop2/shop", object("other"));
+        put("a.io/shop/global", object("global"));
+        put("events/shop/noise", object("noise"));
+        delete(POD);
+        put(POD, object("pod"));
+
+        assertThat(
+                        ok("history -n shop --since 1h")
+                                .lines()
+                                .map(line -> line.substring(line.indexOf("pod/"))))
+                .containsExactly("pod/pod  deleted", "pod/pod  restored");
+        assertThat(script.err()).contains("up to revision 6 are compacted");
+        assertThat(ok("history deploy web -n shop -wjson"))
+                .contains("\"oldest\"", "\"incomplete\"");
+        assertThat(refused("history deploy/web -n shop --rev 5 -o yaml")).contains("--backup");
+        assertThat(refused("history -n shpo")).contains("found no version");
+    }
+
+    @Test
+    void secrets_are_shown_only_on_request() {
+        String secret =
+                "{'apiVersion':'v1','kind':'Secret','metadata':{'annotations':{'copy':'%1$s'}},'data':{'pin':'%1$s'}}";
+        put("secrets/shop/card", secret.formatted("tulip"));
+        put("secrets/shop/card", secret.formatted("orchid"));
+
+        for (String format : List.of("simple", "json")) {
+            assertThat(ok("history secret/card -n shop -w " + format))
+                    .contains("pin: (hidden, new)")
+                    .doesNotContain("tulip", "orchid");
+        }
+        assertThat(refused("history secret/card -n shop -o yaml")).contains("--show-secrets");
+        assertThat(ok("history secret/card -n shop --show-secrets")).contains("pin: orchid");
+        put("secrets/shop/card", encrypted("one"));
+        assertThat(ok("history secret/card -n shop"))
+                .endsWith("changed (encrypted by Kubernetes)\n");
+        assertThat(refused("history secret/card -n shop -o yaml")).contains("is encrypted");
+    }
+
+    @Test
+    void text_of_objects_stays_text() {
+        put(
+                "roles/shop/a\u001b;b",
+                "{'apiVersion':'v1','x':'\\u001b[2J','metadata':{'managedFields':[{'manager':'m\\n'}]}}");
+        delete("roles/shop/a\u001b;b");
+
+        assertThat(ok("history role/a\u001b;b -n shop"))
+                .contains("by m\\n", "[2J")
+                .doesNotContain("\u001b");
+        ok("undo /registry/");
+        assertThat(script.err()).contains("undo 'role/a\\u001b;b' -n shop");
+    }
+
+    @Test
+    void a_name_of_two_custom_kinds_needs_its_group() {
+        for (String group : List.of("a.io", "b.io")) {
+            put(
+                    "apiextensions.k8s.io/customresourcedefinitions/mice." + group,
+                    withSpec(group, "'scope':'Cluster','names':{'kind':'Mouse'}"));
+        }
+        put("b.io/mice/one", object("one"));
+
+        assertThat(refused("history mouse/one")).contains("mice.a.io, mice.b.io");
+        assertThat(ok("history mouse.b.io/one")).contains("mice.b.io/one  created");
+    }
+
+    @Test
+    void the_list_has_one_row_for_an_owner_or_a_namespace_and_the_narrowest_advice_first() {
+        put(WEB, marked(object("web")));
+        put(SET, marked(ownedBy("set", "Deployment", "web")));
+        delete(POD, SET, WEB);
+        put("namespaces/blog", marked(object("blog")));
+        for (int i = 0; i < 12; i++) {
+            put("kind" + i + "/blog/a", object("a" + i));
+            delete("kind" + i + "/blog/a");
+        }
+        delete("namespaces/blog");
+
+        assertThat(ok("undo /registry/").lines().filter(line -> line.contains("deleted")))
+                .satisfiesExactly(
+                        row ->
+                                assertThat(row)
+                                        .matches(
+                                                " +12 .* 13 keys deleted +/registry/namespaces/blog"),
+                        row -> assertThat(row).matches(" +7 .* 3 keys deleted +/registry/" + WEB));
+        assertThat(script.err())
+                .containsSubsequence(
+                        "undo deployment/web -n shop", "--namespace blog", "--before 12");
+        assertThat(ok("undo /registry/ --limit 1")).contains("13 keys deleted");
+    }
+
+    @Test
+    void an_object_comes_back_with_what_it_owned_and_nothing_else() {
+        put("pods/shop/other", object("other"));
+        put("secrets/shop/card", encrypted("one"));
+        put(WEB, marked(object("web")));
+        delete(POD, SET, WEB, "pods/shop/other", "secrets/shop/card");
+
+        assertThat(ok("undo deploy/web -n shop --dry-run").lines())
+                .containsExactly("+ /registry/" + WEB, "+ /registry/" + POD, "+ /registry/" + SET);
+        assertThat(script.err()).contains("undo secret/card -n shop");
+    }
+
+    @Test
+    void a_change_of_a_living_object_is_undone_without_its_old_pods() {
+        put(WEB, withSpec("web", "'replicas':0"));
+        delete(POD);
+
+        assertThat(refused("undo deploy/web -n shop -y")).contains("is not deleted");
+        assertThat(refused("undo -n shop -y")).contains("history -n shop");
+        assertThat(ok("undo deploy/web -n shop --before 7 -y"))
+                .isEqualTo("~ /registry/" + WEB + "\n");
+    }
+
+    @Test
+    void an_object_that_would_not_stay_or_has_a_successor_is_refused() {
+        delete(WEB, SET, POD);
+        assertThat(refused("undo rs/set -n shop -y"))
+                .contains("its owner", "undo deployment/web -n shop");
+        assertThat(refused("undo rs/set -n shop --rev 6 -y"))
+                .contains("undo deployment/web -n shop");
+        put(WEB, object("successor"));
+        assertThat(refused("undo deploy/web -n shop -y")).contains("recreated");
+        put("namespaces/shop", marked(object("shop")));
+        delete(WEB, "namespaces/shop");
+        assertThat(refused("undo deploy/web -n shop -y")).contains("undo namespace/shop");
+        assertThat(ok("undo namespace/shop --dry-run")).contains("namespaces/shop", WEB);
+    }
+}
