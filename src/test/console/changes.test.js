@@ -17,6 +17,17 @@ test('changes appear as they happen, with what has changed', async t => {
   await page.getByText('2 changes').waitFor();
 });
 
+test('the page opens with the last 15 minutes, and can begin now instead', async t => {
+  const {page, store, open} = await openConsole(t);
+  await store.put('/earlier/a', '1');
+  await open('changes', null, `?prefix64=${Buffer.from('/earlier/').toString('base64url')}`);
+  await rows(page, '/earlier/a').waitFor();
+  await page.locator('.periods [aria-current]', {hasText: '15'}).waitFor();
+  await page.getByPlaceholder('Now').fill('');
+  await page.getByPlaceholder('Now').press('Enter');
+  await page.getByText('Waiting for changes').waitFor();
+});
+
 test('a pause hides new changes until it ends', async t => {
   const {page, store, open} = await openConsole(t);
   const revision = await store.put('/paused/a', '1');

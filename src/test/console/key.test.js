@@ -82,6 +82,19 @@ test('a deleted key comes back from its history', async t => {
   assert.equal(await store.get('/deleted'), 'precious');
 });
 
+test('the history of an object names the manager of each version', async t => {
+  const {page, store, open} = await openConsole(t);
+  const managedFields = [];
+  for (const manager of ['helm', '<b>edit</b>']) {
+    managedFields.push({manager, operation: 'Update', time: new Date().toISOString()});
+    await store.put('/managed', JSON.stringify({apiVersion: 'v1', metadata: {managedFields}}));
+  }
+  await open('key', '/managed', '?tab=history');
+  await page.locator('.manager', {hasText: 'Written by <b>edit</b>'}).waitFor();
+  await page.locator('.versions button').last().click();
+  await page.locator('.manager', {hasText: 'Written by helm'}).waitFor();
+});
+
 test('a value is shown as text, whatever it contains', async t => {
   const {page, store, open} = await openConsole(t);
   await store.put('/hostile', '<img src=x onerror=alert(1)>\u202e</pre>');

@@ -165,8 +165,7 @@ test('each page shows where its content will be while it loads', async t => {
   await loading.waitFor();
   // Also for those who want nothing to move.
   await page.waitForFunction(() => getComputedStyle(document.querySelector('.skeleton')).opacity === '1');
-  // Changes come as they happen, so there is nothing to load.
-  for (const name of NAMES.filter(other => other !== 'changes')) {
+  for (const name of NAMES) {
     await turnTo(name);
     await loading.waitFor();
   }

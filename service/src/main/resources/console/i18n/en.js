@@ -536,6 +536,7 @@ export default {
   'key.putBackTitle': 'Put back the value of revision {revision}?',
   'key.putBackHint': 'This changes the current value as follows. It gets the lease that it had, if that still exists.',
   'key.partCompared': 'Only the first 64 KiB are compared.',
+  'key.manager': 'Written by',
   'key.changedAt': 'Changed at revision {revision}',
   'key.createdAt': 'Created at revision {revision}',
   'key.deletedAt': 'Deleted at revision {revision}',

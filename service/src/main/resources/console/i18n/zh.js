@@ -496,6 +496,7 @@ export default {
   'key.putBackTitle': '恢复修订版本 {revision} 的值？',
   'key.putBackHint': '当前值将按如下方式更改。如果原租约仍存在，键将重新获得该租约。',
   'key.partCompared': '仅比较前 64 KiB。',
+  'key.manager': '写入者',
   'key.changedAt': '在修订版本 {revision} 更改',
   'key.createdAt': '在修订版本 {revision} 创建',
   'key.deletedAt': '在修订版本 {revision} 删除',

@@ -15,21 +15,21 @@ import {argument} from './keys/place.js';
 import {Filters} from './changes/filters.js';
 import {ChangeList} from './changes/list.js';
 import {RangeForm} from './changes/range-form.js';
-import {Periods, firstRevision} from './changes/since.js';
+import {Periods, firstRevision, usualStart} from './changes/since.js';
 import {useLog} from './changes/use-log.js';
 
-/** Changes as they happen. */
+/** The latest changes, and further ones as they happen. With `from=now`, only those. */
 export default function Changes({params}) {
   const range = params.key ? {key: params.key} : {prefix: params.prefix ?? new Uint8Array()};
   // Another range is another log.
   const address = link('changes', params);
-  return params.since
+  return params.since || !params.from
     ? html`<${Since} key=${address} range=${range} since=${params.since} />`
     : html`<${Log} key=${address} range=${range} from=${Number(params.from) || 0} />`;
 }
 
 function Since({range, since}) {
-  const start = useResource(() => firstRevision(since));
+  const start = useResource(() => (since ? firstRevision(since) : usualStart()));
   if (start.data) return html`<${Log} range=${range} since=${since} ...${start.data} />`;
   return html`<${Heading} title=${t('page.changes')} /><${RangeForm} range=${range} from=${0} since=${since} />
     <${State} of=${start} />`;

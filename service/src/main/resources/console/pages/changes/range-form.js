@@ -20,7 +20,7 @@ export function RangeForm({range, from, since}) {
       : name === known ? {[kind]: bytes} : {prefix: utf8(name)};
     setProblem('');
     revisionOf(revision, 'since').then(
-      first => go('changes', {...target, from: first || undefined}), wrong => setProblem(wrong.message));
+      first => go('changes', {...target, from: first || 'now'}), wrong => setProblem(wrong.message));
   };
   return html`<form class="range-form" role="search" onSubmit=${submit}>
     <${Field} label=${t(kind === 'key' ? 'changes.key' : 'changes.prefix')} value=${name}

@@ -23,6 +23,15 @@ export async function firstRevision(since) {
 }
 
 /**
+ * Where the page begins unless the user has chosen. If that time has no revision, it still shows the changes from now on.
+ *
+ * @returns {Promise<{from: number, cut: boolean, since?: string}>}
+ */
+export function usualStart() {
+  return firstRevision(PERIODS[0]).then(start => ({...start, since: PERIODS[0]}), () => ({from: 0, cut: false}));
+}
+
+/**
  * Leads to what has changed lately.
  *
  * @param {{range: object, since?: string}} props

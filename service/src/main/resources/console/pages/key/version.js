@@ -7,11 +7,13 @@ import {Button} from '../../parts/controls.js';
 import {Confirm} from '../../parts/dialog.js';
 import {Difference} from '../../parts/diff-view.js';
 import {State, useResource} from '../../parts/state.js';
+import {Visible} from '../../parts/visible.js';
 import {link} from '../../routes.js';
 import {AdviceList, StepLeft} from '../keys/advice.js';
 import {Conflicts} from '../keys/conflicts.js';
 import {planOf} from '../keys/plan.js';
 import {bodyOf, carryOut, shortfall} from '../keys/restore-steps.js';
+import {managerOf} from './manager.js';
 import {comparable, readVersion, readableAt} from './versions.js';
 
 /** What a version has changed, and the way back to it. */
@@ -22,7 +24,7 @@ export function Version({entry, version, before, newest, seen, compactRevision, 
   const values = useResource(async signal => {
     const [old, now] = await Promise.all([before, version].map(item =>
       readVersion(key, item, compactRevision, signal)));
-    return {old, now};
+    return {old, now, manager: managerOf({...before, json: old.json ?? old.text}, {...version, json: now.json ?? now.text})};
   }, []);
   const deletion = version.type === 'delete';
   // To undo a deletion is to put back the version before it.
@@ -36,7 +38,8 @@ export function Version({entry, version, before, newest, seen, compactRevision, 
       ${undoable && canWrite(key) && html`<${Button} onClick=${() => setOpen(true)}>
         ${t('key.putBack')}<//>`}
     </header>
-    <${State} of=${values}>${({old, now}) => html`
+    <${State} of=${values}>${({old, now, manager}) => html`
+      ${manager && html`<p class="manager">${t('key.manager')} <code translate=${false}><${Visible} text=${manager} /></code></p>`}
       ${!before && version.version !== 1 && html`<p class="quiet">${t('parts.noEarlier')}</p>`}
       ${(before || !deletion) && html`<${Difference} ...${comparable(old, now)} />`}`}<//>
     ${open && html`<${PutBack} entry=${entry} version=${wanted} revision=${revision} seen=${seen}

@@ -2,7 +2,7 @@ import {useEffect, useState} from '../../lib.js';
 import {get} from '../../api/client.js';
 import {textOf} from '../../parts/bytes.js';
 import {useResource} from '../../parts/state.js';
-import {formatted, withoutPart} from './formats.js';
+import {formatted, withoutManagedFields, withoutPart} from './formats.js';
 import {PART_BYTES, isKubernetes, missing, readKey, readKubernetes} from './read-key.js';
 
 /**
@@ -44,7 +44,7 @@ export const readableAt = (version, compactRevision) => Math.max(version.modRevi
  * The value of a version with its readable text, which is null if there is none. Nothing stands for
  * a deletion.
  *
- * @returns {Promise<{value: Uint8Array, text: string|null, whole: boolean}>}
+ * @returns {Promise<{value: Uint8Array, text: string|null, whole: boolean, json?: string}>}
  */
 export async function readVersion(key, version, compactRevision, signal) {
   if (!version || version.type === 'delete') return {value: missing(key).value, text: '', whole: true};
@@ -52,7 +52,7 @@ export async function readVersion(key, version, compactRevision, signal) {
   const {value, whole} = await readKey(key, revision, signal);
   if (!isKubernetes(value)) return {value, text: textOf(value), whole};
   const found = await readKubernetes(key, revision, signal);
-  return {value, text: found?.json ? formatted(found.json, 'yaml') : null, whole: true};
+  return {value, text: found?.json ? formatted(withoutManagedFields(found.json), 'yaml') : null, whole: true, json: found?.json};
 }
 
 /** What to compare: the texts if both have one, else the bytes; of both the beginning if one is not whole. */

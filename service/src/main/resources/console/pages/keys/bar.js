@@ -35,7 +35,7 @@ export function Bar({place, onChange}) {
   const {folders, rest} = crumbsOf(place.prefix, place.delimiter);
   const above = (rest.length ? folders.at(-1) : folders.at(-2))?.prefix ?? new Uint8Array();
   useShortcuts({
-    watch: () => { location.hash = link('changes', {prefix: place.prefix}); },
+    watch: () => { location.hash = link('changes', {prefix: place.prefix, from: 'now'}); },
     back: () => { location.hash = addressOf(place, {prefix: above}); },
   });
   const Opened = DIALOGS[open];
@@ -65,7 +65,7 @@ const mayCompare = () => canWrite() || session.reason === 'console';
 function itemsOf(place, opening) {
   const read = [
     {text: t('keys.view'), icon: 'history', onClick: opening('view')},
-    {text: t('keys.watch'), icon: 'changes', href: link('changes', {prefix: place.prefix})},
+    {text: t('keys.watch'), icon: 'changes', href: link('changes', {prefix: place.prefix, from: 'now'})},
     {text: t('keys.export'), icon: 'download', onClick: opening('export')},
   ];
   const put = {text: t('keys.import'), icon: 'upload', onClick: opening('import')};
