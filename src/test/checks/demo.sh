@@ -66,6 +66,8 @@ suggested() {
 suggested 'undo config/ --endpoints' '3 keys deleted'
 suggested 'undo config/ --before' '3 keys restored' --yes
 suggested 'etcdctl get' '^blue$'
+suggested 'history deployment/web' 'changed by kubectl-edit'
+[[ $said == *'+   replicas: 0'* ]] || fail "history does not show the change"
 
 suggested 'top --once --endpoints' '^ *([4-9]|1[0-9])[. ].*jobs/nightly/status'
 [[ $said != *'\x00'* ]] || fail "top lists the key that the agent probes"

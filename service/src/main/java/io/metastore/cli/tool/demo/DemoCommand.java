@@ -43,6 +43,9 @@ public final class DemoCommand {
             The clients of etcd work unchanged. If you have etcdctl, read the keys that are back:
               etcdctl get config/ --prefix --endpoints 127.0.0.1:%2$d
 
+            A deployment of Kubernetes has no pods any more. See who has changed what:
+              %1$s history deployment/web -n shop --endpoints 127.0.0.1:%2$d
+
             One tenant writes as fast as its rate limit allows. Find it, and its busiest key:
               %1$s tenant list --endpoints 127.0.0.1:%2$d
               %1$s top --once --endpoints 127.0.0.1:%2$d

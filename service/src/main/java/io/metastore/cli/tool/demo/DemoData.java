@@ -1,6 +1,8 @@
 package io.metastore.cli.tool.demo;
 
+import io.metastore.text.Times;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,6 +23,14 @@ final class DemoData {
     private static final Map<String, String> PRICES =
             Map.of("coffee", "8.50", "mug", "12.00", "tea", "4.20");
 
+    private static final String DEPLOYMENT =
+            """
+            {"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"web","namespace":"shop",\
+            "uid":"7b0c5a52-3f1e-4c57-9d0a-6e2f8c41d9b3",\
+            "managedFields":[{"manager":"%s","operation":"Update","time":"%s"}]},\
+            "spec":{"replicas":%s,"selector":{"matchLabels":{"app":"web"}},"template":{\
+            "metadata":{"labels":{"app":"web"}},"spec":{"containers":[{"name":"web","image":"%s"}]}}}}""";
+
     private DemoData() {}
 
     static void create(DemoHttp member) throws IOException, InterruptedException {
@@ -33,6 +43,21 @@ final class DemoData {
         putAll(member, "config/", CONFIG);
         putAll(member, "features/", FEATURES);
         putAll(member.in("shop"), "prices/", PRICES);
+        putObjects(member);
+    }
+
+    /** Made-up objects at the keys that an API server would use. */
+    private static void putObjects(DemoHttp member) throws IOException, InterruptedException {
+        for (String name : List.of("kube-system", "shop")) {
+            member.put(
+                    "/registry/namespaces/" + name,
+                    "{\"apiVersion\":\"v1\",\"kind\":\"Namespace\",\"metadata\":{\"name\":\"%s\"}}"
+                            .formatted(name));
+        }
+        String key = "/registry/deployments/shop/web";
+        String now = Times.inUtc(Instant.now().getEpochSecond());
+        member.put(key, DEPLOYMENT.formatted("helm", now, 3, "web:1.4"));
+        member.put(key, DEPLOYMENT.formatted("kubectl-edit", now, 0, "web:latest"));
     }
 
     /** Deletes the folder config/, and returns the revision of that deletion. */
