@@ -54,7 +54,15 @@ class CommandTreeTest {
     @ValueSource(strings = {"", "--help", "-h", "help"})
     void help_shows_the_commands_and_how_to_start(String argument) {
         assertThat(argument.isEmpty() ? run() : run(argument)).isZero();
-        assertThat(out.toString()).contains("Commands:", "  server ", "  version ", "--cluster");
+        assertThat(out.toString())
+                .containsSubsequence(
+                        "Get started:",
+                        "  server ",
+                        "Back up and go back",
+                        "  undo ",
+                        "This program:",
+                        "  version ",
+                        "--cluster");
     }
 
     @Test
