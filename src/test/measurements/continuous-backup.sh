@@ -5,7 +5,7 @@
 #
 # Prints the members' CPU time with and without the agent, the agent's CPU time and peak memory, the most that a
 # disaster would have lost, and the speed of the replay for a tenth of the changes and for all. Those changes come from
-# the last run, which writes as fast as it can. The backup is encrypted.
+# the last run, which writes as fast as it can. The backup is encrypted. Then backup-history.sh measures "history".
 set -euo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -118,4 +118,5 @@ for count in $(((last - base) / 10)) $((last - base)); do
     replay $((base + count)) | awk -v count="$count" -v wall="$none" -v cpu="$none_cpu" '{
         printf "%d changes: %.1f s more, %.1f s more CPU time, %.1f s in all\n", count, $1 - wall, $2 - cpu, $1 }'
 done
+"$here/backup-history.sh"
 ! grep '^metastore:' "$work/replay.log"
