@@ -100,6 +100,23 @@ final class UndoControllersTest {
         assertThat(ok("get " + CLAIM)).doesNotContain("ownerReferences");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {SET, "/r/namespaces/shop"})
+    void an_import_that_was_killed_after_its_last_write_asks_for_the_restart_again(String last) {
+        put(SET, object("db"));
+        put(CLAIM, OWNED);
+        ok("import");
+        assertThat(script.err()).doesNotContain("restart");
+        String value = ok("get --print-value-only " + last).strip();
+        ok("del " + last);
+        put(last, value);
+
+        for (String command : List.of("import", "import --overwrite")) {
+            ok(command);
+            assertThat(script.err().lines()).last().asString().contains("patch lease");
+        }
+    }
+
     @Test
     void the_lease_decides_what_is_said_about_the_restart() {
         String plan = UNDO + " --dry-run -wjson";
