@@ -93,6 +93,13 @@ class Drill:
         expect("using the backup" in self._agree(self.code("Undo")), "undo has not read the backup")
         after = self.objects("shop")["prices"]
         expect((after["uid"], after["data"]) == (before["uid"], before["data"]), f"undo has brought back {after}")
+        uid = self.shell("kubectl create deployment web -n shop --image localhost/pause:1 -o jsonpath={.metadata.uid}")
+        self.shell("kubectl delete deployment web -n shop --cascade=foreground")
+        said = self._agree(self.code("Undo", 1))
+        self.follow(re.findall(r"kubectl -n kube-system patch .*'", said)[-1])
+        holder = "kubectl get lease kube-controller-manager -n kube-system -o jsonpath={.spec.holderIdentity}"
+        until("the controller manager has restarted", lambda: self.shell(holder) != "restart")
+        expect(self.shell("kubectl get deployment web -n shop -o jsonpath={.metadata.uid}") == uid, "the deployment is another one")
 
     def _agree(self, script):
         """Runs a script in a terminal, and answers its question."""

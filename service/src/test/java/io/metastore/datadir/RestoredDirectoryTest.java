@@ -212,7 +212,8 @@ class RestoredDirectoryTest {
         assertThat(directory.resolve("a.new")).doesNotExist();
         try (var files = Files.list(directory.resolve("a/member"))) {
             assertThat(files.map(file -> file.getFileName().toString()))
-                    .containsExactlyInAnyOrder("cluster", "history", "log", "snap", "snapshot", "vote");
+                    .containsExactlyInAnyOrder(
+                            "cluster", "history", "log", "snap", "snapshot", "vote");
         }
     }
 
