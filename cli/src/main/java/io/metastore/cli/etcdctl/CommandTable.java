@@ -40,8 +40,6 @@ import io.metastore.cli.etcdctl.transfer.MirrorCommand;
 import io.metastore.cli.etcdctl.undo.Backups;
 import io.metastore.cli.etcdctl.undo.RevisionCommands;
 import io.metastore.cli.flags.ExitCodes;
-import jakarta.ws.rs.GET;
-import jakarta.ws.rs.PUT;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;

@@ -218,6 +218,17 @@ final class ObjectsTest {
     }
 
     @Test
+    void a_deletion_that_was_undone_is_taken_up_again_only_on_request() {
+        delete(WEB, SET, POD);
+        put(WEB, object("web"));
+
+        assertThat(refused("undo deploy/web -n shop -y")).contains("--rev 6 --only-deleted");
+        assertThat(ok("undo deploy/web -n shop --rev 6 --only-deleted --dry-run"))
+                .contains(SET, POD)
+                .doesNotContain(WEB);
+    }
+
+    @Test
     void an_object_that_would_not_stay_or_has_a_successor_is_refused() {
         delete(WEB, SET, POD);
         assertThat(refused("undo rs/set -n shop -y"))

@@ -64,7 +64,8 @@ final class ChangePrinter {
         doubtful.add(entry);
         if (latestSecond >= span.sinceSecond() || doubtful.size() > REMEMBERED_MAX) {
             flush();
-        } else if (entry.second() != 0) {
+        } else if (entry.second() != 0 && (change.second() != 0 || entry.verb() != Verb.CREATED)) {
+            // An object that seems new may be a restored one, whose own times are old.
             doubtful.clear();
         }
     }

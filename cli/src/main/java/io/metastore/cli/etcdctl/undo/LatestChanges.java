@@ -211,6 +211,10 @@ public final class LatestChanges {
         }
         adviseNarrowly(call, deleted.stream().limit(limit).toList());
         Row latest = (deleted.isEmpty() ? written : deleted).get(0);
+        if (latest.isRoutine()) {
+            // The row of all events or leases has the revision of the oldest.
+            latest = deletions.lastEntry().getValue();
+        }
         call.note(
                 "To undo the latest %s and all changes since, add: --before %d"
                         .formatted(

@@ -31,15 +31,18 @@ final class ObjectUndo {
     private final Invocation call;
     private final History history;
     private final ObjectName object;
+    private final @Nullable Backups backups;
+    private boolean ofOtherHistory;
 
-    ObjectUndo(Invocation call, History history, ObjectName object) {
+    ObjectUndo(Invocation call, History history, ObjectName object, @Nullable Backups backups) {
+        this.backups = backups;
         this.call = call;
         this.history = history;
         this.object = object;
     }
 
     /** The moment before Kubernetes last began to delete the object. */
-    Point beforeDeletion(@Nullable Backups backups) {
+    Point beforeDeletion() {
         Optional<Deletion> found = lastDeletion(VersionSpan.ALL, null);
         if (backups != null) {
             var recent =
@@ -65,6 +68,7 @@ final class ObjectUndo {
                                                     : "The deletion may also be older than the backup."));
         }
         Deletion deletion = found.get();
+        requireMeant(deletion, changes);
         call.note(
                 "%s was last seen before its deletion at revision %d."
                         .formatted(object.text(), deletion.intactUntil()));
@@ -74,9 +78,30 @@ final class ObjectUndo {
         return Point.of(deletion.intactUntil());
     }
 
-    private Optional<Deletion> lastDeletion(VersionSpan span, @Nullable Backups backups) {
+    /** Whether the revision of {@link #beforeDeletion} means something else in this cluster. */
+    boolean isOfOtherHistory() {
+        return ofOtherHistory;
+    }
+
+    /** Either of these deletions may be days older than the accident that the user has in mind. */
+    private void requireMeant(Deletion deletion, String changes) {
+        if (!deletion.lasts() && mayLiveAs(object, deletion.uid())) {
+            throw new CommandFailure(
+                    "%s is back since its last deletion. To finish an interrupted undo, add: --rev %d --only-deleted\n%s"
+                            .formatted(object.text(), deletion.intactUntil(), changes));
+        }
+        if (deletion.intactUntil() != deletion.revision() - 1) {
+            throw new CommandFailure(
+                    "%s was deleted in a gap of the history, and may have been changed before that. For its last known version, add: --rev %d"
+                            .formatted(object.text(), deletion.intactUntil()));
+        }
+    }
+
+    private Optional<Deletion> lastDeletion(VersionSpan span, @Nullable Backups source) {
         var deletions = new Deletions();
-        new VersionReader(call, KeyChoice.only(object.key()), span, deletions::add).read(backups);
+        var reader = new VersionReader(call, KeyChoice.only(object.key()), span, deletions::add);
+        reader.read(source);
+        ofOtherHistory = !reader.includesCluster();
         return deletions.last(object.key()).filter(deletion -> deletion.intactUntil() > 0);
     }
 
@@ -110,12 +135,17 @@ final class ObjectUndo {
                         .isPresent();
 
         NavigableSet<ByteString> keys = ownership.family();
-        if (onlyChanged && !TimeFlags.points(call).isEmpty()) {
+        if (onlyChanged
+                && !TimeFlags.points(call).isEmpty()
+                && !call.arguments().isOn("only-deleted")) {
             // The controllers would delete the pods of an earlier rollout again. Only a claim
             // cannot be made anew.
             ByteString claims =
                     ByteString.copyFromUtf8(object.prefix() + "persistentvolumeclaims/");
-            keys.removeIf(key -> !key.equals(object.key()) && !key.startsWith(claims));
+            if (keys.removeIf(key -> !key.equals(object.key()) && !key.startsWith(claims))) {
+                call.note(
+                        "Of what it owned, only claims are in the plan. --only-deleted brings back all that is deleted.");
+            }
         } else {
             warnOfEncrypted(ownership, keys);
         }
@@ -149,7 +179,7 @@ final class ObjectUndo {
         ObjectName deleted = null;
         for (JsonNode reference :
                 ObjectContent.of(then.getValue()).json().at("/metadata/ownerReferences")) {
-            ObjectName owner = new ObjectArguments(call, null).ofOwner(reference).orElse(null);
+            ObjectName owner = new ObjectArguments(call, backups).ofOwner(reference).orElse(null);
             if (owner == null || mayLiveAs(owner, reference.path("uid").asText())) {
                 call.terminal()
                         .alert(
@@ -178,7 +208,7 @@ final class ObjectUndo {
     private void warnOfEncrypted(Ownership ownership, Set<ByteString> planned) {
         if (ownership.unreadable().contains(object.key())) {
             call.note(
-                    "%s is encrypted, so it comes back without anything that it owned."
+                    "%s is encrypted, so it comes back without anything that it owned. If it had finalizers, its last version is marked for deletion, and does not stay: then choose an earlier one with --before."
                             .formatted(object.text()));
             return;
         }

@@ -64,7 +64,9 @@ Neither does a deleted object, such as deployment/web. It comes back with what i
         }
         this.history = new History(call, prefix, this.backups);
         this.object =
-                named == null || namespace != null ? null : new ObjectUndo(call, history, named);
+                named == null || namespace != null
+                        ? null
+                        : new ObjectUndo(call, history, named, this.backups);
     }
 
     public static Command command(Supplier<Backups> backups) {
@@ -109,7 +111,10 @@ Neither does a deleted object, such as deployment/web. It comes back with what i
     private int run() {
         List<Point> points = TimeFlags.points(call);
         if (points.isEmpty() && object != null) {
-            return undo(object.beforeDeletion(backups));
+            Point found = object.beforeDeletion();
+            return backups != null && object.isOfOtherHistory()
+                    ? backups.withKeys(call, found, this::undo)
+                    : undo(found);
         }
         if (points.isEmpty()) {
             return namespace == null ? list() : undo(beforeDeletion(namespace));

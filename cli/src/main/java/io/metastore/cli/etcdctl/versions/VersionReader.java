@@ -105,6 +105,11 @@ public final class VersionReader {
         return reached;
     }
 
+    /** False after {@link #leaveClusterOut}. */
+    public boolean includesCluster() {
+        return withCluster;
+    }
+
     public boolean clusterHasTimes() {
         return clusterHasTimes;
     }

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class LatestChangesTest {
-    private final LatestChanges list = new LatestChanges(1);
+    private final LatestChanges list = new LatestChanges(1, null);
 
     private void deleted(String key, long revision, long second) {
         list.add(
