@@ -1,11 +1,11 @@
 {{- if eq (empty .Values.key) (empty .Values.keySecret) }}
-{{- fail "give either --set-file key=backup.key or keySecret. For an upgrade, add --reuse-values" }}
+{{- fail "give either --set-file key=backup.key, which must not be empty, or keySecret. For an upgrade, add --reuse-values" }}
 {{- end }}
 {{- if .Values.key }}
 {{- $name := print (include "backup.name" .) "-key" }}
 {{- $key := .Values.key | trimPrefix "\ufeff" | trim }}
 {{- if not (regexMatch "^([A-Za-z0-9+/]{43}=?|[0-9A-Fa-f]{64})$" $key) }}
-{{- fail "key must be 32 bytes in base64 or hexadecimal. To read it from a file, use --set-file, not --set" }}
+{{- fail "key must be 32 bytes in base64 or hexadecimal, and not saved as UTF-16. To read it from a file, use --set-file, not --set" }}
 {{- end }}
 {{- with lookup "v1" "Secret" .Release.Namespace $name }}
 {{- if ne (index .data "backup.key") (b64enc $key) }}

@@ -55,7 +55,7 @@ public final class Decisions {
         String quoted = ShellWord.quote(location);
         String back =
                 ofEtcd
-                        ? "run this, and do what it prints (docs/running/etcd.md): metastore backup snapshot %s etcd.db --timeline %d"
+                        ? "run \"metastore backup snapshot %s etcd.db --timeline %d\" and do what it prints (docs/running/etcd.md)"
                                 .formatted(quoted, held)
                         : "stop all members, and run for each (docs/running/lost.md): metastore backup restore %s --timeline %d --config-file FILE --set-aside"
                                 .formatted(quoted, held);

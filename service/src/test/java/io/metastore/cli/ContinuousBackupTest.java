@@ -308,6 +308,20 @@ class ContinuousBackupTest {
     }
 
     @Test
+    void a_time_of_an_accident_still_needs_a_choice_after_the_restore() throws IOException {
+        var accident = new Feed(tenSeconds().location, 0, 20);
+        accident.puts(6);
+        accident.writer.breakOff(true);
+        accident.writer.hold(0);
+        accident.base();
+        accident.puts(4);
+
+        assertThat(run("backup export", at(23))).isEqualTo(2);
+        assertThat(tool.err()).contains("timeline 2, which nobody has accepted", "--timeline 1:");
+        assertThat(value(at(23), "--timeline=2")).isEqualTo("at23");
+    }
+
+    @Test
     void the_help_of_a_restore_is_about_continuous_backups() {
         assertThat(tool.run("backup", "restore", "--help")).isZero();
 

@@ -10,6 +10,7 @@ import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.continuous.Catalog;
+import io.metastore.continuous.Decisions;
 import io.metastore.continuous.PointSearch;
 import io.metastore.continuous.RestorePoint;
 import io.metastore.continuous.TenantLocations;
@@ -197,6 +198,18 @@ public final class PointOptions {
 
     /** A timeline that nobody has accepted must be asked for by its number. */
     private RestorePoint decided(Catalog catalog, RestorePoint point) throws IOException {
+        // A restore ends the hold, but does not make the accident before it a good point.
+        SegmentHeader own = point.chapter();
+        if (timeline == 0
+                && own.getHeldTimeline() > 0
+                && catalog.heldTimeline() == 0
+                && Decisions.held(own, Decisions.accepted(catalog.location())) > 0) {
+            throw new ToolUsageException(
+                    "that point is in timeline %d, which nobody has accepted and which may be an accident. Name an earlier one, or choose:%s"
+                            .formatted(
+                                    own.getTimeline(),
+                                    TimelineChoice.lines(catalog, own.getHeldTimeline())));
+        }
         Catalog cluster = timeline == 0 ? catalog.location().cluster() : null;
         long held = Objects.requireNonNullElse(cluster, catalog).heldTimeline();
         Predicate<SegmentHeader> isAccepted =
@@ -218,7 +231,8 @@ public final class PointOptions {
     private static ToolUsageException choice(Catalog catalog, long last) throws IOException {
         return new ToolUsageException(
                 "the cluster has had more than one history, and the newest may be an accident. Choose one:"
-                        + TimelineChoice.lines(catalog, last));
+                        + TimelineChoice.lines(catalog, last)
+                        + "\nFor the end of a timeline, name no time or revision.");
     }
 
     /**

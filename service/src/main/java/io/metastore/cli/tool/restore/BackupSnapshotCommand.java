@@ -99,6 +99,9 @@ public final class BackupSnapshotCommand {
                     "the last argument must name the local file to write, such as etcd.db, and not \"%s\""
                             .formatted(name));
         }
+        if (!Files.isDirectory(Objects.requireNonNull(file.getParent()))) {
+            throw new ToolFailure("there is no directory " + file.getParent());
+        }
         if (Files.exists(file) && !flags.isOn("force")) {
             throw new ToolFailure(
                     name + " already exists; choose another name or use --force to overwrite it");

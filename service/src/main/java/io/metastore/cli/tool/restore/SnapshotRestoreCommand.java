@@ -124,7 +124,7 @@ public final class SnapshotRestoreCommand {
             List<String> words = new ArrayList<>(List.of("backup", "snapshot", place, "etcd.db"));
             words.addAll(flags.given(BackupFlags.LOCATION));
             String quoted = words.stream().map(ShellWord::quote).collect(Collectors.joining(" "));
-            return "%n%sThe backup is of etcd. To go back to etcd, run this instead:%n  %s %s %s%n%nOr, to change to MetaStore:%n"
+            return "%n%sThe backup is of etcd. To go back to etcd, leave the directory unused, and run this instead:%n  %s %s %s%n%nOr, to change to MetaStore:%n"
                     .formatted(only, ShellWord.program(), quoted, continuous.pointFlags());
         }
         if (snapshotOfEtcd) {
