@@ -24,6 +24,8 @@ public record BackupFacts(Optional<End> end, List<String> damage, Optional<Strin
     @FunctionalInterface
     public interface Source {
         /**
+         * Lists a location.
+         *
          * @param flags have the key, and the settings for S3
          */
         BackupFacts read(String location, Arguments flags);

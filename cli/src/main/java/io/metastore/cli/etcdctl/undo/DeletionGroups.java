@@ -123,7 +123,7 @@ final class DeletionGroups {
     }
 
     private static boolean areClose(Row first, Row later) {
-        return first.second() == 0 || later.second() == 0
+        return (first.second() == 0 || later.second() == 0)
                 ? later.revision() - first.revision() <= ROW_REVISIONS_MAX
                 : later.second() - first.second() <= ROW_SECONDS_MAX;
     }
