@@ -48,18 +48,15 @@ public final class Decisions {
 
     /** Says what is to be decided, and how. */
     public static String question(String location, long held, SegmentHeader newest) {
-        // Only MetaStore tells the agent where it is in its history.
-        boolean ofEtcd =
-                newest.getPosition().hasProvenance()
-                        && !newest.getPosition().getProvenance().hasPosition();
         String quoted = ShellWord.quote(location);
-        String back =
-                ofEtcd
-                        ? "run \"metastore backup snapshot %s etcd.db --timeline %d\" and do what it prints (docs/running/etcd.md)"
-                                .formatted(quoted, held)
-                        : "stop all members, and run for each (docs/running/lost.md): metastore backup restore %s --timeline %d --config-file FILE --set-aside"
+        // etcd does not tell the agent where it is in its history. Neither does MetaStore before
+        // 0.6.0.
+        String forEtcd =
+                newest.getPosition().getProvenance().hasPosition()
+                        ? ""
+                        : " and the cluster is etcd, run \"metastore backup snapshot %s etcd.db --timeline %d\" and do what it prints (docs/running/etcd.md). If it is MetaStore"
                                 .formatted(quoted, held);
-        return "the cluster has another history since timeline %d, which is kept until you decide. If data was lost, %s. If the cluster is as it should be, run: metastore backup accept %s --timeline %d (both with your --key-file, if any)"
-                .formatted(held, back, quoted, newest.getTimeline());
+        return "the cluster has another history since timeline %2$d, which is kept until you decide. If data was lost%4$s, stop all members, and run for each (docs/running/lost.md): metastore backup restore %1$s --timeline %2$d --config-file FILE --set-aside. If the cluster is as it should be, run: metastore backup accept %1$s --timeline %3$d (both with your --key-file, if any)"
+                .formatted(quoted, held, newest.getTimeline(), forEtcd);
     }
 }
