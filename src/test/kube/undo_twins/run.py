@@ -13,7 +13,7 @@ import time
 
 import judge
 from cluster import ControllerManager, Namespace, everything, path, run_operator, until
-from ways import Ways
+from ways import BY_NAME, Ways
 from workloads import WORKLOADS, finish_pod
 
 from client import Api, Failure, in_parallel
@@ -140,7 +140,7 @@ def main():
     api = Api(options.server, options.directory / "pki")
     chance = random.Random(options.seed)
     kinds = chance.sample(list(WORKLOADS), len(WORKLOADS))
-    ways = ["undo", "undo --only-deleted"] + ([] if options.backup else ["import", "REST"])
+    ways = ["undo", "undo --only-deleted", BY_NAME] + ([] if options.backup else ["import", "REST"])
     pairs = [Pair(api, number, kinds[number % len(kinds)], chance, ways) for number in range(options.deletions)]
 
     # The check of encryption needs a present secret.

@@ -12,6 +12,7 @@ from cluster import PATIENCE_SECONDS, until
 
 from client import Failure
 
+BY_NAME = "undo KIND/NAME"
 DIRECT = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
 
@@ -58,19 +59,30 @@ class Ways:
             if "conflict" in data:
                 raise Failure(f"a conflict at {data['conflict']}")
             return [advice["command"] for advice in data.get("advice", []) if "command" in advice]
-        command = [self.options.launcher, *pair.way.split(), f"--work-dir={self.options.directory}/{name}"]
-        if pair.way != "import":
-            command += ["--namespace", name, "--yes"]
-            command += [f"--rev={self.revision}"] if pair.workload.victims else []
-            command += [f"--backup={self.options.directory}/backup"] if self.options.backup else []
-        export = "\n".join(self.lines[key] for key in keys) if pair.way == "import" else ""
+        if pair.way == "import":
+            return self.run(pair, ["import"], "\n".join(self.lines[key] for key in keys))
+        flags = ["--namespace", name, "--yes"] + ([f"--backup={self.options.directory}/backup"] if self.options.backup else [])
+        if pair.way == BY_NAME:
+            victims = pair.workload.victims or [("Namespace", name)]
+            return [printed for victim in victims for printed in self.run(pair, ["undo", "/".join(victim), *flags])]
+        return self.run(pair, pair.way.split() + flags + ([f"--rev={self.revision}"] if pair.workload.victims else []))
+
+    def run(self, pair, arguments, export=""):
+        name = pair.harmed.name
+        command = [self.options.launcher, *arguments, f"--work-dir={self.options.directory}/{name}"]
         if pair.kill_seconds is not None:
             kill_after_plan(command, export, pair.kill_seconds)
-        result = subprocess.run(command, input=export, capture_output=True, text=True, timeout=PATIENCE_SECONDS, check=False)
+        result = complete(command, export)
+        if advice := re.search(r"To finish an interrupted undo, add: (.*)", result.stderr):
+            result = complete(command + advice[1].split(), export)
         (self.options.directory / f"{name}.log").write_text(result.stdout + result.stderr)
         if result.returncode != 0:
             raise Failure(f"exit code {result.returncode}: {result.stderr.strip()}")
         return re.findall(r"kubectl .*", result.stderr.splitlines()[-1])
+
+
+def complete(command, export):
+    return subprocess.run(command, input=export, capture_output=True, text=True, timeout=PATIENCE_SECONDS, check=False)
 
 
 def kill_after_plan(command, export, seconds):

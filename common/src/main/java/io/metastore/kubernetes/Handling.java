@@ -2,6 +2,7 @@ package io.metastore.kubernetes;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * How one change is written so that it holds against {@link RunningControllers}.
@@ -10,6 +11,8 @@ import java.util.Locale;
  * @param lost whether that object was deleted or marked for deletion, and not just changed
  * @param laterOwners the object is written before these owners and without its references to them.
  *     It gets the references when all waves are written
+ * @param deletedOwners the UIDs of further owners that stay deleted. The object loses these
+ *     references, because Kubernetes would delete it while they are its only ones
  * @param earlierOwners the UIDs of the owners that are written first, if they come back too
  * @param unorderable whether encryption hides what an order that wins would need
  */
@@ -17,6 +20,7 @@ public record Handling(
         String uid,
         boolean lost,
         List<Owner> laterOwners,
+        List<String> deletedOwners,
         List<String> earlierOwners,
         Turn turn,
         boolean unorderable,
@@ -46,7 +50,12 @@ public record Handling(
     }
 
     static Handling onlyAdvice(List<Advice> advice) {
-        return new Handling("", false, List.of(), List.of(), Turn.ANY, false, advice);
+        return new Handling("", false, List.of(), List.of(), List.of(), Turn.ANY, false, advice);
+    }
+
+    /** The UIDs of the owners whose references the object is written without. */
+    public List<String> withheldUids() {
+        return Stream.concat(laterUids().stream(), deletedOwners.stream()).toList();
     }
 
     public List<String> laterUids() {

@@ -52,11 +52,12 @@ public final class RunningControllers {
     private final Predicate<String> writtenNow;
     private final Instant time;
     private final OwnerSearch pastOwners;
+    private final OwnerSearch presentOwners;
     private final Map<String, Optional<Fate>> fatesByUid = new HashMap<>();
     private final Map<String, Boolean> apiServersByPrefix = new HashMap<>();
     private final Map<String, Advice> restartsByPrefix = new HashMap<>();
     private final Map<String, Optional<StoredObject>> namespacesByKey = new HashMap<>();
-    private final Map<String, Boolean> livingNamespaces = new HashMap<>();
+
     private final Map<String, ClaimOwners> ownersOfLostClaims = new HashMap<>();
 
     /**
@@ -76,6 +77,7 @@ public final class RunningControllers {
         this.time = time;
         this.layout = new KeyLayout(past, present);
         this.pastOwners = new OwnerSearch(past);
+        this.presentOwners = new OwnerSearch(present);
     }
 
     /** The arguments are those of {@link RestoreChecks#check}. */
@@ -127,10 +129,27 @@ public final class RunningControllers {
                 then.uid,
                 lost,
                 later,
+                later.isEmpty() ? List.of() : deletedOwners(place, then, fates),
                 List.copyOf(earlier),
                 turn,
                 hidden && isRaced(place),
                 List.copyOf(advice));
+    }
+
+    /** The UIDs of the owners that are known to be deleted, and do not return. */
+    private List<String> deletedOwners(Place place, StoredObject then, List<Fate> fates) {
+        List<String> returning =
+                fates.stream().filter(Fate::returns).map(fate -> fate.owner.uid()).toList();
+        return then.ownerReferences.stream()
+                .filter(one -> !returning.contains(one.uid()) && isDeleted(place, one))
+                .map(OwnerReference::uid)
+                .toList();
+    }
+
+    private boolean isDeleted(Place place, OwnerReference owner) {
+        OwnerSearch.Found found = presentOwners.find(owner, place.prefix(), place.namespace());
+        StoredObject now = found.object();
+        return now == null ? found.complete() : now.isBeingDeleted();
     }
 
     /**
@@ -307,7 +326,8 @@ public final class RunningControllers {
     private boolean isExposed(Place place) {
         return isOfApiServer(place)
                 && (place.namespace().isEmpty()
-                        || livingNamespaces.computeIfAbsent(namespaceKey(place), this::mayExist));
+                        || namespaceOf(place).isPresent()
+                        || !present.mayRead(namespaceKey(place)));
     }
 
     private boolean isOfApiServer(Place place) {

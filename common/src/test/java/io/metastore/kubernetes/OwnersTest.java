@@ -7,6 +7,8 @@ import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -33,6 +35,7 @@ final class OwnersTest {
                                     .map(uid -> new Handling.Owner(uid, ""))
                                     .toList()
                             : List.of(),
+                    List.of(),
                     first ? List.of() : object.owners,
                     top.contains(name) ? Handling.Turn.TOP : Handling.Turn.ANY,
                     false,
@@ -57,6 +60,29 @@ final class OwnersTest {
         try (var json = OwnersTest.class.getResourceAsStream("/owner-cases.json")) {
             return new ObjectMapper().readValue(json, Case[].class);
         }
+    }
+
+    @Test
+    void an_endless_chain_of_owners_ends_in_one_wave() {
+        List<Handling> chain =
+                IntStream.range(0, 100)
+                        .mapToObj(
+                                i ->
+                                        new Handling(
+                                                "u" + i,
+                                                true,
+                                                List.of(),
+                                                List.of(),
+                                                List.of("u" + (i - 1)),
+                                                Handling.Turn.ANY,
+                                                false,
+                                                List.of()))
+                        .toList();
+
+        assertThat(WriteOrder.waves(chain, one -> one))
+                .hasSize(20)
+                .flatMap(wave -> wave)
+                .isEqualTo(chain);
     }
 
     @ParameterizedTest

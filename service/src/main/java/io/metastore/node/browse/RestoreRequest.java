@@ -55,18 +55,10 @@ public record RestoreRequest(
         }
     }
 
-    /** The request that gives these keys their owner references. */
-    RestoreRequest linking(List<ByteString> keys) {
+    /** A request for keys that this one has written, compared with the current revision. */
+    RestoreRequest followUp(Mode next, List<ByteString> keys) {
         return new RestoreRequest(
-                key,
-                rangeEnd,
-                revision,
-                0,
-                ByteString.EMPTY,
-                Mode.LINK,
-                deletedBy,
-                overridden,
-                keys);
+                key, rangeEnd, revision, 0, ByteString.EMPTY, next, deletedBy, overridden, keys);
     }
 
     /** The same request from a key on, compared with the current revision. */

@@ -30,7 +30,7 @@ final class RestoreTxn {
                         .setValue(
                                 OwnerEdits.without(
                                         difference.past().getValue(),
-                                        difference.handling().laterUids()))
+                                        difference.handling().withheldUids()))
                         .setLease(difference.lease());
             }
             txn.addFailureBuilder().getRequestRangeBuilder().setKey(key).setKeysOnly(true);

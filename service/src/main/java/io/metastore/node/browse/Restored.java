@@ -44,6 +44,15 @@ public record Restored(
                 : new Restored(seen, keys, leftOut, advice, restricted, key, key);
     }
 
+    /** A key whose object is missing, according to a dry run; null if there is none. */
+    @Nullable ByteString firstLoss() {
+        return Stream.concat(keys.stream(), leftOut.stream().map(LeftOut::change))
+                .filter(Key::isLoss)
+                .map(Key::key)
+                .findFirst()
+                .orElse(null);
+    }
+
     /** With the keys of an earlier attempt. */
     Restored after(Restored earlier) {
         return new Restored(
@@ -70,6 +79,14 @@ public record Restored(
             int valueBytes,
             boolean leaseEnded,
             @Nullable Kubernetes kubernetes) {
+        /** Whether its object was lost, and is not one that Kubernetes removes in any case. */
+        boolean isLoss() {
+            return kubernetes != null
+                    && kubernetes.lost()
+                    && !kubernetes.derived()
+                    && !kubernetes.beingDeleted();
+        }
+
         Handling handling() {
             return kubernetes == null ? Handling.PLAIN : kubernetes.handling();
         }

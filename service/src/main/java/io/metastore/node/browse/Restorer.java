@@ -43,23 +43,32 @@ public final class Restorer {
             return link(request, reader, caller, LINK_ATTEMPTS_MAX);
         }
         return step(request, reader, caller)
+                .thenCompose(done -> finish(done, request, reader, caller));
+    }
+
+    /** Adds the references that a step has left out, and checks that its objects have stayed. */
+    private CompletionStage<Restored> finish(
+            Restored done, RestoreRequest request, StateReader reader, Caller caller) {
+        List<ByteString> unlinked = unlinked(done);
+        if (request.mode() == RestoreRequest.Mode.DRY_RUN || unlinked.isEmpty()) {
+            return CompletableFuture.completedFuture(done);
+        }
+        RestoreRequest linking = request.followUp(RestoreRequest.Mode.LINK, unlinked);
+        RestoreRequest checking =
+                request.followUp(
+                        RestoreRequest.Mode.DRY_RUN,
+                        done.keys().stream()
+                                .filter(Restored.Key::isLoss)
+                                .map(Restored.Key::key)
+                                .toList());
+        return timer.pause(WriteOrder.PAUSE_MILLIS, caller.executor())
+                .thenCompose(over -> link(linking, reader, caller, LINK_ATTEMPTS_MAX))
+                .thenApply(linked -> done.interruptedAt(linked.next()))
                 .thenCompose(
-                        done -> {
-                            List<ByteString> unlinked = unlinked(done);
-                            if (request.mode() == RestoreRequest.Mode.DRY_RUN
-                                    || unlinked.isEmpty()) {
-                                return CompletableFuture.completedFuture(done);
-                            }
-                            return timer.pause(WriteOrder.PAUSE_MILLIS, caller.executor())
-                                    .thenCompose(
-                                            over ->
-                                                    link(
-                                                            request.linking(unlinked),
-                                                            reader,
-                                                            caller,
-                                                            LINK_ATTEMPTS_MAX))
-                                    .thenApply(linked -> done.interruptedAt(linked.next()));
-                        });
+                        linked ->
+                                step(checking, reader, caller)
+                                        .thenApply(
+                                                again -> linked.interruptedAt(again.firstLoss())));
     }
 
     private CompletionStage<Restored> step(

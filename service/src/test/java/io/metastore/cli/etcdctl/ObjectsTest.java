@@ -197,13 +197,22 @@ final class ObjectsTest {
     @Test
     void an_object_comes_back_with_what_it_owned_and_nothing_else() {
         put("pods/shop/other", object("other"));
-        put("secrets/shop/card", encrypted("one"));
+        for (String secret : List.of("card", "living", "revoked")) {
+            put("secrets/shop/" + secret, encrypted("one"));
+        }
+        delete("secrets/shop/revoked");
         put(WEB, marked(object("web")));
         delete(POD, SET, WEB, "pods/shop/other", "secrets/shop/card");
 
         assertThat(ok("undo deploy/web -n shop --dry-run").lines())
-                .containsExactly("+ /registry/" + WEB, "+ /registry/" + POD, "+ /registry/" + SET);
-        assertThat(script.err()).contains("undo secret/card -n shop");
+                .containsExactly(
+                        "+ /registry/" + WEB,
+                        "+ /registry/" + POD,
+                        "+ /registry/" + SET,
+                        "+ /registry/secrets/shop/card");
+        assertThat(script.err()).contains("secret/card -n shop is in the plan");
+        assertThat(ok("undo deploy/web -n shop --rev 10 --dry-run")).doesNotContain("revoked");
+        assertThat(script.err()).contains("run: undo secret/revoked -n shop");
     }
 
     @Test

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 
@@ -205,7 +206,52 @@ final class RestoreTest {
 
     @Test
     void a_claim_comes_before_its_owner_and_keeps_what_a_controller_changes_meanwhile() {
-        long revision = deleteSetWithClaim();
+        var done = beginRestore(deleteSetWithClaim());
+        assertThat(state()).doesNotContainKey(SET);
+        assertThat(state().get(CLAIM).toStringUtf8()).doesNotContain("ownerReferences");
+        member.put(CLAIM, bytes(Samples.withSpec("data", "'volumeName':'one'")));
+        member.member.timer.passMillis(WriteOrder.PAUSE_MILLIS);
+        member.member.applySent();
+        assertThat(state()).containsKey(SET);
+        member.member.timer.passMillis(WriteOrder.PAUSE_MILLIS);
+
+        assertThat(member.await(done).advice()).singleElement().matches(Advice::isRestart);
+        assertThat(state().get(CLAIM).toStringUtf8()).contains("StatefulSet", "volumeName");
+    }
+
+    @Test
+    void an_owner_that_has_not_stayed_is_a_conflict() {
+        var done = beginRestore(deleteSetWithClaim());
+        member.member.timer.passMillis(WriteOrder.PAUSE_MILLIS);
+        member.member.applySent();
+        member.delete(SET);
+        member.member.timer.passMillis(WriteOrder.PAUSE_MILLIS);
+
+        assertThat(member.await(done).conflict()).isEqualTo(SET);
+    }
+
+    @Test
+    void a_claim_never_has_only_an_owner_that_stays_deleted() {
+        long revision = deleteSetWithClaim() + 4;
+        put(SET, bytes(Samples.object("db")));
+        put(
+                CLAIM,
+                bytes(
+                        Samples.ownedBy("data", "StatefulSet", "db")
+                                .replace(
+                                        "[{",
+                                        "[{'kind':'Job','name':'gone','uid':'gone'},{"
+                                                .replace('\'', '"'))));
+        delete(SET);
+        delete(CLAIM);
+
+        assertThat(beginRestore(revision)).isNotDone();
+
+        assertThat(state().get(CLAIM).toStringUtf8()).doesNotContain("ownerReferences");
+    }
+
+    /** Returns after the first wave. */
+    private CompletionStage<Restored> beginRestore(long revision) {
         var request =
                 new RestoreRequest(
                         bytes("/r/"),
@@ -217,19 +263,9 @@ final class RestoreTest {
                         0,
                         Set.of(),
                         null);
-
         var done = member.service.restore(request, ALICE);
         member.member.applySent();
-        assertThat(state()).doesNotContainKey(SET);
-        assertThat(state().get(CLAIM).toStringUtf8()).doesNotContain("ownerReferences");
-        member.put(CLAIM, bytes(Samples.withSpec("data", "'volumeName':'one'")));
-        member.member.timer.passMillis(WriteOrder.PAUSE_MILLIS);
-        member.member.applySent();
-        assertThat(state()).containsKey(SET);
-        member.member.timer.passMillis(WriteOrder.PAUSE_MILLIS);
-
-        assertThat(member.await(done).advice()).singleElement().matches(Advice::isRestart);
-        assertThat(state().get(CLAIM).toStringUtf8()).contains("StatefulSet", "volumeName");
+        return done;
     }
 
     @Test

@@ -27,11 +27,6 @@ import org.jspecify.annotations.Nullable;
  * namespace, or those of an owner and its dependents. Used once.
  */
 final class DeletionGroups {
-    /** Without times, losses share a row within so many revisions of its first. */
-    private static final long ROW_REVISIONS_MAX = 200;
-
-    private static final long ROW_SECONDS_MAX = 60;
-
     private final Invocation call;
     private final ByteString listed;
     private final String apiPrefix;
@@ -114,18 +109,12 @@ final class DeletionGroups {
         // What living owners have lost, such as the pods of a rollout, has one row for these
         // owners.
         Row earlier = groups.get(cause.owners());
-        if (earlier != null && !areClose(earlier, part)) {
+        if (earlier != null && !cause.soonAfter(earlier.revision(), earlier.second())) {
             // A row has the revision of its first loss, and the user may go back to that.
             groups.remove(cause.owners());
             groups.put(earlier, earlier);
         }
         groups.merge(cause.owners().isEmpty() ? cause : cause.owners(), part, Row::plus);
-    }
-
-    private static boolean areClose(Row first, Row later) {
-        return (first.second() == 0 || later.second() == 0)
-                ? later.revision() - first.revision() <= ROW_REVISIONS_MAX
-                : later.second() - first.second() <= ROW_SECONDS_MAX;
     }
 
     /**

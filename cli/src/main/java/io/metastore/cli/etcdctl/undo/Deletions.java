@@ -19,6 +19,11 @@ import java.util.TreeMap;
  * mark. Used by one thread.
  */
 final class Deletions {
+    private static final long SOON_SECONDS = 60;
+
+    /** Stands in for {@link #SOON_SECONDS} in a history without times. */
+    private static final long SOON_REVISIONS = 200;
+
     /**
      * One deletion of one object.
      *
@@ -39,6 +44,16 @@ final class Deletions {
             long replacedAt) {
         boolean lasts() {
             return replacedAt == Long.MAX_VALUE;
+        }
+
+        /**
+         * Whether it may have the same cause as an earlier deletion, whose second is 0 if it is not
+         * known.
+         */
+        boolean soonAfter(long earlierRevision, long earlierSecond) {
+            return (second == 0 || earlierSecond == 0)
+                    ? revision - earlierRevision <= SOON_REVISIONS
+                    : second - earlierSecond <= SOON_SECONDS;
         }
     }
 

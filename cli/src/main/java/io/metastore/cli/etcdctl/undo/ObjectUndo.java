@@ -18,6 +18,8 @@ import io.metastore.kubernetes.Conflict;
 import io.metastore.text.ControlCharacters;
 import io.metastore.text.ShellWord;
 import java.time.Instant;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
@@ -43,15 +45,7 @@ final class ObjectUndo {
 
     /** The moment before Kubernetes last began to delete the object. */
     Point beforeDeletion() {
-        Optional<Deletion> found = lastDeletion(VersionSpan.ALL, null);
-        if (backups != null) {
-            var recent =
-                    new VersionSpan(
-                            0, Instant.now().getEpochSecond() - RECENT_SECONDS, Long.MAX_VALUE);
-            found =
-                    found.or(() -> lastDeletion(recent, backups))
-                            .or(() -> lastDeletion(VersionSpan.ALL, backups));
-        }
+        Optional<Deletion> found = ownDeletion(search(KeyChoice.only(object.key())));
         String changes =
                 "To take back a change, add --before with its revision, from: history "
                         + object.arguments();
@@ -97,12 +91,29 @@ final class ObjectUndo {
         }
     }
 
-    private Optional<Deletion> lastDeletion(VersionSpan span, @Nullable Backups source) {
+    /** The deletions of some keys, from as far back as it takes to find one of the object. */
+    private Deletions search(KeyChoice keys) {
+        Deletions found = read(keys, VersionSpan.ALL, null);
+        var recent =
+                new VersionSpan(0, Instant.now().getEpochSecond() - RECENT_SECONDS, Long.MAX_VALUE);
+        for (VersionSpan span : List.of(recent, VersionSpan.ALL)) {
+            if (backups != null && ownDeletion(found).isEmpty()) {
+                found = read(keys, span, backups);
+            }
+        }
+        return found;
+    }
+
+    private Deletions read(KeyChoice keys, VersionSpan span, @Nullable Backups source) {
         var deletions = new Deletions();
-        var reader = new VersionReader(call, KeyChoice.only(object.key()), span, deletions::add);
+        var reader = new VersionReader(call, keys, span, deletions::add);
         reader.read(source);
         ofOtherHistory = !reader.includesCluster();
-        return deletions.last(object.key()).filter(deletion -> deletion.intactUntil() > 0);
+        return deletions;
+    }
+
+    private Optional<Deletion> ownDeletion(Deletions found) {
+        return found.last(object.key()).filter(deletion -> deletion.intactUntil() > 0);
     }
 
     /** Shows the plan, carries it out, and returns the exit code. */
@@ -147,7 +158,7 @@ final class ObjectUndo {
                         "Of what it owned, only claims are in the plan. --only-deleted brings back all that is deleted.");
             }
         } else {
-            warnOfEncrypted(ownership, keys);
+            addEncrypted(ownership, keys);
         }
         return new Plan(
                         call,
@@ -205,24 +216,59 @@ final class ObjectUndo {
                 .isPresent();
     }
 
-    private void warnOfEncrypted(Ownership ownership, Set<ByteString> planned) {
+    /**
+     * The owners of an encrypted object cannot be read, so one counts as owned if it was deleted
+     * right after the object. To bring it back later would be too late: by then, an operator has
+     * made up a new password.
+     */
+    private void addEncrypted(Ownership ownership, Set<ByteString> planned) {
         if (ownership.unreadable().contains(object.key())) {
             call.note(
                     "%s is encrypted, so it comes back without anything that it owned. If it had finalizers, its last version is marked for deletion, and does not stay: then choose an earlier one with --before."
                             .formatted(object.text()));
             return;
         }
+        Set<ByteString> deleted = new LinkedHashSet<>();
         new NamedKeys(call)
                 .read(ownership.unreadable())
                 .forEachRemaining(
                         read -> {
                             if (read.value().isEmpty() && !planned.contains(read.key())) {
-                                call.terminal()
-                                        .alert(
-                                                "An object whose owners are encrypted is deleted too. If it belongs to this one, afterwards run: undo "
-                                                        + argumentsOf(read.key()));
+                                deleted.add(read.key());
                             }
                         });
+        if (deleted.isEmpty()) {
+            return;
+        }
+        Deletions found =
+                search(
+                        KeyChoice.below(
+                                ByteString.copyFromUtf8(object.prefix()),
+                                key -> key.equals(object.key()) || deleted.contains(key)));
+        for (ByteString key : deleted) {
+            if (ownDeletion(found)
+                    .flatMap(
+                            own ->
+                                    found.last(key)
+                                            .filter(
+                                                    one ->
+                                                            one.revision() >= own.revision()
+                                                                    && one.soonAfter(
+                                                                            own.revision(),
+                                                                            own.second())))
+                    .isPresent()) {
+                planned.add(key);
+                call.terminal()
+                        .alert(
+                                "%s is in the plan because it was deleted right after %s. It is encrypted, so its owners cannot be read."
+                                        .formatted(argumentsOf(key), object.text()));
+            } else {
+                call.terminal()
+                        .alert(
+                                "An encrypted object was deleted at another time, and is not in the plan. If this one needs it, run: undo "
+                                        + argumentsOf(key));
+            }
+        }
     }
 
     private boolean lives(ByteString key) {

@@ -50,7 +50,7 @@ record Step(long place, long turn, @Nullable StoredObject object, Handling handl
                                                 .setValue(
                                                         OwnerEdits.without(
                                                                 old.getValue(),
-                                                                handling.laterUids()))
+                                                                handling.withheldUids()))
                                                 .build()),
                 change.after());
     }
