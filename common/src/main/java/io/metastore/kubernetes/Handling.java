@@ -14,7 +14,8 @@ import java.util.stream.Stream;
  * @param deletedOwners the UIDs of further owners that stay deleted. The object loses these
  *     references, because Kubernetes would delete it while they are its only ones
  * @param earlierOwners the UIDs of the owners that are written first, if they come back too
- * @param unorderable whether encryption hides what an order that wins would need
+ * @param unorderable whether no order wins: encryption hides the owners, or a successor of one
+ *     would adopt the object
  */
 public record Handling(
         String uid,

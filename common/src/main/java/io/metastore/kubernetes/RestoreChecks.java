@@ -28,7 +28,7 @@ public final class RestoreChecks {
     private static final Conflict UNORDERABLE =
             new Conflict(
                     Kind.CONTROLLERS,
-                    "the plan has encrypted owners or claims, and kube-controller-manager runs");
+                    "the plan has encrypted owners or claims, or replaces a living owner, and kube-controller-manager runs");
 
     private static final Pattern VOLUME =
             Pattern.compile(".*/(persistentvolumeclaims/[^/]+|persistentvolumes)/[^/]+");

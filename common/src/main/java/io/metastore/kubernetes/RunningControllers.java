@@ -33,9 +33,14 @@ public final class RunningControllers {
      *
      * @param living null unless it is known to exist, and is not being deleted
      * @param returns whether the plan brings it back
+     * @param succeeded whether another object has its name. That one would adopt its dependents
      */
     private record Fate(
-            Owner owner, StoredObject then, @Nullable StoredObject living, boolean returns) {
+            Owner owner,
+            StoredObject then,
+            @Nullable StoredObject living,
+            boolean returns,
+            boolean succeeded) {
         boolean returnsReadably() {
             return returns && then.isReadable();
         }
@@ -125,6 +130,8 @@ public final class RunningControllers {
         boolean hidden =
                 (exposed && !then.isReadable() && place.kindFolder().equals(ClaimOwners.CLAIMS))
                         || fates.stream().anyMatch(fate -> fate.returns && !fate.then.isReadable());
+        boolean adoptable =
+                exposed && fates.stream().anyMatch(fate -> fate.returns && fate.succeeded);
         return new Handling(
                 then.uid,
                 lost,
@@ -132,7 +139,7 @@ public final class RunningControllers {
                 later.isEmpty() ? List.of() : deletedOwners(place, then, fates),
                 List.copyOf(earlier),
                 turn,
-                hidden && isRaced(place),
+                (hidden || adoptable) && isRaced(place),
                 List.copyOf(advice));
     }
 
@@ -307,7 +314,8 @@ public final class RunningControllers {
                         now != null && now.livesAs(reference.uid()) ? now : null,
                         then.isLost(now)
                                 && planned.test(found.key())
-                                && present.mayRead(found.key())));
+                                && present.mayRead(found.key()),
+                        now != null && !now.isBeingDeleted() && then.isLost(now)));
     }
 
     private static boolean isNamespace(Place place) {

@@ -2,8 +2,10 @@ package io.metastore.cli.tool;
 
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.Flag;
+import io.metastore.text.ShellWord;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -63,6 +65,15 @@ public final class BackupFlags {
 
     private static List<Flag> withS3(Flag key) {
         return Stream.concat(Stream.of(key), S3.stream()).toList();
+    }
+
+    /** What an advised command needs to read the same backup, with a space before each flag. */
+    public static String toRepeat(Arguments arguments) {
+        return Stream.concat(Stream.of(FOR_COMPACTED, TIMELINE), LOCATION.stream())
+                .map(Flag::name)
+                .filter(name -> arguments.isGiven("backup") && arguments.isGiven(name))
+                .map(name -> " --" + name + "=" + ShellWord.quote(arguments.text(name)))
+                .collect(Collectors.joining());
     }
 
     /** Obeys {@link #WORK_DIR}. */

@@ -227,6 +227,26 @@ final class ObjectsTest {
     }
 
     @Test
+    void a_second_undo_of_a_namespace_keeps_what_was_made_since() {
+        put("namespaces/shop", marked(object("shop")));
+        delete(POD, "namespaces/shop");
+        put("namespaces/shop", object("shop"));
+        put("configmaps/shop/later", object("later"));
+
+        assertThat(ok("undo -n shop --dry-run")).isEqualTo("+ /registry/" + POD + "\n");
+        assertThat(ok("undo -n shop --before 7 --dry-run")).contains("- /registry/configmaps");
+    }
+
+    @Test
+    void a_kind_may_stand_apart_and_a_misspelled_one_is_named() {
+        delete(WEB);
+
+        assertThat(ok("undo deploy web -n shop --dry-run")).contains(WEB);
+        ok("undo deploymnet/web");
+        assertThat(script.err()).contains("names no kind");
+    }
+
+    @Test
     void a_deletion_that_was_undone_is_taken_up_again_only_on_request() {
         delete(WEB, SET, POD);
         put(WEB, object("web"));

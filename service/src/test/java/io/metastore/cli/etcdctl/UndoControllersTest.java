@@ -199,6 +199,18 @@ final class UndoControllersTest {
     }
 
     @Test
+    void a_living_owner_is_replaced_only_while_the_controllers_are_stopped() {
+        put(SET, object("successor"));
+        assertThat(ok(UNDO + " --dry-run")).contains("(recreated", "(owner");
+        String undo = UNDO + " --dry-run --override recreated";
+        assertThat(ok(undo).lines()).hasSize(2).allMatch(line -> line.contains("(controllers:"));
+
+        put(LEASE, lease(Instant.EPOCH));
+
+        assertThat(ok(undo).lines()).containsExactly("+ " + CLAIM, "~ " + SET);
+    }
+
+    @Test
     void the_plan_names_finalizers_and_what_it_cannot_judge() {
         put("/r/a.io/widgets/shop/old", object("old"));
         ok("del /r/a.io/widgets/shop/old");

@@ -65,6 +65,9 @@ public final class ObjectArguments {
      */
     public Optional<ObjectName> unlessKey() {
         List<String> words = call.arguments().words();
+        if (words.size() == 2 && call.arguments().isGiven("namespace")) {
+            return Optional.of(require(String.join("/", words)));
+        }
         if (words.size() != 1
                 || !KIND_AND_NAME.matcher(words.get(0)).matches()
                 || !hasApiServer(prefix)
@@ -72,9 +75,16 @@ public final class ObjectArguments {
             return Optional.empty();
         }
         String word = words.get(0);
-        return call.arguments().isGiven("namespace")
-                ? Optional.of(require(word))
-                : find(word).filter(object -> backup == null || !isOfKeys(word, backup));
+        if (call.arguments().isGiven("namespace")) {
+            return Optional.of(require(word));
+        }
+        Optional<ObjectName> found = find(word);
+        if (found.isEmpty()) {
+            call.note(
+                    ShellWord.quote(word)
+                            + " names no kind of Kubernetes, so it is taken for a key.");
+        }
+        return found.filter(object -> backup == null || !isOfKeys(word, backup));
     }
 
     /** Reads {@code KIND/NAME} or {@code KIND}. */

@@ -9,6 +9,7 @@ import io.metastore.cli.etcdctl.undo.LatestChanges.Row;
 import io.metastore.cli.etcdctl.versions.KeyChoice;
 import io.metastore.cli.etcdctl.versions.VersionReader;
 import io.metastore.cli.etcdctl.versions.VersionSpan;
+import io.metastore.cli.tool.BackupFlags;
 import io.metastore.text.ControlCharacters;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * namespace, or those of an owner and its dependents. Used once.
  */
 final class DeletionGroups {
+    /** Kubernetes makes these anew for a service, although they name no owner. */
+    private static final Set<String> OF_SERVICES = Set.of("ipaddresses", "services/endpoints");
+
     private final Invocation call;
     private final ByteString listed;
     private final String apiPrefix;
@@ -127,6 +131,7 @@ final class DeletionGroups {
             ObjectName object = row.object();
             if (object != null
                     && !object.kind().isNamespace()
+                    && !OF_SERVICES.contains(object.kind().folder())
                     && !isInDeletedNamespace(object)
                     && deletions
                             .at(row.key(), row.revision())
@@ -135,7 +140,10 @@ final class DeletionGroups {
                 advice.add(
                         ControlCharacters.escaped(
                                 "To bring back only %s and what it owned, run: undo %s"
-                                        .formatted(object.text(), object.arguments())));
+                                        .formatted(
+                                                object.text(),
+                                                object.arguments()
+                                                        + BackupFlags.toRepeat(call.arguments()))));
             }
         }
         return advice;

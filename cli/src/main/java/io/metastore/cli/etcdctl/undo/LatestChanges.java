@@ -5,6 +5,7 @@ import io.metastore.api.mvccpb.Event;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kubectl.ObjectName;
 import io.metastore.cli.output.LineAnswer;
+import io.metastore.cli.tool.BackupFlags;
 import io.metastore.text.ShellWord;
 import io.metastore.text.Times;
 import java.nio.charset.StandardCharsets;
@@ -220,6 +221,10 @@ public final class LatestChanges {
                         .formatted(
                                 deleted.isEmpty() ? "write" : "deletion",
                                 beginning(latest.key, latest.revision)));
+        if (groups != null) {
+            call.note(
+                    "That also deletes what Kubernetes has created below this prefix since, and sets back its leases. --only-deleted keeps all that lives.");
+        }
     }
 
     private void adviseNarrowly(Invocation call, List<Row> shown) {
@@ -234,8 +239,8 @@ public final class LatestChanges {
                 .ifPresent(
                         key ->
                                 call.note(
-                                        hint.formatted(
-                                                ShellWord.quote(key.group(1)), key.group(2))));
+                                        hint.formatted(ShellWord.quote(key.group(1)), key.group(2))
+                                                + BackupFlags.toRepeat(call.arguments())));
     }
 
     private static void print(Invocation call, Row row, boolean deletion) {

@@ -14,6 +14,7 @@ import io.metastore.cli.etcdctl.versions.KeyChoice;
 import io.metastore.cli.etcdctl.versions.VersionReader;
 import io.metastore.cli.etcdctl.versions.VersionSpan;
 import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.tool.BackupFlags;
 import io.metastore.kubernetes.Conflict;
 import io.metastore.text.ControlCharacters;
 import io.metastore.text.ShellWord;
@@ -53,7 +54,7 @@ final class ObjectUndo {
             throw new CommandFailure(
                     lives(object.key())
                             ? "%s is not deleted. %s".formatted(object.text(), changes)
-                            : "found no deletion of %s. Check the name and the namespace. %s"
+                            : "found no deletion of %s. Check the name, and give its namespace with -n. %s"
                                     .formatted(
                                             object.arguments(),
                                             backups == null
@@ -123,7 +124,7 @@ final class ObjectUndo {
                         .orElseThrow(
                                 () ->
                                         new CommandFailure(
-                                                "%s did not exist then. To see its versions, run: history %s"
+                                                "%s did not exist then; check the namespace (-n). To see its versions, run: history %s"
                                                         .formatted(
                                                                 object.text(),
                                                                 object.arguments())));
@@ -133,7 +134,8 @@ final class ObjectUndo {
         if (object.kind().namespaced() && !lives(object.namespaceKey())) {
             throw new CommandFailure(
                     "nothing was changed, because its namespace is deleted. First run: undo "
-                            + argumentsOf(object.namespaceKey()));
+                            + argumentsOf(object.namespaceKey())
+                            + BackupFlags.toRepeat(call.arguments()));
         }
         requireOwner(then);
         var ownership = new Ownership(object, past);
@@ -203,7 +205,8 @@ final class ObjectUndo {
         if (deleted != null && !Conflicts.overridden(call).contains(Conflict.Kind.OWNER)) {
             throw new CommandFailure(
                     "nothing was changed, because its owner is deleted, and Kubernetes would delete it again (--override owner). Run: undo "
-                            + ControlCharacters.escaped(deleted.arguments()));
+                            + ControlCharacters.escaped(deleted.arguments())
+                            + BackupFlags.toRepeat(call.arguments()));
         }
     }
 
@@ -266,7 +269,8 @@ final class ObjectUndo {
                 call.terminal()
                         .alert(
                                 "An encrypted object was deleted at another time, and is not in the plan. If this one needs it, run: undo "
-                                        + argumentsOf(key));
+                                        + argumentsOf(key)
+                                        + BackupFlags.toRepeat(call.arguments()));
             }
         }
     }

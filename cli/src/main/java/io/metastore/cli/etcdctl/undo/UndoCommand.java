@@ -16,6 +16,7 @@ import io.metastore.cli.flags.Flag;
 import io.metastore.cli.output.GoQuote;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.kubernetes.KubernetesValues;
+import io.metastore.kubernetes.StoredObject;
 import io.metastore.text.ShellWord;
 import java.time.Instant;
 import java.util.List;
@@ -48,19 +49,23 @@ Neither does a deleted object, such as deployment/web. It comes back with what i
         this.call = call;
         this.backups = call.arguments().text("backup").isEmpty() ? null : backups.get();
         var names = new ObjectArguments(call, this.backups);
-        String given = call.arguments().prefix().toStringUtf8();
+
         ObjectName named = names.unlessKey().orElse(null);
         if (named != null) {
             namespace =
                     named.kind().isNamespace() ? new Namespace(named.prefix(), named.name()) : null;
             prefix = ByteString.copyFromUtf8(named.prefix());
         } else if (call.arguments().isGiven("namespace")) {
+            String given = call.arguments().prefix().toStringUtf8();
             String folder = given.isEmpty() ? names.prefix() : given.replaceFirst("/?$", "/");
             namespace = new Namespace(folder, call.arguments().text("namespace"));
             prefix = ByteString.copyFromUtf8(folder);
         } else {
             namespace = null;
-            prefix = call.arguments().prefix("undo needs a prefix, as in: undo /config/");
+            prefix =
+                    call.arguments()
+                            .prefix(
+                                    "undo needs a prefix, as in: undo /config/. For Kubernetes: undo /registry/, undo deployment/web -n shop, or undo -n shop");
         }
         this.history = new History(call, prefix, this.backups);
         this.object =
@@ -148,7 +153,7 @@ Neither does a deleted object, such as deployment/web. It comes back with what i
         }
         if (began == 0) {
             throw new CommandFailure(
-                    "cannot find when Kubernetes began to delete %s. Check the name. If the API server has another --etcd-prefix, give that flag too. If it encrypts namespaces, give --before.\nThe deletion may also be compacted. %s"
+                    "cannot find when Kubernetes began to delete %s. Check the name; one object is written as KIND/NAME. If the API server has another --etcd-prefix, give that flag too. If it encrypts namespaces, give --before.\nThe deletion may also be compacted. %s"
                             .formatted(GoQuote.of(wanted.key()), history.backupAdvice()));
         }
         call.note("The deletion of the namespace began at revision %d.".formatted(began));
@@ -184,9 +189,27 @@ Neither does a deleted object, such as deployment/web. It comes back with what i
         if (namespace != null) {
             requireItStays(namespace.key(), past);
         }
-        boolean all = !call.arguments().isOn("only-deleted");
+        boolean repeated =
+                namespace != null
+                        && TimeFlags.points(call).isEmpty()
+                        && isBack(namespace.key(), past);
+        if (repeated) {
+            call.note(
+                    "The namespace is back already, so only what is still deleted is in the plan. To take back later changes too, add --before.");
+        }
+        boolean all = !repeated && !call.arguments().isOn("only-deleted");
         return new Plan(call, history, new Scope(prefix, namespace), past)
                 .run(change -> all || change.after().isEmpty(), count -> true);
+    }
+
+    private boolean isBack(ByteString key, Past past) {
+        StoredObject then = past.get(key).map(KubernetesObjects::of).orElse(null);
+        return then != null
+                && history.at(0)
+                        .get(key)
+                        .map(KubernetesObjects::of)
+                        .filter(now -> now.livesAs(then.uid()))
+                        .isPresent();
     }
 
     private void requireItStays(ByteString key, Past past) {
