@@ -58,6 +58,7 @@ var (
 	fanout     = flag.Bool("fanout", false, "only send changes at -rate to -watchers clients")
 	steady     = flag.Bool("steady", false, "only write and read at -rate from one client of all endpoints, and count its errors")
 	exhaust    = flag.Bool("exhaust", false, "only write recorded pods until the store has no space")
+	slow       = flag.String("slow", "", "only `fill or read`: fill the quota, or let -watchers and other clients read -objects over slow links; needs -certs")
 
 	turns        = flag.Bool("turns", false, "write at -rate for -duration after each line of input, and print every latency")
 	apiServerURL = flag.String("apiserver", "", "take the turns at this `URL` of a real API server, with admin.crt in -certs")
@@ -107,6 +108,10 @@ func main() {
 		fanOut(ctx, addresses)
 	case *steady:
 		callSteadily(ctx, addresses)
+	case *slow == "fill":
+		fillForSlowClients(ctx, connect(addresses)[0])
+	case *slow == "read":
+		readSlowly(ctx, addresses[0])
 	case *exhaust:
 		exhaustQuota(ctx, connect(addresses)[0])
 	case *resume > 0:

@@ -71,6 +71,13 @@ final class HeapMarking {
         }
     }
 
+    /** Marks when the machine runs out of memory; see {@link TightHeap}. */
+    static void whenTight() {
+        if (isConcurrent()) {
+            start(LOOKING, TightHeap.ofProcess()::look);
+        }
+    }
+
     static BooleanSupplier grown(LongSupplier usedBytes) {
         return grownBy(usedBytes, (alive, looks) -> Math.max(alive / 2, GROWTH_BYTES_MIN));
     }

@@ -126,6 +126,7 @@ final class NodeProducer {
     @Singleton
     AuditLog auditLog(NodeConfig config) {
         NodeConfig.Audit audit = config.audit();
+
         if (audit == null) {
             return AuditLog.OFF;
         }
@@ -175,6 +176,7 @@ final class NodeProducer {
     }
 
     private static StateStorage storage(NodeConfig config) {
+        HeapMarking.whenTight();
         return switch (config.member().storage()) {
             case MEMORY -> {
                 Engine engine = new MemoryEngine(HeapMarking.allowsSlabs());

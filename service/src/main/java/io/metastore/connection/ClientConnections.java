@@ -1,5 +1,6 @@
 package io.metastore.connection;
 
+import io.metastore.jdk.Background;
 import io.metastore.log.LimitWarning;
 import io.metastore.log.LogLine;
 import io.metastore.log.Occasional;
@@ -17,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -202,10 +204,29 @@ public final class ClientConnections {
     }
 
     private static void dismiss(Channel channel, long quietMillis, long millisMax) {
-        Runnable close = () -> closeWhenServed(channel, millisMax);
+        Runnable close =
+                () -> {
+                    closeWhenServed(channel, millisMax);
+                    dropWhenStalled(channel);
+                };
         if (!GoAway.send(channel, quietMillis, close)) {
             close.run();
         }
+    }
+
+    /**
+     * The end of a call waits behind its responses, so a client that reads nothing would never
+     * leave.
+     */
+    private static void dropWhenStalled(Channel channel) {
+        var looks =
+                channel.eventLoop()
+                        .scheduleWithFixedDelay(
+                                Background.logged(() -> ClientPipeline.dropIfStalled(channel)),
+                                1,
+                                1,
+                                TimeUnit.SECONDS);
+        channel.closeFuture().addListener(closed -> looks.cancel(false));
     }
 
     static void closeWhenServed(Channel channel, long millisMax) {

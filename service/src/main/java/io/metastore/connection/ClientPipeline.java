@@ -43,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  *   (TLS)                                            (TLS)
  *   Http2Guard     floods, silence, unread data      (decoder, encoder)
  *   LateWindowProbe                                  Http1Requests  unfinished requests
+ *   FullChannel    what waits for the socket
  *   (Vert.x)       and inside of it:                 (Vert.x)
  *     Http2Calls     open calls, unfinished requests
  *     CountedFlow    unread responses
@@ -199,6 +200,14 @@ public final class ClientPipeline extends ChannelInboundHandlerAdapter {
         channel.attr(KEY).get().account.drop();
     }
 
+    /** Drops a connection whose client has stalled. Event loop. */
+    static void dropIfStalled(Channel channel) {
+        ClientPipeline pipeline = channel.attr(KEY).get();
+        if (pipeline != null) {
+            pipeline.account.probe(pipeline.account::dropIfStalled);
+        }
+    }
+
     private void install(ChannelHandlerContext transport) {
         ChannelPipeline pipeline = channel.pipeline();
         if (transport.handler() instanceof Http2ConnectionHandler http2) {
@@ -215,6 +224,7 @@ public final class ClientPipeline extends ChannelInboundHandlerAdapter {
             pipeline.addFirst(guard.gate());
             pipeline.addBefore(transport.name(), null, guard);
             pipeline.addBefore(transport.name(), null, new LateWindowProbe());
+            pipeline.addBefore(transport.name(), null, new FullChannel(account));
             pipeline.addAfter(transport.name(), null, new DeferredFlush(http2));
         } else {
             pipeline.addFirst(new Http1Requests.CountedWrites(account));

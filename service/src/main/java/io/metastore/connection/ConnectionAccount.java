@@ -5,6 +5,8 @@ import io.metastore.message.UnfinishedMessage;
 import io.metastore.node.limits.MessageMemory;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.nio.AbstractNioChannel;
 import io.netty.util.collection.IntObjectHashMap;
 import io.netty.util.collection.IntObjectMap;
 import java.util.HashSet;
@@ -214,7 +216,12 @@ final class ConnectionAccount implements MessageMemory.Holder {
     /** The client has sent bytes, or taken them if negative. */
     void move(long bytes) {
         hold(bytes);
-        moved += Math.abs(bytes);
+        transferred(Math.abs(bytes));
+    }
+
+    /** Notes progress that does not change the memory. */
+    void transferred(long bytes) {
+        moved += bytes;
         if (moved >= Math.max(PROGRESS_BYTES, heldBytes() / PROGRESS_FRACTION)) {
             progressed();
         }
@@ -246,6 +253,31 @@ final class ConnectionAccount implements MessageMemory.Holder {
     @Override
     public long progressNanos() {
         return progressNanos;
+    }
+
+    /**
+     * The kernel reports room only when a third of a socket's buffer is free, which can take a
+     * steady client many seconds. A write shows what it has taken so far.
+     */
+    @Override
+    public void probe(Runnable then) {
+        channel.eventLoop()
+                .execute(
+                        () -> {
+                            if (channel.unsafe() instanceof AbstractNioChannel.NioUnsafe socket) {
+                                socket.forceFlush();
+                            }
+                            // Behind the flush with which HTTP/2 fills that room.
+                            channel.eventLoop().execute(then);
+                        });
+    }
+
+    /** Drops the connection if something waits for a client that has stalled. */
+    void dropIfStalled() {
+        ChannelOutboundBuffer unsent = channel.unsafe().outboundBuffer();
+        if ((heldBytes() > 0 || (unsent != null && !unsent.isEmpty())) && memory.hasStalled(this)) {
+            drop();
+        }
     }
 
     /** Closes the socket directly, because the HTTP/2 handler would wait for open streams. */

@@ -94,6 +94,13 @@ final class CountedFlow implements Http2RemoteFlowController {
 
     /** Data for a client that is counted until it has been sent. */
     static final class Counted implements FlowControlled {
+        /**
+         * A message is one buffer, which is freed with its last byte. From this size on, it counts
+         * in full until then.
+         */
+        private static final int LARGE_BYTES = 64 << 10;
+
+        private final boolean large;
         private final FlowControlled data;
         private final ConnectionAccount account;
         private long held;
@@ -102,6 +109,7 @@ final class CountedFlow implements Http2RemoteFlowController {
             this.data = data;
             this.account = account;
             this.held = data.size();
+            this.large = held >= LARGE_BYTES;
             account.hold(held);
         }
 
@@ -112,13 +120,20 @@ final class CountedFlow implements Http2RemoteFlowController {
 
         @Override
         public void write(ChannelHandlerContext context, int allowedBytes) {
+            int before = data.size();
             data.write(context, allowedBytes);
-            releaseDownTo(data.size());
+            if (!large) {
+                releaseDownTo(data.size());
+            }
+            account.transferred(before - data.size());
         }
 
         @Override
         public boolean merge(ChannelHandlerContext context, FlowControlled next) {
-            if (!(next instanceof Counted other) || !data.merge(context, other.data)) {
+            if (!(next instanceof Counted other)
+                    || large
+                    || other.large
+                    || !data.merge(context, other.data)) {
                 return false;
             }
             held += other.held;
@@ -141,7 +156,7 @@ final class CountedFlow implements Http2RemoteFlowController {
             long less = held - left;
             if (less > 0) {
                 held = left;
-                account.move(-less);
+                account.hold(-less);
             }
         }
     }

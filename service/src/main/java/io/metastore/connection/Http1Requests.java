@@ -9,6 +9,9 @@ import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelProgressiveFuture;
+import io.netty.channel.ChannelProgressiveFutureListener;
+import io.netty.channel.ChannelProgressivePromise;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
@@ -21,6 +24,7 @@ import io.netty.handler.codec.http.HttpStatusClass;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
+import io.netty.util.concurrent.PromiseNotifier;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -43,9 +47,34 @@ final class Http1Requests extends ChannelDuplexHandler {
         public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
             long size = message instanceof ByteBuf bytes ? bytes.readableBytes() : 0;
             account.hold(size);
-            var unused =
-                    context.write(
-                            message, promise.unvoid().addListener(sent -> account.move(-size)));
+            ChannelProgressivePromise written = context.newProgressivePromise();
+            written.addListener(new Progress(account, size));
+            PromiseNotifier.cascade(written, promise.unvoid());
+            var unused = context.write(message, written);
+        }
+    }
+
+    /** Follows one buffer to the socket, which can take a slow client longer than it may stall. */
+    private static final class Progress implements ChannelProgressiveFutureListener {
+        private final ConnectionAccount account;
+        private final long size;
+        private long sent;
+
+        Progress(ConnectionAccount account, long size) {
+            this.account = account;
+            this.size = size;
+        }
+
+        @Override
+        public void operationProgressed(ChannelProgressiveFuture write, long progress, long total) {
+            account.transferred(progress - sent);
+            sent = progress;
+        }
+
+        @Override
+        public void operationComplete(ChannelProgressiveFuture write) {
+            account.hold(-size);
+            account.transferred(Math.max(0, size - sent));
         }
     }
 

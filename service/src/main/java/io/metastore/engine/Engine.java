@@ -33,6 +33,9 @@ public interface Engine extends View, AutoCloseable {
     /** The most memory that such snapshots hold besides the newest state. */
     long oldStatesBytes();
 
+    /** Lowers what such snapshots may hold, from the next commit on. Any thread. */
+    default void limitOldStates(long bytes) {}
+
     /** The part of {@link #sizeInUseBytes} that belongs to "default". */
     long defaultBytes();
 

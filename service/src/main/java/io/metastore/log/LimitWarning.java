@@ -28,6 +28,9 @@ public enum LimitWarning {
     RESPONSE_SIZE(
             "2GiB",
             "a response would exceed the largest message of gRPC; read the keys in pages, or with RangeStream"),
+    PAUSED_RESPONSE(
+            "heap",
+            "a large response was cut off, which its client may report as an unexpected EOF: it was read too slowly to keep its revision, and that was compacted; read without pauses or in pages, or give the member more memory"),
     WRITE_RESPONSE(
             "message-memory-bytes",
             "a write was refused as too large, because its response would exceed a third of the limit; ask for fewer keys or no previous values, or raise the limit"),

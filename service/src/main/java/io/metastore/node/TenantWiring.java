@@ -233,7 +233,13 @@ final class TenantWiring {
                         share.threads().workers());
         var grants = new LeaseGrants(settings.leaseTtlSecondsMin(), environment.randomLongs());
         return new LeaseService(
-                leases, grants, proposer, reads, share.admission(), share::leasesMax);
+                leases,
+                grants,
+                proposer,
+                reads,
+                share.admission(),
+                share.messages(),
+                share::leasesMax);
     }
 
     LeasePages leasePages() {

@@ -20,6 +20,9 @@ public interface ConsensusObserver {
     /** The log is not kept any longer for a member that has not caught up. */
     default void logGivenUp() {}
 
+    /** The entries on their way to followers take so much more memory, or less. */
+    default void sending(long moreBytes) {}
+
     /** A message was sent to a member; 0 when the receiver is no member. */
     default void sent(long memberId, long bytes) {}
 

@@ -212,7 +212,8 @@ public final class TenantRules {
         }
     }
 
-    private static long promisedBytes(Register register, TenantRecord besides) {
+    /** The sum of the quotas of all other tenants. */
+    public static long promisedBytes(Register register, TenantRecord besides) {
         Predicate<TenantRecord> holdsQuota =
                 other ->
                         other.getNumber() != besides.getNumber()

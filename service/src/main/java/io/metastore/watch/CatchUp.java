@@ -1,6 +1,6 @@
 package io.metastore.watch;
 
-import io.metastore.api.EtcdError;
+import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.Change;
 import io.metastore.mvcc.HistoryPage;
@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,9 +28,6 @@ record CatchUp(List<Member> members, long hubRevision) {
 
     /** What an event takes in the lists of a watcher. */
     private static final int LISTED_BYTES = 4;
-
-    /** Previous versions that take more are not read at once, but as a {@link LargeRevision}. */
-    private static final long PREVIOUS_BYTES_MAX = 8 << 20;
 
     CatchUp {
         members = List.copyOf(members);
@@ -65,11 +61,14 @@ record CatchUp(List<Member> members, long hubRevision) {
         return members.isEmpty() ? null : new CatchUp(members, hubRevision);
     }
 
-    /** Reads one page. An early one takes memory for its changes. Called by {@link PageReads}. */
-    Result read(History history, WatchLimits limits, AnswerRoom room, boolean early) {
+    /** Takes memory for one page, and reads it. Called by {@link PageReads}. */
+    Result read(WatchEnvironment environment, WatchLimits limits, AnswerRoom room) {
+        PageReads reads = environment.pageReads();
+        int pageBytes = (int) Math.min(limits.catchUpBytesMax(), reads.pageBytes());
+        var memory = new PageRoom(room, pageBytes, limits.catchUpBytesMax());
         RangeIndex<Member> all = index();
-        var previous = new PreviousVersions(change -> wantsPrevious(all, change), limited(room));
-        HistoryPage page = history.read(request(limits), previous);
+        var previous = new PreviousVersions(change -> wantsPrevious(all, change), memory);
+        HistoryPage page = environment.history().read(request(limits, pageBytes), previous);
         if (page.nextRevision() <= fromRevision() || page.nextRevision() > toRevision() + 1) {
             throw new IllegalStateException(
                     "history covered up to revision %d when asked for %d to %d"
@@ -84,20 +83,21 @@ record CatchUp(List<Member> members, long hubRevision) {
             index = served.index();
             events = events(page, index);
         }
-        List<Change> held = early ? page.changes() : List.of();
-        long bytes = held.stream().mapToLong(one -> one.event(true).getSerializedSize()).sum();
-        room.take(bytes + (served.members.size() > 1 ? events * LISTED_BYTES : 0));
-        return new Result(served, deliveries(page, index, limits), page.nextRevision());
+        List<Delivery> deliveries = deliveries(page, index, limits);
+        long bytes =
+                deliveries.isEmpty()
+                        ? 0
+                        : page.changes().stream().mapToLong(CatchUp::memoryBytes).sum()
+                                + events * LISTED_BYTES;
+        memory.settle(Math.min(bytes, reads.countedBytesMax()));
+        return new Result(served, deliveries, page.nextRevision());
     }
 
-    private static AnswerRoom limited(AnswerRoom room) {
-        var taken = new AtomicLong();
-        return bytes -> {
-            if (taken.addAndGet(bytes) > PREVIOUS_BYTES_MAX) {
-                throw EtcdError.ANSWER_TOO_LARGE.exception();
-            }
-            room.take(bytes);
-        };
+    private static long memoryBytes(Change change) {
+        KeyValue previous = change.prevKv();
+        return (long) AnswerRoom.VERSION_BYTES
+                + change.kv().getSerializedSize()
+                + (previous == null ? 0 : previous.getSerializedSize());
     }
 
     private RangeIndex<Member> index() {
@@ -132,7 +132,7 @@ record CatchUp(List<Member> members, long hubRevision) {
                 .reduce(hubRevision, Math::min);
     }
 
-    private HistoryRequest request(WatchLimits limits) {
+    private HistoryRequest request(WatchLimits limits, int pageBytes) {
         KeyRange range =
                 members.stream()
                         .map(member -> member.watcher().spec().range())
@@ -144,7 +144,7 @@ record CatchUp(List<Member> members, long hubRevision) {
                 toRevision(),
                 members.stream().anyMatch(member -> member.watcher().spec().prevKv()),
                 limits.catchUpRevisionsMax(),
-                limits.catchUpBytesMax(),
+                pageBytes,
                 members.stream().map(Member::spans).distinct().toList());
     }
 

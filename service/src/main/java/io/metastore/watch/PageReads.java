@@ -22,6 +22,12 @@ public interface PageReads {
     /** Like {@link #run}, for a page of about this size. Fails unless there is memory to spare. */
     <T> CompletionStage<Held<T>> runEarly(long bytes, Function<AnswerRoom, T> read);
 
+    /** How large a page may be now. Pages shrink as the memory fills, so that all streams go on. */
+    long pageBytes();
+
+    /** The most that a page takes of its room, although a single revision can be larger. */
+    long countedBytesMax();
+
     /** Whether there is memory for a live response of this size. */
     default boolean hasRoom(long bytes) {
         return true;

@@ -369,7 +369,7 @@ public final class WatchStream {
         ReadQueue reads = hub.reads();
         int lane = ReadQueue.lane(catchUp.hubRevision() - catchUp.fromRevision());
         Function<AnswerRoom, CatchUp.Result> work =
-                room -> catchUp.read(hub.environment().history(), limits, room, early);
+                room -> catchUp.read(hub.environment(), limits, room);
         (early ? reads.runEarly(lane, limits.catchUpBytesMax(), work) : reads.run(lane, work))
                 .whenComplete(
                         (read, failure) ->

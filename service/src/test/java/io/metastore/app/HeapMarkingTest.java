@@ -3,12 +3,15 @@ package io.metastore.app;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
+import java.lang.management.ManagementFactory;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,6 +19,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class HeapMarkingTest {
+    @Test
+    void the_heap_keeps_little_free_only_while_the_machine_is_nearly_full() {
+        var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+        Supplier<String> free = () -> jvm.getVMOption("MaxHeapFreeRatio").getValue();
+        String usual = free.get();
+        var heap = new TightHeap(List.of(0.75, 0.85, 0.75, 0.9, 0.6).iterator()::next);
+
+        assertThat(List.of(heap.look(), heap.look(), heap.look(), heap.look()))
+                .containsExactly(false, true, false, true);
+        assertThat(free.get()).isEqualTo("15");
+        assertThat(heap.look()).isFalse();
+        assertThat(free.get()).isEqualTo(usual);
+    }
+
     /** Allocates next to nothing, and ends after four collections. */
     static final class Member {
         public static void main(String[] arguments) throws InterruptedException {

@@ -21,8 +21,9 @@ final class LimitsPage {
             - Many clients that do not read their responses can delay the large responses of their tenant for some seconds. From `default`, that also hits the other tenants.
             - Writes are applied one at a time. One that deletes 100,000 keys, or ends a lease with as many, can take seconds.
             - A new process is slower for its first minute or two.
-            - With RocksDB on a machine with 512 MiB, a full heap and a full cache leave little room. Lower `rocksdb-memory-bytes` there.
+            - A member that takes over four fifths of its machine's memory collects garbage more often, and is slower. With 512 MiB, a full quota can cause that.
             - A connection with TLS and a watch takes about 22 kB. With a heap below 1 GiB, lower `max-connections`.
+            - Leases, tokens in use and tenants are limited by their number, not by the heap. On a small member with RocksDB, set `max-leases`.
 
             This page lists the limits that have a setting, the metric that shows each, and what happens to a client that reaches it.
             [HTTP](../using/rest.md) has some fixed limits of its own.
@@ -41,6 +42,8 @@ final class LimitsPage {
 
             - A compaction does not disturb a response that is being sent. But if its client takes nothing for 30 to 60 s, or the [earlier states](#memory) of the
               memory engine take too much, the member stops protecting it. If its revision is then compacted, the call ends with an error.
+              No status can follow half a message, so Go's client reports `unexpected EOF`. The member's log has the cause.
+            - A watcher that is behind takes memory for a page of history before it reads it. Pages shrink as the memory fills, so all watchers go on.
             - A watcher gets the previous values of a large revision, such as the deletion of a prefix, in the same way. The other watchers of its stream wait meanwhile.
               If it does not allow fragments, the member reads the values twice, and the JSON gateway sends the one line in several chunks.
             - A nested Txn with more compares and operations than three times `max-txn-ops` counts as a write, even if it only reads.
@@ -60,7 +63,8 @@ final class LimitsPage {
                An idle connection of HTTP/1.1 is closed at once, so a request that is sent in that moment gets no response.
             4. It ends watches, keepalive streams and calls that wait for a lock with UNAVAILABLE, usually as `etcdserver: server stopped`. Clients
                of etcd try again elsewhere, and watches miss no event.
-            5. It waits for all other calls, and for clients that have not read their responses, up to `shutdown-timeout`. Then it exits with code 0.
+            5. It waits for all other calls, and for clients that are reading their responses, up to `shutdown-timeout`. Then it exits with code 0.
+               It does not wait for a client that has stalled for `connection-stall-timeout`.
 
             So give each client the addresses of all members. To restart a whole cluster, take [one member after another](upgrade.md#one-member-after-another).
             A member that gets SIGTERM during its start may finish the start first, and exits with code 143.
@@ -133,6 +137,12 @@ final class LimitsPage {
             | The keys of watchers, beyond 512 bytes for each, and the events that wait for clients who do not read | A sixteenth of the heap | `metastore_watch_memory_bytes` | If such keys alone fill it, the next such watcher is canceled with `mvcc: too many watchers`, and the log says so. Such a stream continues from the history. At twice the limit, the stream that holds most ends after 3 s with `etcdserver: server stopped`, and its client resumes it |
             | Users and roles. Those of a restore or of a follower are never refused | A sixteenth of the heap for `default`, and as much for the other tenants | `grpc_server_handled_total` | `the users and roles take all the memory that they may have` |
             | With the memory engine, the earlier states of snapshots that are being sent | 55 %% of the heap together with the data, and at least 10 %% | `metastore_old_states_memory_bytes` | The oldest snapshot ends with `the snapshot holds too much memory` |
+            | Entries on their way to followers | A sixteenth of the heap, at most 128 MiB, in equal parts. One entry always fits | `metastore_replication_memory_bytes` | The leader sends more when that follower has confirmed some |
+            | Entries that a follower has not applied | Half as much, and what the leader has on its way | `etcd_server_proposals_applied_total` | The follower confirms new entries only as it applies the old ones |
+
+            One ledger adds up the data of the memory engine, indexes, users, watchers, connections and entries: `metastore_memory_ledger_bytes`.
+            If they and the earlier states leave too little of the heap, requests and responses get up to half less, and clients wait longer.
+            `metastore_message_memory_lent_bytes` shows that. If it is not enough, slow snapshots end before their own limit.
 
             ## Fixed by the protocol
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.metastore.app.config.CurrentConfig;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.config.NodeConfigMapping;
-import io.metastore.node.limits.HeapShares;
+import io.metastore.sharing.HeapShares;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

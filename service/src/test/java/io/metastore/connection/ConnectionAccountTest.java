@@ -74,6 +74,18 @@ final class ConnectionAccountTest {
     }
 
     @Test
+    void a_large_answer_counts_in_full_until_its_last_byte() {
+        Counted answer = new Counted(new Answer(100_000), account);
+
+        answer.write(null, 99_999);
+        assertThat(memory.usedBytes()).isEqualTo(100_000);
+
+        answer.write(null, 1);
+        answer.writeComplete();
+        assertThat(memory.usedBytes()).isZero();
+    }
+
+    @Test
     void nothing_of_a_connection_counts_once_it_is_closed() {
         Counted answer = new Counted(new Answer(300), account);
         account.drop();

@@ -9,7 +9,9 @@ import io.metastore.node.kv.AmpleMemory;
 import io.metastore.node.kv.WatchPages;
 import io.metastore.node.limits.MessageMemory;
 import io.metastore.sharing.Budget;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -116,6 +118,47 @@ final class EarlyReadTest {
         }
 
         assertThat(sink.error()).isNull();
+        assertThat(sink.takeEvents()).isEqualTo(eventsThrough(LAST_REVISION));
+    }
+
+    @Test
+    void hundreds_of_slow_streams_stay_within_the_memory_and_all_finish() {
+        memory = new MessageMemory(4 << 20, 1, 1, () -> 0);
+        open();
+        Map<FakeSink, WatchStream> streams = new LinkedHashMap<>();
+        for (int i = 0; i < 300; i++) {
+            var client = new FakeSink();
+            streams.put(client, hub.open(client, eventLoop));
+            streams.get(client)
+                    .create(
+                            watch(LONG_KEY).setStartRevision(2).build(),
+                            WatchPermission.EVERYTHING);
+            client.setCredit(0);
+        }
+        settle();
+
+        assertThat(memory.usedBytes()).isBetween(2L << 20, 3L << 20);
+
+        streams.forEach(
+                (client, its) -> {
+                    client.setCredit(Long.MAX_VALUE);
+                    its.onReady();
+                });
+        settle();
+        assertThat(streams.keySet())
+                .allMatch(client -> client.takeEvents().size() == LAST_REVISION - 1);
+        assertThat(memory.usedBytes()).isZero();
+    }
+
+    @Test
+    void a_watcher_that_has_missed_little_does_not_wait_for_memory() {
+        open();
+        try (var others = memory.open()) {
+            others.resize(MEMORY_BYTES);
+            create("a", 2);
+            settle();
+        }
+
         assertThat(sink.takeEvents()).isEqualTo(eventsThrough(LAST_REVISION));
     }
 

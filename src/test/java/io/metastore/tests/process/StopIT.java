@@ -84,6 +84,24 @@ final class StopIT {
     }
 
     @Test
+    void a_watch_that_is_not_read_does_not_hold_up_the_stop() {
+        try (Cluster cluster = launcher.steady().start();
+                WatchStream watch = cluster.member(0).client().watch()) {
+            Member member = cluster.member(0);
+            watch.create(watchPrefix("large").build());
+            watch.stopReading();
+            for (int i = 0; i < 20; i++) {
+                cluster.member(1).client().kv().put(put("large", "x".repeat(1_000_000)));
+            }
+
+            member.stop();
+
+            assertThat(member.awaitExit()).isZero();
+            assertThat(member.log().sinceMark()).doesNotContain("calls did not finish");
+        }
+    }
+
+    @Test
     void an_idle_client_gets_time_to_leave_only_while_other_members_serve() throws IOException {
         try (Cluster cluster = launcher.start()) {
             assertThat(timeToLeave(cluster.member(0))).isGreaterThan(Duration.ofSeconds(1));

@@ -12,6 +12,7 @@ import io.metastore.api.tenant.TenantLimits;
 import io.metastore.api.tenant.TenantSettings;
 import io.metastore.tests.client.Await;
 import io.metastore.tests.client.Client;
+import io.metastore.tests.client.Requests;
 import io.metastore.tests.client.Tenants;
 import io.metastore.tests.cluster.Folders;
 import io.metastore.tests.cluster.Launcher;
@@ -27,6 +28,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -161,6 +163,51 @@ final class LongHistoryIT {
             assertThat(hash(moved)).isEqualTo(hash);
             assertThat(moved.status().getDbSizeQuota()).isEqualTo(limits.getQuotaBytes());
             assertThatItHasHistoryAndRoom(moved);
+        }
+    }
+
+    /** A tenant whose deleted text has taken 6 MB, and now fits into its quota of 1 MB. */
+    private Member shrunken() {
+        Member member = launcher.start().member(0);
+        var tenants = new Tenants(member.client());
+        tenants.addOpen("acme", TenantLimits.newBuilder().setQuotaBytes(10_000_000));
+        Client client = member.client().inTenant("acme");
+        for (int key = 0; key < 60; key++) {
+            client.kv().put(put("k" + key, "some text ".repeat(10_000)));
+        }
+        client.kv().deleteRange(Requests.deletePrefix("k"));
+        tenants.set(
+                "acme",
+                TenantSettings.newBuilder()
+                        .setLimits(TenantLimits.newBuilder().setQuotaBytes(1_000_000)));
+        return member;
+    }
+
+    @Test
+    void a_first_copy_may_pass_through_more_than_a_lowered_quota() throws IOException {
+        Member source = shrunken();
+        try (var other = new Launcher(launcher.setup(), "LongHistoryIT-roomy-target")) {
+            Member target = other.start().member(0);
+
+            Tool move = move(source, target);
+
+            assertThat(move.out()).as(move.err()).contains("Moved the tenant acme");
+            target.client().inTenant("acme").kv().put(put("k", "v"));
+        }
+    }
+
+    @Test
+    void a_first_copy_without_room_takes_no_further_snapshots() throws InterruptedException {
+        Member source = shrunken();
+        try (var other = new Launcher(launcher.setup(), "LongHistoryIT-narrow-standby");
+                var follower =
+                        follow(source, other.start("--quota-backend-bytes=4000000").member(0))) {
+            Supplier<String> said = () -> follower.out() + follower.err();
+            Await.until("the advice", SOON, () -> said.get().contains("out of space"));
+            // It visits the tenant once a second.
+            Thread.sleep(4_000);
+
+            assertThat(said.get().split("out of space", 2)[1]).doesNotContain("taking a snapshot");
         }
     }
 

@@ -7,6 +7,7 @@ import io.metastore.raft.SnapshotTransfer;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import org.jboss.logging.Logger;
 
@@ -40,6 +41,7 @@ public final class ConsensusMetrics implements ConsensusObserver {
     private final LongAdder logsGivenUp = new LongAdder();
     private final SnapshotTransferMetrics sentSnapshots;
     private final SnapshotTransferMetrics receivedSnapshots;
+    private final AtomicLong sendingBytes = new AtomicLong();
     private volatile long keptLogBytes;
     // As many as the cluster has had members since the start.
     private final Map<Long, Traffic> traffic = new ConcurrentHashMap<>();
@@ -72,6 +74,10 @@ public final class ConsensusMetrics implements ConsensusObserver {
                 "metastore_snapshot_kept_log_given_up_total",
                 "Times that the log could not be kept until a member had caught up.",
                 logsGivenUp::sum);
+        meters.gauge(
+                "metastore_replication_memory_bytes",
+                "Memory for the entries that are on their way to followers.",
+                sendingBytes::get);
         sentSnapshots = new SnapshotTransferMetrics(meters, "send");
         receivedSnapshots = new SnapshotTransferMetrics(meters, "receive");
     }
@@ -97,6 +103,11 @@ public final class ConsensusMetrics implements ConsensusObserver {
     @Override
     public void logKept(long bytes) {
         keptLogBytes = bytes;
+    }
+
+    @Override
+    public void sending(long moreBytes) {
+        sendingBytes.addAndGet(moreBytes);
     }
 
     @Override

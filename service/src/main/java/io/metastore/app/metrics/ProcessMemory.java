@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * The memory of the process as the Linux kernel reports it; elsewhere the figures are not numbers.
  */
-final class ProcessMemory {
+public final class ProcessMemory {
     private static final int BYTES_PER_KILOBYTE = 1024;
 
     private final Path status;
@@ -21,12 +21,17 @@ final class ProcessMemory {
         this.status = status;
     }
 
-    static ProcessMemory ofThisProcess() {
+    public static ProcessMemory ofThisProcess() {
         return new ProcessMemory(Path.of("/proc/self/status"));
     }
 
     double residentBytes() {
         return bytes("VmRSS:");
+    }
+
+    /** The part of the resident memory that the kernel cannot take back. */
+    public double anonymousBytes() {
+        return bytes("RssAnon:");
     }
 
     double virtualBytes() {

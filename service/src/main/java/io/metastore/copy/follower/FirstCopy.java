@@ -80,6 +80,11 @@ public final class FirstCopy {
         }
     }
 
+    /** Removes what an earlier attempt has loaded. */
+    static void clear(Epoch epoch) {
+        clear(epoch, ImportStep.newBuilder().setStart(BaseStart.getDefaultInstance()).build());
+    }
+
     /** Each such step removes some rows of an earlier attempt. */
     private static void clear(Epoch epoch, ImportStep start) {
         do {
@@ -99,9 +104,7 @@ public final class FirstCopy {
         try (var epoch = new Epoch(target, claim, Epoch.Observer.IMPATIENT);
                 ClusterClient own = target.acceptingStandby()) {
             if (epoch.status().getState().getMode() == Mode.LOADING) {
-                clear(
-                        epoch,
-                        ImportStep.newBuilder().setStart(BaseStart.getDefaultInstance()).build());
+                clear(epoch);
                 epoch.send(Changes.newBuilder().setAllLeases(true).build());
                 Path snapshot = work.resolve("own.db");
                 Snapshots.save(own, snapshot);

@@ -356,6 +356,10 @@ public final class Follower {
     private void relay(Epoch epoch) throws FeedBreak, IOException {
         StandbyStatusResponse start = epoch.status();
         boolean loading = start.getState().getMode() == Mode.LOADING;
+        if (loading && !start.getState().getLastRow().isEmpty()) {
+            // A standby that is full fails here, and its source is spared the snapshot.
+            FirstCopy.clear(epoch);
+        }
         Position from = loading ? Position.getDefaultInstance() : position(start);
         try (var relay = new Relay(source, from, loading ? null : start, work, status, false)) {
             if (loading) {

@@ -44,6 +44,7 @@ public final class MemoryEngine implements Engine {
     private final Deltas deltas = new SavedBytes(Savings::bytes);
     private final OldStates oldStates;
     private final ReentrantLock writer = new ReentrantLock();
+    private volatile boolean restoring;
 
     /** The newest write epoch, which is unique to each batch. Guarded by the writer lock. */
     private long epoch;
@@ -145,7 +146,14 @@ public final class MemoryEngine implements Engine {
 
     @Override
     public long oldStatesBytes() {
-        return oldStates.bytes(state());
+        State newest = state();
+        // The state that is being loaded will be about as large as the one that it replaces.
+        return oldStates.bytes(newest) + (restoring ? newest.storedBytes() : 0);
+    }
+
+    @Override
+    public void limitOldStates(long bytes) {
+        oldStates.limitTo(bytes);
     }
 
     @Override
@@ -171,10 +179,12 @@ public final class MemoryEngine implements Engine {
         try {
             state();
             oldStates.endAll();
+            restoring = true;
             state = new StateLoader(empty(), encoder, ++epoch, source).load();
             // Those that were opened meanwhile have the whole former state.
             oldStates.endAll();
         } finally {
+            restoring = false;
             endWrite();
         }
     }

@@ -33,12 +33,17 @@ final class OldStates {
 
     private final Map<Object, Long> slabBytes = new HashMap<>();
     private volatile boolean any;
+    private volatile long limitBytes = Long.MAX_VALUE;
 
     /** The slabs and deltas that the open batch has given up. Confined to the writer. */
     private final List<GivenUp> givenUp = new ArrayList<>();
 
     OldStates(long heapBytes) {
         this.heapBytes = heapBytes;
+    }
+
+    void limitTo(long bytes) {
+        limitBytes = bytes;
     }
 
     /** Returns a snapshot of the newest state. */
@@ -105,8 +110,8 @@ final class OldStates {
         givenUp.clear();
         if (any) {
             long own = Math.max(newest.storedBytes(), newest.slabs().bytes());
-            endWhile(
-                    () -> bytes(newest) > Math.max(heapBytes * SHARE - own, heapBytes * SHARE_MIN));
+            long shareBytes = (long) Math.max(heapBytes * SHARE - own, heapBytes * SHARE_MIN);
+            endWhile(() -> bytes(newest) > Math.min(shareBytes, limitBytes));
         }
     }
 

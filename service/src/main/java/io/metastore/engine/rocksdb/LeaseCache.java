@@ -13,11 +13,17 @@ import org.jspecify.annotations.Nullable;
  * The rows of attached keys have longer keys, and are left out. Confined to the open batch.
  */
 final class LeaseCache {
+    /** They then take a fiftieth of the heap. */
+    private static final long ROWS_MAX = Runtime.getRuntime().maxMemory() / 8192;
+
     /** The keys of the two keyspaces differ in length, so one map serves both. */
     private final Map<ByteBuffer, byte[]> rows = new HashMap<>();
 
     /** Returns a committed row of {@link Keyspace#LEASE} or its twin. */
     byte @Nullable [] get(Database database, Keyspace keyspace, byte[] key) {
+        if (rows.size() >= ROWS_MAX) {
+            rows.clear();
+        }
         return isOfLease(keyspace, key)
                 ? rows.computeIfAbsent(ByteBuffer.wrap(key), missing -> database.get(keyspace, key))
                 : database.get(keyspace, key);

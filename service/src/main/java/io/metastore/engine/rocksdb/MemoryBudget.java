@@ -19,6 +19,9 @@ final class MemoryBudget implements AutoCloseable {
     /** By default, the budget is this fraction of the machine's memory. */
     static final int MACHINE_FRACTION = 4;
 
+    /** What Java and the network need of the half of the machine that the heap leaves. */
+    private static final long JAVA_BYTES = 224L << 20;
+
     /** The fraction of the budget for write buffers. */
     private static final int WRITE_FRACTION = 4;
 
@@ -54,7 +57,8 @@ final class MemoryBudget implements AutoCloseable {
             return Math.max(BYTES_MIN, bytes);
         }
         var machine = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
-        return Math.max(BYTES_MIN, machine.getTotalMemorySize() / MACHINE_FRACTION);
+        long total = machine.getTotalMemorySize();
+        return Math.max(BYTES_MIN, Math.min(total / MACHINE_FRACTION, total / 2 - JAVA_BYTES));
     }
 
     long bytes() {

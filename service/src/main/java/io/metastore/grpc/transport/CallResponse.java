@@ -14,6 +14,7 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http2.Http2Error;
+import io.netty.util.internal.PlatformDependent;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
@@ -48,6 +49,12 @@ final class CallResponse {
 
     /** Larger ones are too large for the allocator's pool. The collector does not copy them. */
     private static final int OFF_HEAP_BYTES_MAX = 4 << 20;
+
+    /**
+     * The memory for messages is a share of the heap. A small machine has no room for as much
+     * beside it.
+     */
+    private static final long ALL_OFF_HEAP_BYTES_MAX = Runtime.getRuntime().maxMemory() / 16;
 
     /** Encoding a larger message would keep the other clients of the event loop waiting. */
     private static final int ON_LOOP_BYTES_MAX = 256 << 10;
@@ -175,7 +182,9 @@ final class CallResponse {
 
     /** Memory for a large message; null if the message is not, or if there is no such memory. */
     private static @Nullable ByteBuf outsideHeap(int size) {
-        if (size < OFF_HEAP_BYTES_MIN || size > OFF_HEAP_BYTES_MAX) {
+        if (size < OFF_HEAP_BYTES_MIN
+                || size > OFF_HEAP_BYTES_MAX
+                || PlatformDependent.usedDirectMemory() + size > ALL_OFF_HEAP_BYTES_MAX) {
             return null;
         }
         try {

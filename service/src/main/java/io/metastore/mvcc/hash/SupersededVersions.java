@@ -100,8 +100,11 @@ final class SupersededVersions {
                 changes,
                 (older, kind) -> {
                     if (complete && IndexKey.main(older) <= compact) {
-                        remembered.add(IndexKey.main(older), IndexKey.sub(older));
-                        complete = remembered.size() <= rememberedMax;
+                        // One more would double the table.
+                        complete = remembered.size() < rememberedMax;
+                        if (complete) {
+                            remembered.add(IndexKey.main(older), IndexKey.sub(older));
+                        }
                     }
                 });
         changes.clear();

@@ -27,6 +27,7 @@ final class SimpleTokens implements Tokens {
     private static final int USUAL_CHARS_MAX = 256;
 
     private int sessionsMax = SESSIONS_MAX;
+    private volatile long sweptMillis;
     private final TokenKey key;
     private final TokenUses uses;
     private final long ttlMillis;
@@ -102,7 +103,8 @@ final class SimpleTokens implements Tokens {
     private void remember(String text, Session session, long now) {
         // A token has the name of its user, which can be long.
         int max = sessionsMax / (1 + text.length() / USUAL_CHARS_MAX);
-        if (sessions.size() >= max) {
+        if (sessions.size() >= max || Math.abs(now - sweptMillis) > ttlMillis) {
+            sweptMillis = now;
             sessions.values().removeIf(other -> other.usedMillis < now - ttlMillis);
         }
         if (sessions.size() < max) {

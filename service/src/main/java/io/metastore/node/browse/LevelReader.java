@@ -43,7 +43,9 @@ final class LevelReader {
     /** Returns where the next page begins, or null if there is none. */
     private @Nullable ByteString collect(ReadableWalk walk) {
         while (walk.next()) {
-            if (entries.size() == request.limit() || budget.isUsedUp()) {
+            if (entries.size() == request.limit()
+                    || budget.shownBytes() >= request.bytesMax()
+                    || budget.isUsedUp()) {
                 return walk.key();
             }
             ByteString folder = folderOf(walk.key());

@@ -13,6 +13,7 @@ import com.google.protobuf.ByteString;
  * @param values whether the entries have the values of their keys
  * @param at the state to read. Later pages name the revision of the first, so that all show the
  *     same state
+ * @param bytesMax the page ends with the entry that reaches this size
  */
 public record LevelRequest(
         ByteString prefix,
@@ -20,7 +21,8 @@ public record LevelRequest(
         ByteString from,
         int limit,
         boolean values,
-        ReadPoint at) {
+        ReadPoint at,
+        long bytesMax) {
     public static final int LIMIT_MAX = 1_000;
 
     /** Rejects limits that would allow no progress. */
@@ -29,5 +31,16 @@ public record LevelRequest(
             throw new IllegalArgumentException("limit=" + limit);
         }
         limit = Math.min(limit, LIMIT_MAX);
+    }
+
+    /** For a page of the usual size. */
+    public LevelRequest(
+            ByteString prefix,
+            ByteString delimiter,
+            ByteString from,
+            int limit,
+            boolean values,
+            ReadPoint at) {
+        this(prefix, delimiter, from, limit, values, at, PageBudget.SHOWN_BYTES_MAX);
     }
 }

@@ -9,7 +9,7 @@ import io.metastore.mvcc.AnswerRoom;
  */
 public final class PageBudget {
     /** The size of an answer, without the last key. */
-    static final long SHOWN_BYTES_MAX = 4 << 20;
+    public static final long SHOWN_BYTES_MAX = 4 << 20;
 
     /** The size of the values that are read, whether they are shown or not. */
     static final long READ_BYTES_MAX = 64 << 20;
@@ -34,6 +34,10 @@ public final class PageBudget {
 
     void show(KeyValue version) {
         show(version.getSerializedSize());
+    }
+
+    long shownBytes() {
+        return shownBytes;
     }
 
     public boolean isUsedUp() {

@@ -1,15 +1,23 @@
 package io.metastore.node.kv;
 
+import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.RangeResponse;
+import io.metastore.log.LimitWarning;
+import io.metastore.log.LogLine;
+import io.metastore.log.Occasional;
 import io.metastore.mvcc.RangePiece;
 import io.metastore.mvcc.RangeRest;
 import io.metastore.node.access.Caller;
+import io.metastore.node.runtime.Failures;
 import io.metastore.node.runtime.HeldSnapshot;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the keys that the head of a {@link Listing} lacks, one piece at a time. Each piece waits
@@ -24,6 +32,10 @@ public final class ListingTail implements AutoCloseable {
      * @param endsRange whether they are the last ones of their range
      */
     public record Piece(RangeResponse keys, boolean endsRange) {}
+
+    private static final Logger LOG = Logger.getLogger(ListingTail.class);
+    private static final Occasional CUT_OFF_LINES =
+            new Occasional(Duration.ofMinutes(1), System::nanoTime);
 
     private final KvReader reader;
     private final HeldSnapshot snapshot;
@@ -64,7 +76,26 @@ public final class ListingTail implements AutoCloseable {
      */
     public CompletionStage<Piece> next() {
         return caller.continueReading(() -> reader.nextPiece(snapshot, unread.element(), caller))
+                .whenComplete((piece, failure) -> report(failure))
                 .thenApply(this::arrived);
+    }
+
+    /**
+     * In the middle of a message, no status reaches the client, so only the log can tell why it
+     * ends.
+     */
+    private void report(@Nullable Throwable failure) {
+        if (failure == null || snapshot.isClosed()) {
+            return;
+        }
+        if (Failures.is(failure, EtcdError.COMPACTED)) {
+            LimitWarning.PAUSED_RESPONSE.reached();
+        } else if (CUT_OFF_LINES.takeTurn()) {
+            LogLine.warn(
+                            "a large response was cut off, which its client may report as an unexpected EOF")
+                    .detail("cause", String.valueOf(Failures.cause(failure).getMessage()))
+                    .to(LOG);
+        }
     }
 
     private Piece arrived(RangePiece piece) {

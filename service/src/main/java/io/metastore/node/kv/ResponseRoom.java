@@ -14,7 +14,7 @@ final class ResponseRoom implements AnswerRoom, AutoCloseable {
     static final int COPIES = 3;
 
     /** Responses up to this size are not counted. */
-    static final long FREE_BYTES = 16 << 10;
+    static final long FREE_BYTES = MessageMemory.FREE_BYTES;
 
     private final MessageMemory memory;
     private final MessageMemory.Reservation held;
@@ -69,6 +69,11 @@ final class ResponseRoom implements AnswerRoom, AutoCloseable {
         if (!held.tryGrow(step, usedMax) && !held.tryGrow(missing, usedMax)) {
             throw noRoom.exception();
         }
+    }
+
+    /** Gives back what was reserved beyond the finished response. */
+    void trim() {
+        held.resize(Math.min(held.bytes(), takenBytes()));
     }
 
     /** What the response has taken so far. */

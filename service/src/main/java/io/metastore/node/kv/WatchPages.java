@@ -9,10 +9,29 @@ import java.util.function.Function;
 
 /** Lets watchers read history within {@link MessageMemory}, like any large response. Any thread. */
 public final class WatchPages implements PageReads {
+    /**
+     * A page of this size needs no reservation, so a watcher that has missed little never waits.
+     */
+    private static final long PAGE_BYTES_MIN = 4 << 10;
+
+    /** A page takes one part in so many of the memory that can be spared. */
+    private static final int PARTS = 4;
+
     private final ResponseBuilder responses;
 
     public WatchPages(MessageMemory memory, Executor readers) {
         this.responses = new ResponseBuilder(memory, readers);
+    }
+
+    @Override
+    public long pageBytes() {
+        return Math.max(
+                PAGE_BYTES_MIN, responses.memory().spareBytes() / PARTS / ResponseRoom.COPIES);
+    }
+
+    @Override
+    public long countedBytesMax() {
+        return responses.memory().bytesMax() / PARTS / ResponseRoom.COPIES;
     }
 
     @Override
@@ -29,7 +48,11 @@ public final class WatchPages implements PageReads {
     public <T> CompletionStage<Held<T>> run(Function<AnswerRoom, T> read) {
         return responses
                 .buildHeld(read)
-                .thenApply(built -> new Held<>(built.answer(), built.room()::close));
+                .thenApply(
+                        built -> {
+                            built.room().trim();
+                            return new Held<>(built.answer(), built.room()::close);
+                        });
     }
 
     @Override

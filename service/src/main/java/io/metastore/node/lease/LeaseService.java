@@ -22,6 +22,7 @@ import io.metastore.metrics.Meters;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.node.access.Caller;
 import io.metastore.node.limits.Admission;
+import io.metastore.node.limits.MessageMemory;
 import io.metastore.node.replication.LinearizableReads;
 import io.metastore.node.replication.Proposer;
 import io.metastore.node.runtime.Failures;
@@ -43,6 +44,7 @@ public final class LeaseService {
     private final Proposer proposals;
     private final LinearizableReads reads;
     private final Admission admission;
+    private final MessageMemory memory;
     private final LongAdder refusals = new LongAdder();
 
     /** The most leases that there may be; 0 for no limit. */
@@ -54,7 +56,9 @@ public final class LeaseService {
             Proposer proposals,
             LinearizableReads reads,
             Admission admission,
+            MessageMemory memory,
             IntSupplier max) {
+        this.memory = memory;
         this.reader = reader;
         this.grants = grants;
         this.proposals = proposals;
@@ -157,22 +161,29 @@ public final class LeaseService {
                 caller.waiting(request, reads.linearizable(caller.executor(), caller.trace()));
         // A lease may have any number of keys.
         return request.getKeys()
-                ? upToDate.thenComposeAsync(point -> read.get(), reader.workers())
-                        .whenCompleteAsync((response, failure) -> {}, caller.executor())
+                ? readLarge(upToDate, read, caller)
                 : upToDate.thenCompose(point -> read.get());
     }
 
     /** Every lease, soonest expiry first. The caller must be able to read the keys of all. */
     public CompletionStage<LeaseLeasesResponse> leases(LeaseLeasesRequest request, Caller caller) {
-        return caller.waiting(request, reads.linearizable(caller.executor(), caller.trace()))
-                .thenComposeAsync(
-                        point ->
-                                caller.reading(
-                                        request,
-                                        check -> reader.ids().forEach(check::readLease),
-                                        () -> completedFuture(reader.all())),
-                        reader.workers())
-                .whenCompleteAsync((response, failure) -> {}, caller.executor());
+        return readLarge(
+                caller.waiting(request, reads.linearizable(caller.executor(), caller.trace())),
+                () ->
+                        caller.reading(
+                                request,
+                                check -> reader.ids().forEach(check::readLease),
+                                () -> completedFuture(reader.all())),
+                caller);
+    }
+
+    private <T extends Message> CompletionStage<T> readLarge(
+            CompletionStage<?> upToDate, Supplier<CompletionStage<T>> read, Caller caller) {
+        return memory.whenRoom(
+                () ->
+                        upToDate.thenComposeAsync(point -> read.get(), reader.workers())
+                                .whenCompleteAsync((response, failure) -> {}, caller.executor()),
+                caller.executor());
     }
 
     private <T extends Message> CompletionStage<T> propose(

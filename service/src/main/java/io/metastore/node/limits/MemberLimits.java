@@ -1,5 +1,6 @@
 package io.metastore.node.limits;
 
+import io.metastore.command.TenantRecord;
 import io.metastore.metrics.Meters;
 import io.metastore.node.alarms.Alarms;
 import io.metastore.node.disk.DiskSpace;
@@ -12,6 +13,8 @@ import io.metastore.node.runtime.TaskScheduler;
 import io.metastore.node.state.Stores;
 import io.metastore.settings.SettingValues;
 import io.metastore.sharing.Budget;
+import io.metastore.sharing.HeapShares;
+import io.metastore.tenant.TenantRules;
 import java.util.function.Supplier;
 
 /**
@@ -20,6 +23,12 @@ import java.util.function.Supplier;
 public final class MemberLimits {
     /** How often the size of the state is refreshed while little is applied. */
     private static final long SIZE_TICK_MILLIS = 100;
+
+    /** About what a connection with TLS and a stream takes. */
+    private static final long CONNECTION_BYTES = 22_000;
+
+    /** About what a watcher with a short key takes. */
+    private static final long WATCHER_BYTES = 512;
 
     /**
      * The settings of the member that concern its limits.
@@ -59,6 +68,7 @@ public final class MemberLimits {
     private final ClusterSpace space;
     private final Quota quota;
     private final MessageMemory messages;
+    private final HeapLedger ledger;
     private volatile long watchersMax;
 
     public MemberLimits(
@@ -96,6 +106,24 @@ public final class MemberLimits {
                                         values().whole("index-memory-bytes"), heapBytes));
         watchersMax = settings.watchersMax();
         watchers = new Budget(() -> watchersMax);
+        ledger = new HeapLedger(heapBytes, this::usedBytes, messages, stores.engine());
+    }
+
+    private long usedBytes(HeapLedger.Use use) {
+        return switch (use) {
+            case PROGRAM -> HeapShares.OWN_BYTES;
+            case STATE -> stores.storage().writesWholeState() ? stores.engine().sizeBytes() : 0;
+            // It can fill between two looks, so its whole share counts.
+            case LOG -> HeapShares.logBytes(heapBytes);
+            case INDEXES -> indexMemory.usedBytes();
+            case USERS ->
+                    stores.auth().state().memoryBytes()
+                            + stores.tenants().register().all().stream()
+                                    .mapToLong(tenant -> tenants.usersBytes(tenant.getNumber()))
+                                    .sum();
+            case WATCHES -> watchMemory.usedBytes() + watchers.usedBytes() * WATCHER_BYTES;
+            case CONNECTIONS -> messages.connections() * CONNECTION_BYTES;
+        };
     }
 
     SettingValues values() {
@@ -105,6 +133,7 @@ public final class MemberLimits {
     /** Refreshes the size of the state periodically, so that no request has to wait for that. */
     public void start(TaskScheduler background) {
         background.every(SIZE_TICK_MILLIS, space::refresh);
+        background.every(SIZE_TICK_MILLIS, ledger::balance);
         if (stores.storage().writesWholeState()) {
             // The state is in memory, which must not fill up, whichever member has admitted the
             // writes.
@@ -119,6 +148,7 @@ public final class MemberLimits {
                 quota::limitBytes);
         alarms.measure(meters);
         messages.measure(meters);
+        ledger.measure(meters);
         meters.gauge(
                 "metastore_index_memory_bytes", "Memory of all indexes.", indexMemory::usedBytes);
         meters.gauge(
@@ -158,6 +188,14 @@ public final class MemberLimits {
     /** What "default" takes of the quota of the cluster, which other tenants cannot be promised. */
     public long defaultBytes() {
         return space.defaultBytes();
+    }
+
+    /** What is left of the quota of the cluster when a tenant and all others have filled theirs. */
+    long unpromisedBytes(TenantRecord tenant) {
+        return quota.limitBytes()
+                - defaultBytes()
+                - TenantRules.quota(tenant)
+                - TenantRules.promisedBytes(stores.tenants().register(), tenant);
     }
 
     /** What the values that one write keeps may take, and at least those that it compares. */

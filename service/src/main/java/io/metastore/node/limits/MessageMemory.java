@@ -1,5 +1,6 @@
 package io.metastore.node.limits;
 
+import com.google.protobuf.MessageLite;
 import io.metastore.api.EtcdError;
 import io.metastore.log.LimitWarning;
 import io.metastore.metrics.Meters;
@@ -12,9 +13,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +37,11 @@ public final class MessageMemory {
 
         /** When it last made progress, by {@link System#nanoTime()}. */
         long progressNanos();
+
+        /** Brings {@link #progressNanos} up to date, and then runs a task on any thread. */
+        default void probe(Runnable then) {
+            then.run();
+        }
 
         /** Closes the connection, which releases its memory. */
         void drop();
@@ -117,6 +125,9 @@ public final class MessageMemory {
             return more;
         }
     }
+
+    /** Responses up to this size never wait. */
+    public static final long FREE_BYTES = 16 << 10;
 
     /** More than any heap, and so little that the sum of all reservations cannot overflow. */
     private static final long RESERVATION_BYTES_MAX = 1L << 42;
@@ -250,6 +261,21 @@ public final class MessageMemory {
         return queued || used.get() > shareBytes / 2 || (whole != null && whole.isShort());
     }
 
+    /** How much can be taken before it {@linkplain #isShort is short}. */
+    public long spareBytes() {
+        long own = queued ? 0 : Math.max(0, shareBytes / 2 - used.get());
+        return whole == null ? own : Math.min(own, whole.spareBytes());
+    }
+
+    int connections() {
+        return holders.size();
+    }
+
+    /** Whether a connection has made no progress for longer than it may while others wait. */
+    public boolean hasStalled(Holder holder) {
+        return nanoTime.getAsLong() - holder.progressNanos() > stallNanosMax;
+    }
+
     /** Whether no more than a quarter would be in use with so much more. */
     public boolean canSpare(long bytes) {
         return !isShort() && used.get() + bytes <= shareBytes / 4;
@@ -297,6 +323,32 @@ public final class MessageMemory {
     public CompletionStage<Reservation> await(long bytes) {
         MessageMemory all = whole;
         return all == null ? enqueue(bytes) : enqueue(bytes).thenCompose(own -> inWhole(all, own));
+    }
+
+    /**
+     * Runs a read whose size only its response tells. If there is no room for that, it is dropped,
+     * and read again when there is.
+     *
+     * @param read begins and completes on the executor
+     */
+    public <T extends MessageLite> CompletionStage<T> whenRoom(
+            Supplier<CompletionStage<T>> read, Executor executor) {
+        return read.get()
+                .thenCompose(
+                        response -> {
+                            long bytes = response.getSerializedSize();
+                            if (bytes <= FREE_BYTES || hasRoom(bytes)) {
+                                return CompletableFuture.completedFuture(response);
+                            }
+                            return await(bytes)
+                                    .whenCompleteAsync((held, failure) -> {}, executor)
+                                    .thenCompose(
+                                            held ->
+                                                    read.get()
+                                                            .whenComplete(
+                                                                    (again, failure) ->
+                                                                            held.close()));
+                        });
     }
 
     private static CompletionStage<Reservation> inWhole(MessageMemory all, Reservation own) {
@@ -352,11 +404,11 @@ public final class MessageMemory {
 
     /** Closes those with the most memory first, until half of the memory is free. */
     private void dropStandstill() {
-        long latest = nanoTime.getAsLong() - stallNanosMax;
+
         // Copied, since the numbers change while they are sorted.
         List<Still> still =
                 holders.stream()
-                        .filter(holder -> holder.progressNanos() - latest < 0)
+                        .filter(this::hasStalled)
                         .map(holder -> new Still(holder, holder.heldBytes()))
                         .filter(holder -> holder.bytes() > 0)
                         .sorted(Comparator.comparingLong(Still::bytes).reversed())
@@ -367,11 +419,15 @@ public final class MessageMemory {
                 return;
             }
             left -= next.bytes();
-            if (holders.remove(next.holder())) {
-                (whole == null ? this : whole).dropped.increment();
-                LimitWarning.STALLED_CLIENT.reached();
-                next.holder().drop();
-            }
+            next.holder().probe(() -> dropIfStalled(next.holder()));
+        }
+    }
+
+    private void dropIfStalled(Holder holder) {
+        if (hasStalled(holder) && holder.heldBytes() > 0 && holders.remove(holder)) {
+            (whole == null ? this : whole).dropped.increment();
+            LimitWarning.STALLED_CLIENT.reached();
+            holder.drop();
         }
     }
 

@@ -10,6 +10,7 @@ import io.metastore.node.runtime.NodeExecutors;
 import io.metastore.node.runtime.TaskScheduler;
 import io.metastore.node.state.Stores;
 import io.metastore.sharing.Budget;
+import io.metastore.sharing.HeapShares;
 import io.metastore.watch.WatchQuota;
 import io.metastore.watch.WatchTime;
 import java.util.function.LongSupplier;
@@ -83,7 +84,7 @@ public final class TenantShare {
             alarms = new Alarms(stores.alarms(), queue, timer, member.settings.memberId());
             quota =
                     new Quota(
-                            new TenantSpace(stores, member.tenants),
+                            new TenantSpace(stores, member),
                             stores,
                             alarms,
                             log.reads(),

@@ -1,7 +1,9 @@
 package io.metastore.node.limits;
 
+import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.command.TenantRecord;
 import io.metastore.node.state.Stores;
+import io.metastore.tenant.TenantRules;
 
 /**
  * What counts for a tenant's own quota: its rows, which {@link TenantUsage} adds up as they are
@@ -9,11 +11,11 @@ import io.metastore.node.state.Stores;
  */
 final class TenantSpace implements Quota.Space {
     private final Stores stores;
-    private final TenantUse tenants;
+    private final MemberLimits member;
 
-    TenantSpace(Stores stores, TenantUse tenants) {
+    TenantSpace(Stores stores, MemberLimits member) {
         this.stores = stores;
-        this.tenants = tenants;
+        this.member = member;
     }
 
     /** A removed tenant has none, so that its writes get the error for that. */
@@ -30,7 +32,25 @@ final class TenantSpace implements Quota.Space {
 
     @Override
     public boolean isAtMost(long bytes) {
-        return usedBytes() <= bytes;
+        long used = usedBytes();
+        return used <= bytes || mayPassThrough(used);
+    }
+
+    /**
+     * A first copy replays the history, in which values stay whole until they are replaced or
+     * deleted. So it can be larger on the way than at its end, and borrows half of the room that
+     * nobody was promised.
+     */
+    private boolean mayPassThrough(long used) {
+        TenantRecord record = stores.record();
+        // A restore must fit, because its backup may be of a larger tenant.
+        if (record == null
+                || TenantRules.isCopy(record)
+                || stores.standby().committed().getMode() != Mode.LOADING
+                || !stores.engine().deltas().areEnabled()) {
+            return false;
+        }
+        return used - limitBytes() <= member.unpromisedBytes(record) / 2;
     }
 
     @Override
@@ -40,7 +60,7 @@ final class TenantSpace implements Quota.Space {
 
     @Override
     public boolean hurryCompactions() {
-        return tenants.hurryCompaction(stores.state().tenant());
+        return member.tenants.hurryCompaction(stores.state().tenant());
     }
 
     @Override

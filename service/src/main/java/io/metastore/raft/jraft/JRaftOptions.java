@@ -13,10 +13,14 @@ import io.metastore.raft.jraft.storage.DataDirectory;
 final class JRaftOptions {
     private static final int APPLY_BATCH = 128;
     private static final int APPEND_BUFFER_BYTES_MAX = 1024 * 1024;
-    private static final int BODY_BYTES_MAX = 1024 * 1024;
 
-    /** With the size of a body, this limits the memory for a follower that does not keep up. */
-    private static final int BODIES_IN_FLIGHT_MAX = 64;
+    /**
+     * A body ends with the entry that exceeds this. From 1 MiB on, it would take a region of 2 MiB.
+     */
+    private static final int BODY_BYTES_MAX = 512 * 1024;
+
+    /** Their bytes have a limit of their own, in {@code SendWindow}. */
+    private static final int BODIES_IN_FLIGHT_MAX = 128;
 
     private static final int RPC_THREADS = 6;
 

@@ -21,6 +21,7 @@ import io.metastore.raft.PeerHandler;
 import io.metastore.raft.Role;
 import io.metastore.raft.SnapshotTransfer;
 import io.metastore.raft.StateMachine;
+import io.metastore.raft.jraft.network.Backlog;
 import io.metastore.raft.jraft.network.CallHandlers;
 import io.metastore.raft.jraft.network.HistoryGuard;
 import io.metastore.raft.jraft.network.HistoryStamps;
@@ -41,6 +42,7 @@ import io.metastore.raft.jraft.storage.LineageStore;
 import io.metastore.raft.jraft.storage.RaftLog;
 import io.metastore.raft.jraft.storage.StorageFactory;
 import io.metastore.raft.jraft.storage.VoteFile;
+import io.metastore.sharing.HeapShares;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -137,6 +139,10 @@ final class RunningNode implements AutoCloseable {
         this.truncation =
                 new LogTruncation(
                         node, driver, log, snapshotDelay, this::followers, network.slowThreads());
+        long logBytes = HeapShares.logBytes(Runtime.getRuntime().maxMemory());
+        // Equal parts, so that a follower that stands still takes nothing from the others.
+        options.replicators()
+                .limitWindows(() -> logBytes / Math.max(1, others.size()), observer::sending);
         options.replicators().onProgress(snapshotDelay::matched);
         this.commitNotifier = new CommitIndexNotifier(options.replicators()::sendHeartbeat);
         options.replicators().onMatch(commitNotifier::matched);
@@ -152,6 +158,7 @@ final class RunningNode implements AutoCloseable {
         new RaftHandlers(
                         node,
                         driver.appliedIndex()::await,
+                        new Backlog(logBytes / 2, driver.appliedIndex()::get),
                         truncation::snapshotAfter,
                         voteFile::getTerm,
                         this::refusal,

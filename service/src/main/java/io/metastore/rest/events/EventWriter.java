@@ -1,5 +1,6 @@
 package io.metastore.rest.events;
 
+import io.metastore.connection.ClientPipeline;
 import io.metastore.rest.exchange.Exchange;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
@@ -18,6 +19,10 @@ final class EventWriter {
     private final Exchange exchange;
     private final Runnable onIdle;
     private final Deque<EventMessage> waiting = new ArrayDeque<>();
+
+    /** Releases the memory of the messages that wait to become text. */
+    private Runnable counted = () -> {};
+
     private boolean working;
     private boolean ending;
     private boolean quiet;
@@ -37,6 +42,18 @@ final class EventWriter {
     void add(List<EventMessage> messages) {
         waiting.addAll(messages);
         write();
+        if (working) {
+            Runnable earlier = counted;
+            Runnable own =
+                    ClientPipeline.respond(
+                            exchange.request(),
+                            messages.stream().mapToLong(EventMessage::sizeBytes).sum());
+            counted =
+                    () -> {
+                        earlier.run();
+                        own.run();
+                    };
+        }
     }
 
     /** Whether the client can take more now. */
@@ -92,6 +109,7 @@ final class EventWriter {
 
     private void worked(Buffer text, Throwable failure) {
         if (failure != null) {
+            release();
             exchange.abort();
             return;
         }
@@ -105,8 +123,14 @@ final class EventWriter {
         working = false;
         write();
         if (!working) {
+            release();
             onIdle.run();
         }
+    }
+
+    private void release() {
+        counted.run();
+        counted = () -> {};
     }
 
     /** Writes once, because each write is a system call. */

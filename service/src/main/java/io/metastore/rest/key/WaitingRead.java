@@ -54,7 +54,10 @@ final class WaitingRead {
         // been deleted after the revision that the client knows.
         long after = call.parameters().number("after", 0);
         long from = 1 + (seen.entry() == null ? after : Math.max(after, seen.revision()));
-        var unchanged = new KeyAnswer(Outcome.UNCHANGED, seen.revision(), seen.entry(), null);
+        // That answer has only headers. A stored key can share its array with the value.
+        KeyValue entry = seen.entry();
+        KeyValue head = entry == null ? null : entry.toBuilder().setKey(key).clearValue().build();
+        var unchanged = new KeyAnswer(Outcome.UNCHANGED, seen.revision(), head, null);
         return ChangeWait.from(hub, call, key, from, waitSeconds * 1_000)
                 .thenCompose(
                         changed ->

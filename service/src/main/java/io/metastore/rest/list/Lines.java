@@ -1,5 +1,6 @@
 package io.metastore.rest.list;
 
+import com.google.protobuf.ByteString;
 import io.metastore.message.Drain;
 import io.metastore.node.access.Caller;
 import io.metastore.node.browse.Level;
@@ -12,6 +13,7 @@ import io.metastore.rest.json.JsonText;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,12 +23,19 @@ import org.jspecify.annotations.Nullable;
 final class Lines implements Reply {
     static final String TYPE = "application/x-ndjson";
 
+    /** The size of its pages, one of which stays in memory for as long as the client takes. */
+    static final long PIECE_BYTES = 256 << 10;
+
     private static final int OK = 200;
 
     private final PageReader reader;
     private final ListRequest request;
     private final Caller caller;
-    private final Level first;
+    private final long revision;
+
+    /** Null once it is being sent, so that a slow client does not keep it in memory. */
+    private @Nullable Level first;
+
     private long count;
 
     Lines(PageReader reader, ListRequest request, Caller caller, Level first) {
@@ -34,12 +43,13 @@ final class Lines implements Reply {
         this.request = request;
         this.caller = caller;
         this.first = first;
+        this.revision = first.revision();
     }
 
     @Override
     public void send(Exchange exchange) {
         HttpServerResponse response =
-                exchange.begin(OK, first.revision())
+                exchange.begin(OK, revision)
                         .putHeader(HttpHeaders.CONTENT_TYPE, TYPE)
                         .putHeader(HttpHeaders.CACHE_CONTROL, "no-cache");
         if (exchange.isHead()) {
@@ -47,7 +57,8 @@ final class Lines implements Reply {
             return;
         }
         response.setChunked(true);
-        write(exchange, first);
+        write(exchange, Objects.requireNonNull(first));
+        first = null;
     }
 
     private void write(Exchange exchange, Level page) {
@@ -65,20 +76,21 @@ final class Lines implements Reply {
     private void written(Exchange exchange, Level page, Buffer text) {
         HttpServerResponse response = exchange.request().response();
         response.write(text);
-        if (page.next() == null) {
+        ByteString next = page.next();
+        if (next == null) {
             response.end(end(page));
         } else if (response.writeQueueFull()) {
-            Drain.once(response, () -> next(exchange, page));
+            Drain.once(response, () -> next(exchange, next));
         } else {
-            next(exchange, page);
+            next(exchange, next);
         }
     }
 
-    private void next(Exchange exchange, Level page) {
-        if (page.next() == null || !exchange.isOpen()) {
+    private void next(Exchange exchange, ByteString from) {
+        if (!exchange.isOpen()) {
             return;
         }
-        reader.read(request.at(new Position(first.revision(), page.next())), caller)
+        reader.read(request.at(new Position(revision, from)), caller)
                 .whenComplete((read, failure) -> read(exchange, read, failure));
     }
 

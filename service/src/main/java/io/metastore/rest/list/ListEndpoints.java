@@ -6,6 +6,7 @@ import io.metastore.node.browse.BrowseService;
 import io.metastore.node.browse.CountRequest;
 import io.metastore.node.browse.KeyCount;
 import io.metastore.node.browse.Level;
+import io.metastore.node.browse.PageBudget;
 import io.metastore.node.browse.ReadPoint;
 import io.metastore.node.kv.KvService;
 import io.metastore.node.runtime.Failures;
@@ -25,23 +26,26 @@ public final class ListEndpoints {
 
     private final BrowseService browse;
     private final PageReader pages;
+    private final PageReader pieces;
     private final RangeDeletion deletion;
 
     public ListEndpoints(BrowseService browse, KvService kv) {
         this.browse = browse;
-        this.pages = new PageReader(browse, kv);
+        this.pages = new PageReader(browse, kv, PageBudget.SHOWN_BYTES_MAX);
+        this.pieces = new PageReader(browse, kv, Lines.PIECE_BYTES);
         this.deletion = new RangeDeletion(kv);
     }
 
     public CompletionStage<Reply> get(Call call) {
         boolean lines = Lines.TYPE.equals(call.header("Accept"));
         ListRequest request = ListRequest.of(call.parameters(), lines);
-        return pages.read(request, call.caller())
+        return (lines ? pieces : pages)
+                .read(request, call.caller())
                 .thenCompose(
                         page ->
                                 lines
                                         ? CompletableFuture.<Reply>completedFuture(
-                                                new Lines(pages, request, call.caller(), page))
+                                                new Lines(pieces, request, call.caller(), page))
                                         : document(call, request, page))
                 .exceptionallyCompose(
                         failure -> CompletableFuture.failedFuture(explained(request, failure)));

@@ -25,7 +25,10 @@ final class PageReader {
     private final BrowseService browse;
     private final KvService kv;
 
-    PageReader(BrowseService browse, KvService kv) {
+    private final long bytesMax;
+
+    PageReader(BrowseService browse, KvService kv, long bytesMax) {
+        this.bytesMax = bytesMax;
         this.browse = browse;
         this.kv = kv;
     }
@@ -54,7 +57,8 @@ final class PageReader {
                         from.isEmpty() ? request.range().key() : from,
                         request.limit(),
                         request.shown().values(),
-                        new ReadPoint(request.revision(), request.at().serializable()));
+                        new ReadPoint(request.revision(), request.at().serializable()),
+                        bytesMax);
         return browse.children(level, caller)
                 .thenApply(page -> request.range().prefix() == null ? cut(request, page) : page);
     }

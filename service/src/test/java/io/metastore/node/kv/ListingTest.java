@@ -14,6 +14,7 @@ import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.engine.Engine;
 import io.metastore.engine.memory.MemoryEngine;
 import io.metastore.engine.rocksdb.RocksDbEngine;
+import io.metastore.log.LimitWarning;
 import io.metastore.mvcc.row.KeyMetadata;
 import io.metastore.node.Tenant;
 import io.metastore.node.VirtualMember;
@@ -96,7 +97,9 @@ final class ListingTest {
         member.passMillis(HeldSnapshot.IDLE_MILLIS);
 
         assertThat(engine.oldStatesBytes()).isZero();
+        long warnings = LimitWarning.PAUSED_RESPONSE.times();
         assertThatThrownBy(() -> readAll(listing)).hasMessage(EtcdError.COMPACTED.message());
+        assertThat(LimitWarning.PAUSED_RESPONSE.times()).isGreaterThan(warnings);
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.metastore.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.metastore.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.metastore.node.ReplicaFixture;
 import io.metastore.node.access.Caller;
+import io.metastore.node.limits.MessageMemory;
 import io.metastore.node.replication.Leadership;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -34,6 +35,7 @@ final class LeaseServiceTest {
                         member.proposals,
                         reads,
                         null,
+                        new MessageMemory(1 << 20, 1, 1, () -> 0),
                         () -> 0);
     }
 

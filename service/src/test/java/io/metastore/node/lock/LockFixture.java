@@ -74,6 +74,7 @@ final class LockFixture {
                         member.proposals,
                         reads,
                         space,
+                        new MessageMemory(1 << 20, 1, 1, () -> 0),
                         () -> 0);
         KvReader reader =
                 new KvReader(

@@ -62,14 +62,14 @@ final class StuckMemberTest {
             TestMember leader = group.leader();
             TestMember slow = group.others(leader).get(0);
             slow.close();
-            // Each fills a request, of which 64 may be in flight.
+            // Each takes 2 MiB of the follower's window, which has at most 64 MiB.
             String large = "x".repeat(1 << 20);
             IntStream.range(0, 80).forEach(entry -> leader.commit(large));
             IntStream.range(0, 70).forEach(entry -> leader.commit("small"));
             var taken = slow.restartApplyingAfter(mayApply).machine().appended;
             try {
-                Eventually.until("it has the first entries", () -> taken.get() >= 60);
-                assertThat(Eventually.within(Duration.ofSeconds(1), () -> taken.get() >= 80))
+                Eventually.until("it has the first entries", () -> taken.get() >= 4);
+                assertThat(Eventually.within(Duration.ofSeconds(1), () -> taken.get() > 32))
                         .isFalse();
             } finally {
                 mayApply.complete(null);

@@ -23,16 +23,19 @@ final class LibraryCallback implements AnswerReceiver<Message> {
     private final Message request;
     private final InvokeCallback callback;
     private final PeerOptions options;
+    private final Runnable leaveWindow;
 
     LibraryCallback(long member, Message request, InvokeCallback callback, PeerOptions options) {
         this.member = member;
         this.request = request;
         this.callback = callback;
         this.options = options;
+        this.leaveWindow = options.replicators().sending(member, request);
     }
 
     @Override
     public void answered(Message answer) {
+        leaveWindow.run();
         options.stamps().answered(member, request);
         if (Terms.isAbsurd(options.term(), Terms.of(answer))) {
             fail("member %x answered with an absurd term".formatted(member));
@@ -60,6 +63,7 @@ final class LibraryCallback implements AnswerReceiver<Message> {
 
     @Override
     public void failed(RequestFailure failure) {
+        leaveWindow.run();
         options.stamps().failed(member);
         if (failure.kind() == RequestFailure.Kind.REJECTED && failure.code() > 0) {
             ErrorResponse error =

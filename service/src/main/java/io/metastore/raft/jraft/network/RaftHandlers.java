@@ -4,7 +4,6 @@ import static io.metastore.peer.RequestFailure.NOT_HANDLED;
 
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.core.NodeImpl;
-import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.RaftOutter.EntryMeta;
 import com.alipay.sofa.jraft.error.RaftError;
@@ -35,12 +34,10 @@ import org.jspecify.annotations.Nullable;
  * must stay in their order; other requests may block and have threads of their own.
  */
 public final class RaftHandlers {
-    /** A member that lacks more committed entries than this is catching up. */
-    private static final int BEHIND_ENTRIES = 64;
-
     private final NodeImpl node;
     private final LongFunction<CompletionStage<?>> applied;
     private final LongFunction<@Nullable LogId> snapshotAfter;
+    private final Backlog backlog;
     private final LongSupplier term;
     private final Supplier<@Nullable String> obstacle;
     private final HistoryGuard histories;
@@ -59,6 +56,7 @@ public final class RaftHandlers {
     public RaftHandlers(
             NodeImpl node,
             LongFunction<CompletionStage<?>> applied,
+            Backlog backlog,
             LongFunction<@Nullable LogId> snapshotAfter,
             LongSupplier term,
             Supplier<@Nullable String> obstacle,
@@ -69,6 +67,7 @@ public final class RaftHandlers {
         this.snapshotAfter = snapshotAfter;
         this.node = node;
         this.applied = applied;
+        this.backlog = backlog;
         this.term = term;
         this.obstacle = obstacle;
         this.threads = threads;
@@ -146,17 +145,10 @@ public final class RaftHandlers {
                 .build();
     }
 
-    /**
-     * The library keeps entries in memory until they are applied. So a member that catches up
-     * confirms them only then, and the leader's limit of requests in flight bounds that memory.
-     */
+    /** Delays the confirmation as the {@link Backlog} asks. */
     private RpcRequestClosure paced(AppendEntriesRequest request, RpcRequestClosure done) {
-        int count = request.getEntriesCount();
-        long last = request.getPrevLogIndex() + count;
-        // Entries of other types never reach the state machine.
-        if (count == 0
-                || request.getCommittedIndex() - last <= BEHIND_ENTRIES
-                || request.getEntries(count - 1).getType() != EntryType.ENTRY_TYPE_DATA) {
+        long awaited = backlog.add(request);
+        if (awaited == 0) {
             return done;
         }
         return new RpcRequestClosure(done.getRpcCtx()) {
@@ -164,7 +156,7 @@ public final class RaftHandlers {
             public void sendResponse(Message response) {
                 if (response instanceof AppendEntriesResponse stored && stored.getSuccess()) {
                     var unused =
-                            applied.apply(last)
+                            applied.apply(awaited)
                                     .thenRun(Background.vital(() -> done.sendResponse(response)));
                 } else {
                     done.sendResponse(response);

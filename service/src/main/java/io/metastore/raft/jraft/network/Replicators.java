@@ -2,11 +2,16 @@ package io.metastore.raft.jraft.network;
 
 import com.alipay.sofa.jraft.ReplicatorGroup;
 import com.alipay.sofa.jraft.Status;
+import com.alipay.sofa.jraft.core.Replicator;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosure;
+import com.alipay.sofa.jraft.util.ThreadId;
+import com.google.protobuf.Message;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Replicators {
     private volatile @Nullable ReplicatorGroup group;
+    private volatile LongSupplier windowBytes = () -> Long.MAX_VALUE;
+    private volatile LongConsumer sendingListener = bytes -> {};
     private volatile ObjLongConsumer<PeerId> matchListener = (follower, index) -> {};
 
     private volatile ProgressListener progressListener = (member, index, committed) -> {};
@@ -45,6 +52,34 @@ public final class Replicators {
 
     public void onProgress(ProgressListener listener) {
         progressListener = listener;
+    }
+
+    /**
+     * Bounds the bytes that are on their way to each follower.
+     *
+     * @param listener is told by how much their sum grows or shrinks
+     */
+    public void limitWindows(LongSupplier bytesMax, LongConsumer listener) {
+        windowBytes = bytesMax;
+        sendingListener = listener;
+    }
+
+    /** Counts entries in the window of their follower, until the result is run. */
+    Runnable sending(long memberId, Message request) {
+        ReplicatorGroup replicators = group;
+        int size = request instanceof AppendEntriesRequest append ? append.getData().size() : 0;
+        ThreadId replicator =
+                size == 0 || replicators == null
+                        ? null
+                        : replicators.getReplicator(PeerIds.peerId(memberId));
+        if (replicator == null) {
+            return () -> {};
+        }
+        SendWindow window = SendWindow.of((Replicator) replicator.getData(), windowBytes);
+        LongConsumer count = sendingListener.andThen(window::add);
+        long bytes = SendWindow.heapBytes(size);
+        count.accept(bytes);
+        return () -> count.accept(-bytes);
     }
 
     void responded(long memberId, AppendEntriesRequest request, AppendEntriesResponse response) {

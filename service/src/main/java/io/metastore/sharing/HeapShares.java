@@ -1,13 +1,17 @@
-package io.metastore.node.limits;
+package io.metastore.sharing;
 
 /**
  * Divides the heap. The state may take two fifths, because a member that receives a snapshot holds
  * the old and the new state at once. Requests and responses may take a quarter, or two fifths if
- * the state is not on the heap. The rest is for the log, write batches and the garbage collector.
+ * the state is not on the heap. The shares fit together because messages lend up to half of theirs
+ * (ADR 0097).
  */
 public final class HeapShares {
-    /** What the program takes without any data. */
-    private static final long OWN_BYTES = 48L << 20;
+    /** What the program takes without any data, with room for write batches and the collector. */
+    public static final long OWN_BYTES = 48L << 20;
+
+    /** More would only wait in front of a link, and time out there. */
+    private static final long LOG_BYTES_MAX = 128L << 20;
 
     private HeapShares() {}
 
@@ -23,8 +27,13 @@ public final class HeapShares {
         return setting > 0 ? setting : heapBytes / 10;
     }
 
-    /** The memory for users and roles; see {@link UserLimits}. */
-    static long usersBytes(long heapBytes) {
+    /** The memory for the entries that a leader is sending, or that a follower has yet to apply. */
+    public static long logBytes(long heapBytes) {
+        return Math.min(LOG_BYTES_MAX, heapBytes / 16);
+    }
+
+    /** The memory for the users and roles of "default", and as much for the other tenants. */
+    public static long usersBytes(long heapBytes) {
         return heapBytes / 16;
     }
 

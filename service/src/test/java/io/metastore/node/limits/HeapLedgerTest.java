@@ -1,0 +1,93 @@
+package io.metastore.node.limits;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.StringValue;
+import io.metastore.engine.Keyspace;
+import io.metastore.engine.WriteBatch;
+import io.metastore.engine.memory.MemoryEngine;
+import io.metastore.node.limits.HeapLedger.Use;
+import io.metastore.sharing.HeapShares;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class HeapLedgerTest {
+    private final Map<Use, Long> used = new EnumMap<>(Use.class);
+    private final MemoryEngine engine = new MemoryEngine();
+
+    private HeapLedger ledger(long heapBytes, MessageMemory messages) {
+        return new HeapLedger(heapBytes, use -> used.getOrDefault(use, 0L), messages, engine);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"256, true", "256, false", "512, true", "4096, true", "4096, false"})
+    void all_shares_fit_into_the_heap_when_each_is_full(long mebibytes, boolean stateOnHeap) {
+        long heap = mebibytes << 20;
+        var messages = new MessageMemory(HeapShares.messageBytes(heap, stateOnHeap), 1, 1, () -> 0);
+        HeapLedger ledger = ledger(heap, messages);
+        used.put(Use.PROGRAM, HeapShares.OWN_BYTES);
+        used.put(Use.STATE, stateOnHeap ? HeapShares.stateBytes(heap) : 0);
+        used.put(Use.LOG, HeapShares.logBytes(heap));
+        used.put(Use.WATCHES, HeapShares.watchBytes(heap));
+        ledger.balance();
+        assertThat(messages.usedBytes()).as("lent beside a full quota alone").isZero();
+
+        used.put(Use.INDEXES, HeapShares.indexBytes(0, heap));
+        used.put(Use.USERS, 2 * HeapShares.usersBytes(heap));
+        ledger.balance();
+
+        long others = used.values().stream().mapToLong(Long::longValue).sum();
+        assertThat(others + messages.bytesMax() - messages.usedBytes()).isLessThanOrEqualTo(heap);
+    }
+
+    @Test
+    void a_slow_snapshot_ends_only_when_messages_have_lent_half() {
+        var messages = new MessageMemory(100_000, 1, 1, () -> 0);
+        HeapLedger ledger = ledger(200_000, messages);
+        var ended = new AtomicBoolean();
+        used.put(Use.STATE, 100_000L);
+        overwrite();
+        try (var unused = engine.slowSnapshot(() -> ended.set(true))) {
+            ledger.balance();
+            overwrite();
+            ledger.balance();
+            assertThat(messages.usedBytes()).isBetween(30_000L, 31_000L);
+            assertThat(ended).isFalse();
+
+            used.put(Use.INDEXES, 30_000L);
+            ledger.balance();
+            overwrite();
+
+            assertThat(messages.usedBytes()).isEqualTo(50_000);
+            assertThat(ended).isTrue();
+        }
+    }
+
+    private void overwrite() {
+        try (WriteBatch batch = engine.begin()) {
+            batch.put(Keyspace.LEASE, new byte[] {1}, new byte[30_000]);
+            batch.commit();
+        }
+    }
+
+    @Test
+    void a_response_without_room_is_read_again_when_there_is_some() {
+        var messages = new MessageMemory(1 << 20, 1, 1, () -> 0);
+        MessageMemory.Reservation others = messages.open();
+        others.resize(messages.bytesMax());
+        StringValue large = StringValue.of("x".repeat(100_000));
+
+        var response =
+                messages.whenRoom(() -> CompletableFuture.completedFuture(large), Runnable::run);
+        assertThat(response).isNotDone();
+        others.close();
+
+        assertThat(response).isCompletedWithValue(large);
+        assertThat(messages.usedBytes()).isZero();
+    }
+}
