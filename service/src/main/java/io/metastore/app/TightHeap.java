@@ -25,6 +25,7 @@ final class TightHeap {
     private final String usualFreeMin = jvm.getVMOption(FREE_MIN).getValue();
     private final String usualFreeMax = jvm.getVMOption(FREE_MAX).getValue();
     private final DoubleSupplier usedPart;
+    private double used;
     private boolean tight;
 
     TightHeap(DoubleSupplier usedPart) {
@@ -41,7 +42,8 @@ final class TightHeap {
 
     /** Returns whether a marking is due, after which the heap shrinks. */
     boolean look() {
-        double used = usedPart.getAsDouble();
+        double before = used;
+        used = usedPart.getAsDouble();
         if (!tight && used > TIGHT) {
             tight = true;
             keepFree("5", "15");
@@ -51,7 +53,7 @@ final class TightHeap {
             tight = false;
             keepFree(usualFreeMin, usualFreeMax);
         }
-        return used > URGENT;
+        return used > URGENT && used > before;
     }
 
     private void keepFree(String percentMin, String percentMax) {

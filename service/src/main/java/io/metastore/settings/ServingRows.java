@@ -29,7 +29,7 @@ final class ServingRows {
             initial-election-tick-advance|bool|true|ACCEPTED|The first election is never delayed.
             # SHORT_FORMS
             storage|choice memory/rocksdb|memory|EFFECTIVE|Storage engine: memory keeps the data in memory, rocksdb on disk. It can change between starts and differ between members.
-            rocksdb-memory-bytes|int 0|0|EFFECTIVE|Memory for RocksDB's caches and write buffers, at least 64 MiB; 0 means a quarter of the machine's memory, and less below 1 GiB. From 512 MiB on, RocksDB uses about 1.5 more bytes per key.
+            rocksdb-memory-bytes|int 0|0|EFFECTIVE|Memory for RocksDB's caches and write buffers, at least 64 MiB; 0 means a quarter of the machine's memory, and less below 896 MiB. From 512 MiB on, RocksDB uses about 1.5 more bytes per key.
             catch-up-log-bytes|int 0|8589934592|EFFECTIVE|Bytes by which a leader with --storage rocksdb lets its log grow for a member that is away, so that it needs no copy of the data; for at most 10 minutes, and while the disk has room. It keeps none with 0, or with a snapshot-count below 10000.
             read-mode|choice index/lease|index|EFFECTIVE|How the leader confirms its leadership before a linearizable read: index asks a majority, lease relies on the clocks of the members.
             override-file|path||EFFECTIVE|YAML file with reloadable settings, which override all other sources. The member reloads by itself when the file changes. A missing file counts as empty.

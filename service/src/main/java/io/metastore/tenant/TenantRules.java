@@ -212,8 +212,7 @@ public final class TenantRules {
         }
     }
 
-    /** The sum of the quotas of all other tenants. */
-    public static long promisedBytes(Register register, TenantRecord besides) {
+    private static long promisedBytes(Register register, TenantRecord besides) {
         Predicate<TenantRecord> holdsQuota =
                 other ->
                         other.getNumber() != besides.getNumber()

@@ -141,7 +141,7 @@ final class LimitsPage {
             | Entries that a follower has not applied | Half as much, and what the leader has on its way | `etcd_server_proposals_applied_total` | The follower confirms new entries only as it applies the old ones |
 
             One ledger adds up the data of the memory engine, indexes, users, watchers, connections and entries: `metastore_memory_ledger_bytes`.
-            If they and the earlier states leave too little of the heap, requests and responses get up to half less, and clients wait longer.
+            If they and the earlier states leave too little of the heap, ordinary responses get up to half less, and clients wait longer.
             `metastore_message_memory_lent_bytes` shows that. If it is not enough, slow snapshots end before their own limit.
 
             ## Fixed by the protocol

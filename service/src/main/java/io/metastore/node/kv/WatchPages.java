@@ -10,9 +10,13 @@ import java.util.function.Function;
 /** Lets watchers read history within {@link MessageMemory}, like any large response. Any thread. */
 public final class WatchPages implements PageReads {
     /**
-     * A page of this size needs no reservation, so a watcher that has missed little never waits.
+     * So little needs no reservation, so a watcher that has missed a few small changes does not
+     * wait.
      */
-    private static final long PAGE_BYTES_MIN = 4 << 10;
+    private static final long CROWDED_PAGE_BYTES = 4 << 10;
+
+    /** With smaller pages, a fast client might never catch up. */
+    private static final long PAGE_BYTES_MIN = 32 << 10;
 
     /** A page takes one part in so many of the memory that can be spared. */
     private static final int PARTS = 4;
@@ -25,8 +29,13 @@ public final class WatchPages implements PageReads {
 
     @Override
     public long pageBytes() {
-        return Math.max(
-                PAGE_BYTES_MIN, responses.memory().spareBytes() / PARTS / ResponseRoom.COPIES);
+        MessageMemory memory = responses.memory();
+        long bytes =
+                memory.isCrowded()
+                        ? CROWDED_PAGE_BYTES
+                        : Math.max(
+                                PAGE_BYTES_MIN, memory.spareBytes() / PARTS / ResponseRoom.COPIES);
+        return Math.min(bytes, countedBytesMax());
     }
 
     @Override

@@ -109,11 +109,29 @@ final class ClusterSpace implements Quota.Space {
         long bytes = 0;
         long excess = 0;
         for (TenantRecord tenant : stores.tenants().register().all()) {
-            long size = new TenantEngine(stores.engine(), tenant.getNumber(), () -> {}).sizeBytes();
+            long size = sizeOf(tenant);
             bytes += size;
             excess += Math.max(0, size - TenantRules.quota(tenant));
         }
         return bytes - Math.min(excess, Quota.headroomBytes(limitBytes));
+    }
+
+    private long sizeOf(TenantRecord tenant) {
+        return new TenantEngine(stores.engine(), tenant.getNumber(), () -> {}).sizeBytes();
+    }
+
+    /**
+     * Whether the tenants together exceed their quotas by at most half of the room that nobody was
+     * promised.
+     */
+    boolean hasRoomForExcess() {
+        long unpromised = limitBytes - defaultBytes();
+        long excess = 0;
+        for (TenantRecord tenant : stores.tenants().register().all()) {
+            unpromised -= TenantRules.quota(tenant);
+            excess += Math.max(0, sizeOf(tenant) - TenantRules.quota(tenant));
+        }
+        return excess <= unpromised / 2;
     }
 
     @Override

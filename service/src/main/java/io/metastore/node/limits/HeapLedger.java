@@ -2,6 +2,7 @@ package io.metastore.node.limits;
 
 import io.metastore.engine.Engine;
 import io.metastore.metrics.Meters;
+import io.metastore.sharing.HeapShares;
 import java.util.Locale;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -24,11 +25,13 @@ final class HeapLedger {
         CONNECTIONS
     }
 
+    /** Earlier states keep this part of the heap, so that a busy member can be backed up. */
+    private static final int OLD_STATES_FRACTION = 10;
+
     private final long heapBytes;
     private final ToLongFunction<Use> usedBytes;
     private final MessageMemory messages;
     private final Engine engine;
-    private final MessageMemory.Reservation lent;
 
     HeapLedger(
             long heapBytes, ToLongFunction<Use> usedBytes, MessageMemory messages, Engine engine) {
@@ -36,18 +39,18 @@ final class HeapLedger {
         this.usedBytes = usedBytes;
         this.messages = messages;
         this.engine = engine;
-        lent = messages.open();
     }
 
     /** To be called several times a second. */
     void balance() {
-        long lentMax = messages.bytesMax() / 2;
-        long spare =
-                heapBytes
-                        - messages.bytesMax()
-                        - Stream.of(Use.values()).mapToLong(usedBytes).sum();
-        engine.limitOldStates(Math.max(0, spare + lentMax));
-        lent.resize(Math.max(0, Math.min(lentMax, engine.oldStatesBytes() - spare)));
+        // Whoever sets a higher limit for messages does not expect it to be used up.
+        long messageBytes =
+                Math.min(
+                        messages.bytesMax(),
+                        HeapShares.messageBytes(heapBytes, usedBytes.applyAsLong(Use.STATE) > 0));
+        long spare = heapBytes - messageBytes - Stream.of(Use.values()).mapToLong(usedBytes).sum();
+        engine.limitOldStates(Math.max(heapBytes / OLD_STATES_FRACTION, spare + messageBytes / 2));
+        messages.lend(engine.oldStatesBytes() - spare);
     }
 
     void measure(Meters meters) {
@@ -62,6 +65,6 @@ final class HeapLedger {
         meters.gauge(
                 "metastore_message_memory_lent_bytes",
                 "The part of the memory for messages that other uses of the heap have taken.",
-                lent::bytes);
+                messages::lentBytes);
     }
 }

@@ -1,6 +1,5 @@
 package io.metastore.node.limits;
 
-import io.metastore.command.TenantRecord;
 import io.metastore.metrics.Meters;
 import io.metastore.node.alarms.Alarms;
 import io.metastore.node.disk.DiskSpace;
@@ -14,7 +13,6 @@ import io.metastore.node.state.Stores;
 import io.metastore.settings.SettingValues;
 import io.metastore.sharing.Budget;
 import io.metastore.sharing.HeapShares;
-import io.metastore.tenant.TenantRules;
 import java.util.function.Supplier;
 
 /**
@@ -190,12 +188,8 @@ public final class MemberLimits {
         return space.defaultBytes();
     }
 
-    /** What is left of the quota of the cluster when a tenant and all others have filled theirs. */
-    long unpromisedBytes(TenantRecord tenant) {
-        return quota.limitBytes()
-                - defaultBytes()
-                - TenantRules.quota(tenant)
-                - TenantRules.promisedBytes(stores.tenants().register(), tenant);
+    boolean hasRoomForExcess() {
+        return space.hasRoomForExcess();
     }
 
     /** What the values that one write keeps may take, and at least those that it compares. */

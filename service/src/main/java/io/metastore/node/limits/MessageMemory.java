@@ -162,6 +162,8 @@ public final class MessageMemory {
     /** Whether the queue has entries, so that its lock is only taken when needed. */
     private volatile boolean queued;
 
+    private volatile long lentBytes;
+
     /**
      * @param bytesMax memory for all messages together
      * @param waitMillisMax how long a response waits in a queue that does not move, before it is
@@ -201,7 +203,26 @@ public final class MessageMemory {
      * to the requests, which would otherwise be rejected while many lists run.
      */
     public long usedMaxWith(long responseBytes) {
-        return responseBytes <= bytesMax / 4 ? bytesMax / 4 * 3 : bytesMax;
+        return responseBytes <= bytesMax / 4 ? (bytesMax - lentBytes) / 4 * 3 : bytesMax;
+    }
+
+    /**
+     * Makes ordinary responses wait earlier, by at most half of the memory. Requests and the
+     * largest responses keep their limits, because they would fail instead.
+     */
+    void lend(long bytes) {
+        lentBytes = Math.max(0, Math.min(bytesMax / 2, bytes));
+    }
+
+    long lentBytes() {
+        return lentBytes;
+    }
+
+    /** Whether ordinary responses have to wait. */
+    public boolean isCrowded() {
+        return queued
+                || used.get() > Math.min(shareBytes, usedMaxWith(0))
+                || (whole != null && whole.isCrowded());
     }
 
     /** Notes how much of what is in use belongs to requests. */
@@ -213,7 +234,8 @@ public final class MessageMemory {
 
     /** Whether so much is free now. It does not wait behind others. */
     public boolean hasRoom(long bytes) {
-        return used.get() + bytes <= usedMaxFor(0) && (whole == null || whole.hasRoom(bytes));
+        return used.get() + bytes <= usedMaxFor(0) - lentBytes
+                && (whole == null || whole.hasRoom(bytes));
     }
 
     /** Whether large requests must be rejected. A tenant's own responses leave room for some. */
@@ -261,9 +283,9 @@ public final class MessageMemory {
         return queued || used.get() > shareBytes / 2 || (whole != null && whole.isShort());
     }
 
-    /** How much can be taken before it {@linkplain #isShort is short}. */
+    /** How much can be taken before half of the memory is in use. */
     public long spareBytes() {
-        long own = queued ? 0 : Math.max(0, shareBytes / 2 - used.get());
+        long own = Math.max(0, (shareBytes - lentBytes) / 2 - used.get());
         return whole == null ? own : Math.min(own, whole.spareBytes());
     }
 
@@ -388,7 +410,7 @@ public final class MessageMemory {
      * that have waited too long. To be called several times a second.
      */
     public void tick() {
-        if (queued || used.get() > bytesMax / 4 * 3) {
+        if (queued || used.get() > usedMaxWith(0)) {
             dropStandstill();
         }
         refuseLate();
@@ -415,7 +437,7 @@ public final class MessageMemory {
                         .toList();
         long left = used.get();
         for (Still next : still) {
-            if (left <= (whole == null ? bytesMax / 2 : shareBytes / 4)) {
+            if (left <= (whole == null ? (bytesMax - lentBytes) / 2 : shareBytes / 4)) {
                 return;
             }
             left -= next.bytes();

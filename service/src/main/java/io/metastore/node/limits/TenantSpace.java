@@ -32,8 +32,7 @@ final class TenantSpace implements Quota.Space {
 
     @Override
     public boolean isAtMost(long bytes) {
-        long used = usedBytes();
-        return used <= bytes || mayPassThrough(used);
+        return usedBytes() <= bytes || mayPassThrough();
     }
 
     /**
@@ -41,7 +40,7 @@ final class TenantSpace implements Quota.Space {
      * deleted. So it can be larger on the way than at its end, and borrows half of the room that
      * nobody was promised.
      */
-    private boolean mayPassThrough(long used) {
+    private boolean mayPassThrough() {
         TenantRecord record = stores.record();
         // A restore must fit, because its backup may be of a larger tenant.
         if (record == null
@@ -50,7 +49,7 @@ final class TenantSpace implements Quota.Space {
                 || !stores.engine().deltas().areEnabled()) {
             return false;
         }
-        return used - limitBytes() <= member.unpromisedBytes(record) / 2;
+        return member.hasRoomForExcess();
     }
 
     @Override

@@ -35,35 +35,35 @@ final class HeapLedgerTest {
         used.put(Use.LOG, HeapShares.logBytes(heap));
         used.put(Use.WATCHES, HeapShares.watchBytes(heap));
         ledger.balance();
-        assertThat(messages.usedBytes()).as("lent beside a full quota alone").isZero();
+        assertThat(messages.lentBytes()).as("lent beside a full quota alone").isZero();
 
         used.put(Use.INDEXES, HeapShares.indexBytes(0, heap));
         used.put(Use.USERS, 2 * HeapShares.usersBytes(heap));
         ledger.balance();
 
         long others = used.values().stream().mapToLong(Long::longValue).sum();
-        assertThat(others + messages.bytesMax() - messages.usedBytes()).isLessThanOrEqualTo(heap);
+        assertThat(others + messages.bytesMax() - messages.lentBytes()).isLessThanOrEqualTo(heap);
     }
 
     @Test
     void a_slow_snapshot_ends_only_when_messages_have_lent_half() {
-        var messages = new MessageMemory(100_000, 1, 1, () -> 0);
-        HeapLedger ledger = ledger(200_000, messages);
+        var messages = new MessageMemory(70_000, 1, 1, () -> 0);
+        HeapLedger ledger = ledger(280_000, messages);
         var ended = new AtomicBoolean();
-        used.put(Use.STATE, 100_000L);
+        used.put(Use.STATE, 210_000L);
         overwrite();
         try (var unused = engine.slowSnapshot(() -> ended.set(true))) {
             ledger.balance();
             overwrite();
             ledger.balance();
-            assertThat(messages.usedBytes()).isBetween(30_000L, 31_000L);
+            assertThat(messages.lentBytes()).isBetween(30_000L, 31_000L);
             assertThat(ended).isFalse();
 
             used.put(Use.INDEXES, 30_000L);
             ledger.balance();
             overwrite();
 
-            assertThat(messages.usedBytes()).isEqualTo(50_000);
+            assertThat(messages.lentBytes()).isEqualTo(35_000);
             assertThat(ended).isTrue();
         }
     }
