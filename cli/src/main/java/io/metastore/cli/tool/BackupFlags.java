@@ -71,7 +71,7 @@ public final class BackupFlags {
     public static String toRepeat(Arguments arguments) {
         return Stream.concat(Stream.of(FOR_COMPACTED, TIMELINE), LOCATION.stream())
                 .map(Flag::name)
-                .filter(name -> arguments.isGiven("backup") && arguments.isGiven(name))
+                .filter(arguments::isGiven)
                 .map(name -> " --" + name + "=" + ShellWord.quote(arguments.text(name)))
                 .collect(Collectors.joining());
     }

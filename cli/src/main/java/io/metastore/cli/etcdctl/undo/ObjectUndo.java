@@ -160,7 +160,7 @@ final class ObjectUndo {
                         "Of what it owned, only claims are in the plan. --only-deleted brings back all that is deleted.");
             }
         } else {
-            addEncrypted(ownership, keys);
+            addEncrypted(ownership, keys, !onlyChanged && object.kind().namespaced());
         }
         return new Plan(
                         call,
@@ -224,7 +224,8 @@ final class ObjectUndo {
      * right after the object. To bring it back later would be too late: by then, an operator has
      * made up a new password.
      */
-    private void addEncrypted(Ownership ownership, Set<ByteString> planned) {
+    private void addEncrypted(
+            Ownership ownership, Set<ByteString> planned, boolean deletedInNamespace) {
         if (ownership.unreadable().contains(object.key())) {
             call.note(
                     "%s is encrypted, so it comes back without anything that it owned. If it had finalizers, its last version is marked for deletion, and does not stay: then choose an earlier one with --before."
@@ -244,10 +245,12 @@ final class ObjectUndo {
             return;
         }
         Deletions found =
-                search(
-                        KeyChoice.below(
-                                ByteString.copyFromUtf8(object.prefix()),
-                                key -> key.equals(object.key()) || deleted.contains(key)));
+                !deletedInNamespace
+                        ? new Deletions()
+                        : search(
+                                KeyChoice.below(
+                                        ByteString.copyFromUtf8(object.prefix()),
+                                        key -> key.equals(object.key()) || deleted.contains(key)));
         for (ByteString key : deleted) {
             if (ownDeletion(found)
                     .flatMap(
@@ -268,7 +271,7 @@ final class ObjectUndo {
             } else {
                 call.terminal()
                         .alert(
-                                "An encrypted object was deleted at another time, and is not in the plan. If this one needs it, run: undo "
+                                "An encrypted object is deleted too, and is not in the plan. If this one needs it, run: undo "
                                         + argumentsOf(key)
                                         + BackupFlags.toRepeat(call.arguments()));
             }

@@ -15,6 +15,7 @@ import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.output.GoQuote;
 import io.metastore.cli.tool.BackupFlags;
+import io.metastore.kubernetes.Conflict;
 import io.metastore.kubernetes.KubernetesValues;
 import io.metastore.kubernetes.StoredObject;
 import io.metastore.text.ShellWord;
@@ -192,6 +193,7 @@ Neither does a deleted object, such as deployment/web. It comes back with what i
         boolean repeated =
                 namespace != null
                         && TimeFlags.points(call).isEmpty()
+                        && !Conflicts.overridden(call).contains(Conflict.Kind.RECREATED)
                         && isBack(namespace.key(), past);
         if (repeated) {
             call.note(
