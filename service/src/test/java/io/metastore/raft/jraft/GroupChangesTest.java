@@ -144,7 +144,9 @@ final class GroupChangesTest {
             away.start().close();
             old.forEach(member -> member.consensus().reachAt(List.of(fourth)));
             added.start();
-            TestMember leader = TestGroup.leaderOf(old);
+            // They elect by themselves, and a campaign on request could depose the winner.
+            Eventually.until("a first leader", () -> one.leads() || two.leads());
+            TestMember leader = one.leads() ? one : two;
             change(leader, GroupChange.Kind.ADD_VOTER, 4);
             TestMember removed = leader == one ? two : one;
             change(leader, GroupChange.Kind.REMOVE_VOTER, removed.id());
