@@ -1,6 +1,7 @@
 package io.metastore.app;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.metastore.api.MemberExitCodes;
 import io.metastore.jdk.Threads;
 import io.metastore.node.membership.MemberRemovedException;
 import io.metastore.raft.OtherHistoryException;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FatalFailure {
     private static final Logger LOG = Logger.getLogger(FatalFailure.class);
-    private static final int EXIT_CODE = 1;
+
     private static final long ORDERLY_STOP_MILLIS_MAX = 10_000;
     private static final AtomicReference<@Nullable Throwable> CAUSE = new AtomicReference<>();
     private static volatile boolean stopped;
@@ -42,7 +43,7 @@ final class FatalFailure {
             LOG.fatal("this member cannot continue and is stopping: " + cause.getMessage(), cause);
         }
         Threads.start("metastore-halt", FatalFailure::haltLater);
-        Quarkus.asyncExit(EXIT_CODE);
+        Quarkus.asyncExit(MemberExitCodes.FAILURE);
     }
 
     /**
@@ -70,7 +71,7 @@ final class FatalFailure {
     private static void haltLater() {
         Uninterruptibles.sleepUninterruptibly(ORDERLY_STOP_MILLIS_MAX, TimeUnit.MILLISECONDS);
         if (!stopped) {
-            Runtime.getRuntime().halt(EXIT_CODE);
+            Runtime.getRuntime().halt(MemberExitCodes.FAILURE);
         }
     }
 }

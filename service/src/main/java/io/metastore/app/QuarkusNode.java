@@ -1,5 +1,6 @@
 package io.metastore.app;
 
+import io.metastore.api.MemberExitCodes;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.reload.ReloadSignal;
 import io.metastore.app.sources.ServerSettings;
@@ -22,10 +23,6 @@ import org.jboss.logging.Logger;
 
 /** Runs a node in this process. */
 public final class QuarkusNode {
-    private static final int FAILURE = 1;
-
-    /** Tells a service manager that another start would end in the same way. */
-    private static final int OTHER_HISTORY = 3;
 
     private static final Logger LOG = Logger.getLogger(QuarkusNode.class);
 
@@ -76,7 +73,7 @@ public final class QuarkusNode {
         boolean otherHistory =
                 StoppedRepair.causes(startFailure.get(), FatalFailure.cause()).stream()
                         .anyMatch(OtherHistoryException.class::isInstance);
-        return otherHistory && !repairPending ? OTHER_HISTORY : exitCode.get();
+        return otherHistory && !repairPending ? MemberExitCodes.OTHER_HISTORY : exitCode.get();
     }
 
     private static void writeLog(LogSettings settings) {
@@ -99,6 +96,6 @@ public final class QuarkusNode {
 
     private static int failed(String reason) {
         LOG.fatal("the server did not start: " + reason);
-        return FAILURE;
+        return MemberExitCodes.FAILURE;
     }
 }

@@ -1,5 +1,6 @@
 package io.metastore.cli;
 
+import io.metastore.api.MemberExitCodes;
 import io.metastore.app.sources.SettingsResolver;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ExitCode;
@@ -59,7 +60,7 @@ final class ServerCommand {
             }
             LogOutputs.install(LogSettings.ofPrograms());
             LOG.fatal(e.getMessage());
-            return ExitCode.USAGE;
+            return MemberExitCodes.INVALID_SETTINGS;
         }
     }
 

@@ -111,10 +111,10 @@ final class HistoriesIT {
     }
 
     private static void assertEnds(Member member, String... words) {
-        assertThat(member.awaitExit()).isEqualTo(3);
+        assertThat(member.awaitExit()).isEqualTo(78);
         assertThat(Path.of("../../deploy/debian/metastore.service"))
                 .content()
-                .contains("\nRestartPreventExitStatus=2 3\n");
+                .contains("\nRestartPreventExitStatus=2 78\n");
         assertThat(member.log().sinceMark())
                 .contains(words)
                 .doesNotContain("the data belongs to", "\tat ");

@@ -1,6 +1,7 @@
 package io.metastore.app.stop;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.metastore.api.MemberExitCodes;
 import io.metastore.disk.library.SystemLibrary;
 import io.metastore.jdk.Threads;
 import io.metastore.node.health.MemberHealth;
@@ -19,7 +20,6 @@ public final class StopDeadline {
     static final long CLOSING_MILLIS_MAX = 30_000;
 
     private static final Logger LOG = Logger.getLogger(StopDeadline.class);
-    private static final int EXIT_CODE = 1;
 
     /** The call of _exit(2) first unpacks a library, which may fail or hang too. */
     private static final long EXIT_MILLIS_MAX = 3000;
@@ -57,10 +57,12 @@ public final class StopDeadline {
         // Java's halt lets RocksDB wait for its threads, which may wait for the disk.
         var unused =
                 CompletableFuture.runAsync(
-                        () -> SystemLibrary.function("_exit").invokeVoid(new Object[] {EXIT_CODE}),
+                        () ->
+                                SystemLibrary.function("_exit")
+                                        .invokeVoid(new Object[] {MemberExitCodes.FAILURE}),
                         task -> new Thread(task, "metastore-exit").start());
         sleep(EXIT_MILLIS_MAX);
-        Runtime.getRuntime().halt(EXIT_CODE);
+        Runtime.getRuntime().halt(MemberExitCodes.FAILURE);
     }
 
     private static void sleep(long millis) {

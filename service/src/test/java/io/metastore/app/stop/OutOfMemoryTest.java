@@ -2,7 +2,9 @@ package io.metastore.app.stop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.api.MemberExitCodes;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,8 +14,6 @@ import org.junit.jupiter.api.Test;
 /** A member that has no memory left must not go on with half of its threads. */
 @Tag("real-time")
 final class OutOfMemoryTest {
-    /** That of {@code -XX:+ExitOnOutOfMemoryError}. */
-    private static final int EXIT_CODE = 3;
 
     /** Survives the error, as the event loops of a member would. */
     static final class Greedy {
@@ -45,6 +45,11 @@ final class OutOfMemoryTest {
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                         .start();
 
-        assertThat(process.waitFor()).isEqualTo(EXIT_CODE);
+        assertThat(process.waitFor()).isEqualTo(MemberExitCodes.OUT_OF_MEMORY);
+        assertThat(Files.readAllLines(Path.of("../deploy/debian/metastore.service")))
+                .filteredOn(line -> line.startsWith("RestartPreventExitStatus="))
+                .flatMap(line -> List.of(line.split("[= ]", -1)))
+                .contains("" + MemberExitCodes.INVALID_SETTINGS, "" + MemberExitCodes.OTHER_HISTORY)
+                .doesNotContain("" + process.exitValue());
     }
 }

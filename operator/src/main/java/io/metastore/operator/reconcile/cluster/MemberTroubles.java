@@ -3,6 +3,7 @@ package io.metastore.operator.reconcile.cluster;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.metastore.api.MemberExitCodes;
 import io.metastore.operator.api.ClusterSpec;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.plan.Trouble;
@@ -12,6 +13,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -165,9 +167,20 @@ final class MemberTroubles {
     }
 
     private static Optional<String> exit(Pod pod) {
-        String text = "it has ended with code %d; see kubectl logs --previous %s";
+        String text = "it has ended with code %s; see kubectl logs --previous %s";
         return JobTroubles.lastEnd(pod)
-                .map(end -> text.formatted(end.getExitCode(), pod.getMetadata().getName()));
+                .map(
+                        end ->
+                                text.formatted(
+                                        explained(end.getExitCode()), pod.getMetadata().getName()));
+    }
+
+    /** Code 3 stays unexplained: with a member of 0.6.0, it has two meanings. */
+    private static String explained(Integer code) {
+        return code
+                + (Objects.equals(code, MemberExitCodes.OTHER_HISTORY)
+                        ? ", because its data belongs to another history"
+                        : "");
     }
 
     private boolean hasPassed(Instant time) {
