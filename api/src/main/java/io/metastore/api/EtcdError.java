@@ -164,6 +164,10 @@ public enum EtcdError {
             Code.RESOURCE_EXHAUSTED,
             "metastore: the tenant has its whole share of this member's calls, queues or memory"),
 
+    PEERS_WITHOUT_TLS(
+            Code.FAILED_PRECONDITION,
+            "metastore: another member has no TLS for peers, and could not reach this URL. First restart each member with its certificates and a second listener with https; see 'Turn on TLS in a cluster that has data' in docs/running/security.md"),
+
     INDEX_EXISTS(
             Code.ALREADY_EXISTS,
             "metastore: an index with this name has another prefix or field; remove it first"),

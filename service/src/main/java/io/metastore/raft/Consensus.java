@@ -91,6 +91,11 @@ public interface Consensus extends AutoCloseable {
         return CompletableFuture.completedStage(null);
     }
 
+    /** Whether this member cannot connect to a peer URL that asks for TLS. */
+    default boolean lacksPeerCertificates() {
+        return false;
+    }
+
     /** The address that was last set for a member, also before a restart. */
     default Optional<Peer> addressOf(long memberId) {
         return Optional.empty();

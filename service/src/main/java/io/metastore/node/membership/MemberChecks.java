@@ -1,5 +1,6 @@
 package io.metastore.node.membership;
 
+import io.metastore.address.PeerAddress;
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.Member;
 import java.util.List;
@@ -60,6 +61,21 @@ final class MemberChecks {
         boolean down = id != cluster.self() && !health.isActive(id);
         if (!down && !StartedMembers.isMajority(healthy(voters) - 1, voters.size() - 1)) {
             throw EtcdError.UNHEALTHY.exception();
+        }
+    }
+
+    /**
+     * Rejects peer URLs that all need TLS while another member has no certificates: as the leader,
+     * it could not reach this one.
+     */
+    void update(long id, List<String> peerUrls) {
+        if (rules.strict()
+                && cluster.member(id).isPresent()
+                && peerUrls.stream().map(PeerAddress::of).allMatch(PeerAddress::secure)
+                && cluster.members().stream()
+                        .map(Member::getID)
+                        .anyMatch(other -> other != id && health.lacksPeerCertificates(other))) {
+            throw EtcdError.PEERS_WITHOUT_TLS.exception();
         }
     }
 

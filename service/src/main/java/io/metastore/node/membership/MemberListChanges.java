@@ -73,6 +73,7 @@ final class MemberListChanges {
                         .setId(request.getID())
                         .addAllPeerUrls(PeerUrls.checked(request.getPeerURLsList()))
                         .build();
+        checks.update(update.getId(), update.getPeerUrlsList());
         return propose(
                 Command.newBuilder().setMemberUpdate(update), MemberUpdateResponse.class, executor);
     }

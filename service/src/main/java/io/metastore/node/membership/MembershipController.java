@@ -207,6 +207,7 @@ public final class MembershipController {
                 .setLeaderPriority(cluster.leaderPriority())
                 .setLeaderFitness(stopping ? LeaderFitness.STOPPING : running)
                 .setDiskRoom(room)
+                .setLacksPeerCertificates(consensus.lacksPeerCertificates())
                 .addAllUnreachedMemberIds(health.unreached())
                 .addAllTroubles(ownHealth.troubles())
                 .build();

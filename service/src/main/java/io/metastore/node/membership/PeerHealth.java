@@ -159,6 +159,13 @@ public final class PeerHealth {
         return contact != null && contact.progress().getUnreachedMemberIdsList().contains(otherId);
     }
 
+    /** Whether a member, which may be this one, is known to be unable to connect with TLS. */
+    boolean lacksPeerCertificates(long id) {
+        return id == cluster.self()
+                ? consensus.lacksPeerCertificates()
+                : contacts.getOrDefault(id, Contact.NONE).progress().getLacksPeerCertificates();
+    }
+
     /** The highest index that a member that responds has applied; 0 if none responds. */
     long highestAppliedIndex() {
         return contacts.values().stream().mapToLong(Contact::appliedIndex).max().orElse(0);

@@ -281,6 +281,11 @@ public final class JRaftConsensus implements Consensus {
     }
 
     @Override
+    public boolean lacksPeerCertificates() {
+        return access.certificates().isEmpty();
+    }
+
+    @Override
     public Optional<Peer> addressOf(long memberId) {
         RunningNode node = running;
         return node == null ? Optional.empty() : node.addressOf(memberId);

@@ -1,6 +1,7 @@
 package io.metastore.node.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.metastore.api.EtcdError;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -109,6 +111,28 @@ final class MemberChecksTest {
     private static EtcdError refusal(ThrowingCallable check) {
         EtcdException refusal = catchThrowableOfType(EtcdException.class, check);
         return refusal == null ? null : refusal.error();
+    }
+
+    @Test
+    void a_url_with_tls_is_rejected_only_if_another_member_could_not_connect() {
+        consensus.memberCalls =
+                (id, request) ->
+                        CompletableFuture.completedFuture(
+                                ProgressResponse.newBuilder()
+                                        .setLacksPeerCertificates(id == 3)
+                                        .build()
+                                        .toByteArray());
+        ClusterView cluster = cluster(3, 3);
+        var health =
+                new PeerHealth(
+                        cluster, new PeerRequestSender(consensus), consensus, timer::nanoTime);
+        health.tick();
+        var checks = new MemberChecks(cluster, health, STRICT);
+
+        checks.update(3, List.of("https://a:1"));
+        checks.update(2, List.of("http://a:2", "https://a:1"));
+        assertThatThrownBy(() -> checks.update(2, List.of("https://a:1")))
+                .hasMessage(EtcdError.PEERS_WITHOUT_TLS.message());
     }
 
     private MemberChecks checks(int voters, int started, int answering) {
