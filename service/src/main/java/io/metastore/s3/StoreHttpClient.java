@@ -1,5 +1,6 @@
 package io.metastore.s3;
 
+import io.metastore.address.HostAddresses;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
@@ -75,7 +76,7 @@ public final class StoreHttpClient implements SdkHttpClient {
     private HttpURLConnection open(URI address) throws IOException {
         ProxySetting proxy = ProxySetting.of(address, System.getenv()).orElse(null);
         return proxy == null
-                ? (HttpURLConnection) address.toURL().openConnection()
+                ? HostAddresses.open(address)
                 : proxies.computeIfAbsent(proxy, StoreProxy::new).open(address);
     }
 

@@ -1,5 +1,6 @@
 package io.metastore.s3;
 
+import io.metastore.address.HostAddresses;
 import io.metastore.api.tls.DatedTrust;
 import io.metastore.text.Reasons;
 import io.metastore.tls.ClientContext;
@@ -104,6 +105,12 @@ public final class StoreSockets extends SSLSocketFactory {
         ClientContext.forgetSessions(sessions);
         socket.setSoLinger(true, LINGER_SECONDS);
         return socket;
+    }
+
+    /** A plain socket. The client connects it, and then asks this factory to add TLS. */
+    @Override
+    public Socket createSocket() {
+        return HostAddresses.socket();
     }
 
     @Override

@@ -1,8 +1,12 @@
 package io.metastore.cli.tool;
 
+import io.metastore.address.HostAddresses;
 import io.metastore.address.UrlHosts;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -41,6 +45,27 @@ public record Endpoint(String scheme, String host, int port) {
             throw wrong(text, "it needs a host and a port from 1 to 65535");
         }
         return new Endpoint(open ? "" : url.getScheme(), UrlHosts.host(url), port);
+    }
+
+    /**
+     * The first of a member's client URLs that accepts a connection, or else the first. Blocks if
+     * there are several.
+     *
+     * @throws IllegalArgumentException if one is invalid
+     */
+    public static Endpoint reachable(List<String> urls) {
+        Endpoint first = parse(urls.get(0));
+        return urls.size() == 1
+                ? first
+                : urls.stream()
+                        .map(Endpoint::parse)
+                        .filter(Endpoint::accepts)
+                        .findFirst()
+                        .orElse(first);
+    }
+
+    private boolean accepts() {
+        return isUnix() ? Files.exists(Path.of(host)) : HostAddresses.accepts(host, port);
     }
 
     /** The same endpoint with a scheme. */

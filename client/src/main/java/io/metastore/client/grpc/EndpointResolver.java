@@ -8,7 +8,6 @@ import io.grpc.StatusOr;
 import io.grpc.SynchronizationContext;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -75,7 +74,7 @@ final class EndpointResolver extends NameResolver {
         String failure = "";
         for (Endpoint endpoint : endpoints) {
             try {
-                found.add(addresses(endpoint));
+                found.addAll(addresses(endpoint));
             } catch (UnknownHostException e) {
                 failure = "unknown host: " + e.getMessage();
             }
@@ -87,16 +86,19 @@ final class EndpointResolver extends NameResolver {
         return ResolutionResult.newBuilder().setAddressesOrError(result).build();
     }
 
-    private static EquivalentAddressGroup addresses(Endpoint endpoint) throws UnknownHostException {
-        List<SocketAddress> addresses =
-                Arrays.stream(InetAddress.getAllByName(endpoint.host()))
-                        .<SocketAddress>map(
-                                address -> new InetSocketAddress(address, endpoint.port()))
-                        .toList();
-        return new EquivalentAddressGroup(
-                addresses,
+    /**
+     * A group for each address: within one, gRPC would wait 30 s for a silent address before it
+     * tries the next.
+     */
+    private static List<EquivalentAddressGroup> addresses(Endpoint endpoint)
+            throws UnknownHostException {
+        Attributes name =
                 Attributes.newBuilder()
                         .set(EquivalentAddressGroup.ATTR_AUTHORITY_OVERRIDE, endpoint.authority())
-                        .build());
+                        .build();
+        return Arrays.stream(InetAddress.getAllByName(endpoint.host()))
+                .map(address -> new InetSocketAddress(address, endpoint.port()))
+                .map(address -> new EquivalentAddressGroup(address, name))
+                .toList();
     }
 }

@@ -27,6 +27,7 @@ import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.operator.api.AuthSpec;
 import io.metastore.operator.plan.Usage;
+import io.netty.channel.ChannelOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -251,6 +252,8 @@ public final class GrpcMemberCalls implements MemberCalls {
 
     static <T> T at(MemberAddress address, Function<ManagedChannel, T> call) {
         var builder = NettyChannelBuilder.forTarget("dns:///" + address.target());
+        // gRPC tries the addresses of a name in turn, and would wait 30 s for a silent one.
+        builder.withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) QUESTION_MILLIS_MAX / 2);
         ClusterTls tls = address.tls();
         ManagedChannel channel =
                 tls == null

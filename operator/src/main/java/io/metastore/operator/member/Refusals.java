@@ -9,8 +9,13 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
+import java.net.InetAddress;
 import java.net.Proxy;
 import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.UnknownHostException;
+import java.util.Arrays;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Finds out why a member takes no writes, without trying one. Blocks. Any thread. */
@@ -42,18 +47,40 @@ final class Refusals {
         return status.getErrorsList().stream().anyMatch(error -> error.contains(part));
     }
 
+    /** Java's client of HTTP would try only the first address of the name. */
     private static boolean areDisksFull(URI metrics) {
         try {
-            var request = (HttpURLConnection) metrics.toURL().openConnection(Proxy.NO_PROXY);
+            return Arrays.stream(InetAddress.getAllByName(metrics.getHost()))
+                    .flatMap(address -> areDisksFull(metrics, address).stream())
+                    .findFirst()
+                    .orElse(false);
+        } catch (UnknownHostException gone) {
+            return false;
+        }
+    }
+
+    /** Empty if the address does not respond. */
+    private static Optional<Boolean> areDisksFull(URI metrics, InetAddress address) {
+        try {
+            var url =
+                    new URI(
+                            "http",
+                            null,
+                            address.getHostAddress(),
+                            metrics.getPort(),
+                            metrics.getPath(),
+                            null,
+                            null);
+            var request = (HttpURLConnection) url.toURL().openConnection(Proxy.NO_PROXY);
             request.setInstanceFollowRedirects(false);
             request.setConnectTimeout(WAIT_MILLIS_MAX);
             request.setReadTimeout(WAIT_MILLIS_MAX);
             try (var page =
                     new BufferedReader(new InputStreamReader(request.getInputStream(), UTF_8))) {
-                return page.lines().anyMatch(DISKS_FULL.asMatchPredicate());
+                return Optional.of(page.lines().anyMatch(DISKS_FULL.asMatchPredicate()));
             }
-        } catch (IOException | UncheckedIOException silent) {
-            return false;
+        } catch (IOException | UncheckedIOException | URISyntaxException silent) {
+            return Optional.empty();
         }
     }
 }

@@ -66,7 +66,7 @@ final class Targets {
                         .filter(member -> !member.getIsLearner())
                         .filter(member -> isMeant(member, leader, target))
                         .filter(member -> member.getClientURLsCount() > 0)
-                        .map(member -> endpoint(member.getClientURLs(0)))
+                        .map(member -> endpoint(member.getClientURLsList()))
                         .toList();
         if (chosen.isEmpty()) {
             throw new ToolFailure(
@@ -84,13 +84,13 @@ final class Targets {
         };
     }
 
-    private static Endpoint endpoint(String url) {
+    private static Endpoint endpoint(List<String> urls) {
         try {
-            return Endpoint.parse(url);
+            return Endpoint.reachable(urls);
         } catch (IllegalArgumentException unusable) {
             throw new ToolFailure(
                     "a member advertises the client URL %s: %s"
-                            .formatted(url, unusable.getMessage()),
+                            .formatted(String.join(",", urls), unusable.getMessage()),
                     unusable);
         }
     }

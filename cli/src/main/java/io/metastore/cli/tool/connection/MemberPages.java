@@ -1,5 +1,7 @@
 package io.metastore.cli.tool.connection;
 
+import io.metastore.address.AnyAddressSockets;
+import io.metastore.address.HostAddresses;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.text.Reasons;
 import io.metastore.tls.ClientContext;
@@ -7,7 +9,6 @@ import io.netty.handler.ssl.JdkSslContext;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
@@ -57,7 +58,7 @@ final class MemberPages {
     /** HTTP's client cannot name another host than the one that it connects to. */
     void knock(Endpoint address, String host) throws IOException {
         try (var plain = new Socket()) {
-            plain.connect(new InetSocketAddress(address.host(), address.port()), timeoutMillis);
+            plain.connect(HostAddresses.choose(address.host(), address.port()), timeoutMillis);
             plain.setSoTimeout(timeoutMillis);
             Socket socket = plain;
             if (address.usesTls() && tls.context() instanceof JdkSslContext context) {
@@ -86,7 +87,7 @@ final class MemberPages {
         ClientContext.forgetSessions(context.sessionContext());
         var sockets = context.context().getSocketFactory();
         try (var socket = (SSLSocket) sockets.createSocket()) {
-            socket.connect(new InetSocketAddress(address.host(), address.port()), timeoutMillis);
+            socket.connect(HostAddresses.choose(address.host(), address.port()), timeoutMillis);
             socket.setSoTimeout(timeoutMillis);
             socket.startHandshake();
             return socket.getSession();
@@ -111,11 +112,11 @@ final class MemberPages {
     /** Returns when the response has begun. */
     private HttpURLConnection get(Endpoint endpoint, URI page, String authorization)
             throws IOException {
-        var connection = (HttpURLConnection) page.toURL().openConnection();
+        HttpURLConnection connection = HostAddresses.open(page);
         if (connection instanceof HttpsURLConnection secure
                 && tls.context() instanceof JdkSslContext context) {
             ClientContext.forgetSessions(context.sessionContext());
-            secure.setSSLSocketFactory(context.context().getSocketFactory());
+            secure.setSSLSocketFactory(new AnyAddressSockets(context.context().getSocketFactory()));
         }
         if (!authorization.isEmpty()) {
             connection.setRequestProperty("Authorization", authorization);

@@ -1,0 +1,93 @@
+package io.metastore.address;
+
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.ProxySelector;
+import java.net.Socket;
+import java.net.SocketAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Uses all addresses of a name. Java's sockets and its client of HTTP take only the first, and so
+ * miss a server that listens on IPv6 alone, or in the second of two networks. All methods block.
+ */
+public final class HostAddresses {
+    /** The time that one address has to accept a connection while there are others to try. */
+    private static final int PROBE_MILLIS = 2000;
+
+    private HostAddresses() {}
+
+    /** The addresses of both families; empty if the name is not known. */
+    public static List<InetAddress> of(String host) {
+        try {
+            return List.of(InetAddress.getAllByName(host));
+        } catch (UnknownHostException e) {
+            return List.of();
+        }
+    }
+
+    /** Whether any address of the host accepts a connection. */
+    public static boolean accepts(String host, int port) {
+        return accepting(of(host), port).isPresent();
+    }
+
+    /**
+     * The address to connect to. If none works, it is the first, so that the caller gets its error.
+     */
+    public static InetSocketAddress choose(String host, int port) {
+        List<InetAddress> all = of(host);
+        var first = new InetSocketAddress(host, port);
+        return all.size() > 1 ? accepting(all, port).orElse(first) : first;
+    }
+
+    /** A socket that uses {@link #choose} when it is connected. */
+    public static Socket socket() {
+        return new Socket() {
+            @Override
+            public void connect(SocketAddress to, int timeoutMillis) throws IOException {
+                var named = (InetSocketAddress) to;
+                super.connect(choose(named.getHostString(), named.getPort()), timeoutMillis);
+            }
+        };
+    }
+
+    /**
+     * Prepares a request. With HTTPS, the caller sets a factory that creates each {@link #socket}.
+     */
+    public static HttpURLConnection open(URI url) throws IOException {
+        if (url.getScheme().equals("http")
+                && url.getHost() != null
+                && ProxySelector.getDefault().select(url).equals(List.of(Proxy.NO_PROXY))) {
+            int port = url.getPort() < 0 ? url.toURL().getDefaultPort() : url.getPort();
+            InetSocketAddress chosen = choose(url.getHost(), port);
+            if (!chosen.equals(new InetSocketAddress(url.getHost(), port))) {
+                // Only with the server as its own proxy does Java keep the name in the header Host.
+                return (HttpURLConnection)
+                        url.toURL().openConnection(new Proxy(Proxy.Type.HTTP, chosen));
+            }
+        }
+        return (HttpURLConnection) url.toURL().openConnection();
+    }
+
+    private static Optional<InetSocketAddress> accepting(List<InetAddress> addresses, int port) {
+        return addresses.stream()
+                .map(address -> new InetSocketAddress(address, port))
+                .filter(HostAddresses::probe)
+                .findFirst();
+    }
+
+    private static boolean probe(InetSocketAddress address) {
+        try (var socket = new Socket()) {
+            socket.connect(address, PROBE_MILLIS);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+}
