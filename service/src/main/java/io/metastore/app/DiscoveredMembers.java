@@ -2,17 +2,12 @@ package io.metastore.app;
 
 import io.metastore.address.PeerAddress;
 import io.metastore.address.SrvRecords;
-import io.metastore.address.UrlHosts;
 import io.metastore.app.config.InitialMember;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.log.LogLine;
 import io.metastore.settings.SettingException;
-import io.metastore.settings.UrlList;
 import io.metastore.tls.TrustSettings;
-import java.net.InetAddress;
 import java.net.URI;
-import java.net.UnknownHostException;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import org.jboss.logging.Logger;
@@ -80,19 +75,6 @@ final class DiscoveredMembers {
     }
 
     private static boolean isAt(URI url, PeerAddress address) {
-        String host = UrlHosts.host(url);
-        return UrlList.isSecure(url) == address.secure()
-                && UrlHosts.port(url) == address.port()
-                && (host.equalsIgnoreCase(address.host())
-                        || !Collections.disjoint(addresses(host), addresses(address.host())));
-    }
-
-    /** The name of a member that has not started may be unknown. */
-    private static List<InetAddress> addresses(String host) {
-        try {
-            return List.of(InetAddress.getAllByName(host));
-        } catch (UnknownHostException e) {
-            return List.of();
-        }
+        return PeerAddress.of(url.toString()).resolvesLike(address);
     }
 }

@@ -49,9 +49,13 @@ final class PeerSchemeCheck {
     }
 
     private static boolean serves(NodeConfig.Urls urls, Peer self) {
+        return self.addresses().stream().anyMatch(url -> serves(urls, url.secure()));
+    }
+
+    private static boolean serves(NodeConfig.Urls urls, boolean secure) {
         // A proxy may end TLS in front of the member.
-        return urls.listenPeer().stream().anyMatch(url -> UrlList.isSecure(url) == self.secure())
-                || (self.secure() && urls.advertisePeer().stream().anyMatch(UrlList::isSecure));
+        return urls.listenPeer().stream().anyMatch(url -> UrlList.isSecure(url) == secure)
+                || (secure && urls.advertisePeer().stream().anyMatch(UrlList::isSecure));
     }
 
     private static String mismatch(NodeConfig config, Peer self) {

@@ -202,10 +202,9 @@ public final class Node implements AutoCloseable {
         shared.spaceRecovery.start();
         shared.membership.watchDisks(shared.replication.disk());
         shared.membership.watchAddress(
-                new OwnAddress(
+                OwnAddress.of(
                         shared.settings.values().list("initial-advertise-peer-urls"),
-                        shared.settings.consensus().listenHost(),
-                        shared.settings.consensus().listenPort()),
+                        shared.settings.consensus()),
                 this::explainRecovery);
         shared.histories.start(publisher.published());
         checks.start();

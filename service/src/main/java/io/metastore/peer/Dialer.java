@@ -1,5 +1,6 @@
 package io.metastore.peer;
 
+import io.metastore.address.HostAddresses;
 import io.metastore.address.PeerAddress;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
@@ -10,86 +11,106 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.NetUtil;
-import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
-/** Opens connections to one member, wherever it is at that moment. */
+/** Opens connections to one member, wherever it is at that moment. Used by their thread alone. */
 @SuppressWarnings("FutureReturnValueIgnored") // the stage has the outcome
 final class Dialer {
     private final long receiverId;
-    private final Supplier<@Nullable PeerAddress> address;
+    private final Supplier<List<PeerAddress>> urls;
     private final PeerSettings settings;
     private final Executor threads;
     private final RefusalLog refusals = new RefusalLog();
 
+    /** The last lookup of each name. */
+    private final Map<String, CompletableFuture<List<InetAddress>>> lookups = new HashMap<>();
+
     /**
      * @param receiverId the member that must answer; 0 if any may
-     * @param address the present address; null if it is not known
+     * @param urls the present peer URLs; empty if they are not known
      * @param threads run what may take long: looking up names and verifying certificates
      */
     Dialer(
             long receiverId,
-            Supplier<@Nullable PeerAddress> address,
+            Supplier<List<PeerAddress>> urls,
             PeerSettings settings,
             Executor threads) {
         this.receiverId = receiverId;
-        this.address = address;
+        this.urls = urls;
         this.settings = settings;
         this.threads = threads;
     }
 
     /**
      * Opens a connection for a link. The stage always completes, on any thread, but a name server
-     * may delay it for long. Until then, the same name should not be looked up again.
+     * may delay it for long.
      */
     CompletionStage<OutgoingConnection> dial(EventLoop thread, PeerLink link) {
-        var opened = new CompletableFuture<OutgoingConnection>();
-        PeerAddress to = address.get();
-        if (to == null) {
-            opened.completeExceptionally(new IOException("the address is not known"));
-            return opened;
-        }
-        if (to.secure() && settings.certificates().isEmpty()) {
-            var missing = new HandshakeException("this member has no certificates for peers");
-            refusals.refused(to, missing.getMessage());
-            opened.completeExceptionally(missing);
-            return opened;
-        }
-        if (NetUtil.createByteArrayFromIpAddressString(to.host()) != null) {
-            resolve(thread, link, to, opened);
-        } else {
-            threads.execute(() -> resolve(thread, link, to, opened));
-        }
-        return opened;
+        List<PeerAddress> all = urls.get();
+        lookups.values().removeIf(CompletableFuture::isDone);
+        var race = new ConnectionRace(thread, route -> attempt(thread, link, route), refusals);
+        // A name server that hangs must not hold up the next attempt at another URL.
+        return race.run(
+                all,
+                url ->
+                        all.size() == 1
+                                ? lookUp(url)
+                                : lookUp(url)
+                                        .copy()
+                                        .orTimeout(
+                                                settings.connectMillis(), TimeUnit.MILLISECONDS));
     }
 
-    private void resolve(
-            EventLoop thread,
-            PeerLink link,
-            PeerAddress to,
-            CompletableFuture<OutgoingConnection> opened) {
+    private CompletableFuture<List<InetAddress>> lookUp(PeerAddress url) {
+        if (url.secure() && settings.certificates().isEmpty()) {
+            return CompletableFuture.failedFuture(
+                    new HandshakeException("this member has no certificates for peers"));
+        }
+        boolean literal = NetUtil.createByteArrayFromIpAddressString(url.host()) != null;
+        Executor executor = literal ? Runnable::run : threads;
         try {
-            var resolved = new InetSocketAddress(to.host(), to.port());
-            if (resolved.isUnresolved()) {
-                opened.completeExceptionally(new UnknownHostException(to.host()));
-            } else {
-                opened.orTimeout(
-                        settings.connectMillis() + IncomingHandshake.MILLIS_MAX,
-                        TimeUnit.MILLISECONDS);
-                connect(thread, link, to, resolved, opened);
-            }
+            return lookups.computeIfAbsent(
+                    url.host(),
+                    host -> CompletableFuture.supplyAsync(() -> addresses(host), executor));
+        } catch (RejectedExecutionException busy) {
+            return CompletableFuture.failedFuture(busy);
+        }
+    }
+
+    private static List<InetAddress> addresses(String host) {
+        List<InetAddress> found = HostAddresses.of(host);
+        if (found.isEmpty()) {
+            throw new CompletionException(new UnknownHostException("found no address for " + host));
+        }
+        return found;
+    }
+
+    private CompletableFuture<OutgoingConnection> attempt(
+            EventLoop thread, PeerLink link, ConnectionRace.Route route) {
+        var opened = new CompletableFuture<OutgoingConnection>();
+        try {
+            var resolved = new InetSocketAddress(route.address(), route.url().port());
+            opened.orTimeout(
+                    settings.connectMillis() + IncomingHandshake.MILLIS_MAX, TimeUnit.MILLISECONDS);
+            connect(thread, link, route.url(), resolved, opened);
         } catch (RuntimeException e) {
             // For example, a port that cannot be. The link tries again, maybe at another address.
             opened.completeExceptionally(e);
         }
+        return opened;
     }
 
     private void connect(
@@ -118,13 +139,8 @@ final class Dialer {
                 });
         opened.whenComplete(
                 (connection, failure) -> {
-                    if (failure == null) {
-                        refusals.accepted();
-                    } else {
+                    if (failure != null) {
                         connecting.channel().close();
-                    }
-                    if (failure instanceof HandshakeException) {
-                        refusals.refused(to, failure.getMessage());
                     }
                 });
     }

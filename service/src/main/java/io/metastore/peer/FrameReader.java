@@ -24,6 +24,9 @@ final class FrameReader extends ByteToMessageDecoder {
     /** What a frame gets before its bytes have arrived: enough for the usual log entries. */
     private static final int FIRST_BYTES_MAX = 2 * 1024 * 1024;
 
+    /** The letters HTTP, read as a length. */
+    private static final int HTTP = 0x48545450;
+
     /** The frame whose length and checksum have been read. */
     private @Nullable Unfinished unfinished;
 
@@ -70,6 +73,11 @@ final class FrameReader extends ByteToMessageDecoder {
             return null;
         }
         int length = in.getInt(in.readerIndex());
+        if (length == HTTP) {
+            throw corrupt(
+                    in,
+                    "a response in HTTP. Members do not speak HTTP with each other: the peer URL must lead to the peer port of a MetaStore member, and a proxy or mesh must pass it on as plain TCP");
+        }
         if (length < Frame.CHECKSUM_BYTES + Frame.TYPE_AND_ID_BYTES || length > bytesMax) {
             // From another protocol, the length would be four bytes of a request.
             throw corrupt(in, "a frame that is too large, or another protocol");

@@ -7,12 +7,12 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sends requests to other members. It opens the connections that they need: one for each member and
@@ -25,7 +25,7 @@ public final class PeerTransport implements AutoCloseable {
     private static final long CLOSE_MILLIS_MAX = 2000;
 
     private final PeerSettings settings;
-    private final LongFunction<@Nullable PeerAddress> addresses;
+    private final LongFunction<List<PeerAddress>> addresses;
     private final Executor helpers;
     private final EventLoopGroup threads =
             new NioEventLoopGroup(THREADS, new DefaultThreadFactory("peer-out", true));
@@ -38,13 +38,11 @@ public final class PeerTransport implements AutoCloseable {
     }
 
     /**
-     * @param addresses the present address of a member; null if it is not known
+     * @param addresses the present peer URLs of a member; empty if they are not known
      * @param helpers run what may take long: looking up names and verifying certificates
      */
     public PeerTransport(
-            PeerSettings settings,
-            LongFunction<@Nullable PeerAddress> addresses,
-            Executor helpers) {
+            PeerSettings settings, LongFunction<List<PeerAddress>> addresses, Executor helpers) {
         this.settings = settings;
         this.addresses = addresses;
         this.helpers = helpers;

@@ -1,39 +1,84 @@
 package io.metastore.peer;
 
 import io.metastore.log.LogLine;
-import java.util.Objects;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Reports a member that refuses this one, once for each reason. A refusal that does not last, such
- * as that of a member which has not heard of a new one yet, is not worth a line. Any thread.
+ * Reports why the addresses of a member give no connection, once for each reason. A refusal that
+ * does not last, such as that of a member which has not heard of a new one yet, is not worth a
+ * line. Any thread.
  */
 final class RefusalLog {
     private static final Logger LOG = Logger.getLogger(RefusalLog.class);
     private static final long LASTING_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private @Nullable String reason;
-    private long sinceNanos;
-    private boolean reported;
+    /** For one outage. A reason may differ each time, as when it has a local port. */
+    private static final int LINES_MAX = 64;
 
-    synchronized void refused(Object address, @Nullable String reasonNow) {
-        long now = System.nanoTime();
-        if (!Objects.equals(reason, reasonNow)) {
-            reason = reasonNow;
-            sinceNanos = now;
-            reported = false;
-        } else if (!reported && now - sinceNanos >= LASTING_NANOS) {
-            reported = true;
-            LogLine.warn("no connection to the member at %s: %s".formatted(address, reason))
-                    .fact("url", address)
-                    .fact("reason", reason)
-                    .to(LOG);
-        }
+    private final LongSupplier nanoTime;
+    private final Consumer<LogLine> lines;
+    private final Set<String> reported = new HashSet<>();
+    private boolean failing;
+    private long sinceNanos;
+    private String inUse = "";
+
+    RefusalLog() {
+        this(System::nanoTime, line -> line.to(LOG));
     }
 
-    synchronized void accepted() {
-        reason = null;
+    RefusalLog(LongSupplier nanoTime, Consumer<LogLine> lines) {
+        this.nanoTime = nanoTime;
+        this.lines = lines;
+    }
+
+    /** All addresses have failed, for these reasons. */
+    synchronized void refused(Map<String, String> reasonsNow) {
+        long now = nanoTime.getAsLong();
+        if (!failing) {
+            failing = true;
+            sinceNanos = now;
+        }
+        if (now - sinceNanos < LASTING_NANOS) {
+            return;
+        }
+        reasonsNow.forEach(
+                (address, reason) -> {
+                    if (reported.size() < LINES_MAX && reported.add(address + " " + reason)) {
+                        lines.accept(
+                                LogLine.warn(
+                                                "no connection to the member at %s: %s"
+                                                        .formatted(address, reason))
+                                        .fact("url", address)
+                                        .fact("reason", reason));
+                    }
+                });
+    }
+
+    /**
+     * One address works. If others were tried in vain, the administrator has less redundancy than
+     * planned.
+     */
+    synchronized void accepted(String address, Map<String, String> others) {
+        if (!others.isEmpty() && !address.equals(inUse)) {
+            String failed =
+                    others.entrySet().stream()
+                            .map(other -> other.getKey() + ": " + other.getValue())
+                            .collect(Collectors.joining("; "));
+            lines.accept(
+                    LogLine.info(
+                                    "connected to the member at %s, but not at %s"
+                                            .formatted(address, failed))
+                            .fact("url", address));
+        }
+        inUse = address;
+        failing = false;
+        reported.clear();
     }
 }

@@ -95,7 +95,7 @@ final class OriginCheckTest {
 
     private PeerTransport transport(Certificates theirs) {
         var address = new PeerAddress("127.0.0.1", port, true);
-        return new PeerTransport(settings(ONE, theirs), id -> address, Runnable::run);
+        return new PeerTransport(settings(ONE, theirs), id -> List.of(address), Runnable::run);
     }
 
     private static PeerSettings settings(long memberId, Certificates certificates) {

@@ -29,7 +29,11 @@ final class PeerLinkTest {
     private final PeerLink link =
             new PeerLink(
                     channel.eventLoop(),
-                    new Dialer(TWO, () -> address, TestPeers.settings(CLUSTER, ONE), lookups::add));
+                    new Dialer(
+                            TWO,
+                            () -> List.of(address),
+                            TestPeers.settings(CLUSTER, ONE),
+                            lookups::add));
 
     private Call<StringValue> call(long timeoutSeconds) {
         return new Call<>(
@@ -99,7 +103,7 @@ final class PeerLinkTest {
                         group,
                         new Dialer(
                                 TWO,
-                                () -> address,
+                                () -> List.of(address),
                                 TestPeers.settings(CLUSTER, ONE),
                                 lookups::add));
         group.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();

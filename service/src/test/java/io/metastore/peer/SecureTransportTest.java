@@ -111,7 +111,7 @@ final class SecureTransportTest {
 
     private PeerTransport transport(Optional<Certificates> own, String host, boolean secure) {
         var address = new PeerAddress(host, port, secure);
-        return new PeerTransport(settings(ONE, own), id -> address, Runnable::run);
+        return new PeerTransport(settings(ONE, own), id -> List.of(address), Runnable::run);
     }
 
     @Test
@@ -143,7 +143,7 @@ final class SecureTransportTest {
                 PeerTransport one =
                         new PeerTransport(
                                 settings(ONE, Optional.of(own)),
-                                id -> new PeerAddress("127.0.0.1", free, true),
+                                id -> List.of(new PeerAddress("127.0.0.1", free, true)),
                                 Runnable::run)) {
             listener.open(TestPeers.at(free), true);
             assertThat(answer(one, "hello")).isEqualTo("hello");

@@ -8,6 +8,7 @@ import io.metastore.peer.RequestType.Lane;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -57,7 +58,7 @@ final class TestPeers {
 
     static PeerTransport transport(PeerSettings settings, int port) {
         var address = new PeerAddress("127.0.0.1", port, false);
-        return new PeerTransport(settings, member -> address, Runnable::run);
+        return new PeerTransport(settings, member -> List.of(address), Runnable::run);
     }
 
     static PeerListener listener(InetSocketAddress at, RequestHandlers handlers)

@@ -32,7 +32,8 @@ final class LogIT {
             Pattern.compile("Z (WARN|ERROR|FATAL) +(?!BlockedThreadChecker)");
 
     /** A busy machine may need several elections. */
-    private static final Pattern BUSY = Pattern.compile("no leader| leads|unreachable|is back");
+    private static final Pattern BUSY =
+            Pattern.compile("no leader| leads|unreachable|is back|Connection refused");
 
     private static final int FEW = 12;
     private static final String TRACE = "\tat ";

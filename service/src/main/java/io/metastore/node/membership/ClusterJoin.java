@@ -1,6 +1,7 @@
 package io.metastore.node.membership;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.metastore.address.PeerAddress;
 import io.metastore.api.HistoryText;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.member.Identity;
@@ -8,14 +9,16 @@ import io.metastore.peer.ClusterRequest;
 import io.metastore.peer.ClusterResponse;
 import io.metastore.peer.PeerRequest;
 import io.metastore.raft.Peer;
+import java.util.Collection;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.stream.Collectors;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -74,9 +77,10 @@ public final class ClusterJoin {
                 continue;
             }
             // The member that responded may not have applied the addition of this one yet.
-            trouble = mismatch(cluster.get().getMembersList());
+            Map<String, Member> named = byName(cluster.get().getMembersList());
+            trouble = mismatch(cluster.get().getMembersList(), named.values());
             if (trouble.isEmpty()) {
-                return identity(cluster.get());
+                return identity(cluster.get(), named);
             }
         }
         throw new IllegalStateException(trouble);
@@ -165,8 +169,46 @@ public final class ClusterJoin {
                 .findFirst();
     }
 
+    /**
+     * Pairs the names in the settings with members: by the text of their URLs, and the rest by what
+     * those resolve to.
+     */
+    private Map<String, Member> byName(List<Member> members) {
+        Map<String, Member> named = new HashMap<>();
+        pair(members, named, (told, listed) -> Set.copyOf(told).equals(Set.copyOf(listed)));
+        if (members.size() == peerUrls.size()) {
+            pair(members, named, PeerAddress::resolveAlike);
+        }
+        return named;
+    }
+
+    /**
+     * A name whose URLs fit several members stays without one, so that nobody takes another's ID.
+     */
+    private void pair(
+            List<Member> members,
+            Map<String, Member> named,
+            BiPredicate<List<String>, List<String>> equal) {
+        List<Member> free =
+                members.stream().filter(member -> !named.containsValue(member)).toList();
+        peerUrls.forEach(
+                (each, urls) -> {
+                    if (!named.containsKey(each)) {
+                        List<Member> fitting =
+                                free.stream()
+                                        .filter(
+                                                member ->
+                                                        equal.test(urls, member.getPeerURLsList()))
+                                        .toList();
+                        if (fitting.size() == 1) {
+                            named.put(each, fitting.get(0));
+                        }
+                    }
+                });
+    }
+
     /** Why the members do not match the settings; empty if they do. */
-    private String mismatch(List<Member> members) {
+    private String mismatch(List<Member> members, Collection<Member> named) {
         String prefix =
                 "error validating peerURLs "
                         + members.stream()
@@ -177,12 +219,9 @@ public final class ClusterJoin {
         if (members.size() != peerUrls.size()) {
             return prefix + "member count is unequal";
         }
-        Set<Set<String>> told =
-                peerUrls.values().stream()
-                        .map(HashSet::new)
-                        .collect(Collectors.toUnmodifiableSet());
+
         for (Member member : members) {
-            if (!told.contains(new HashSet<>(member.getPeerURLsList()))) {
+            if (!named.contains(member)) {
                 return "%sPeerURLs: no match found for existing member (%x, %s)"
                         .formatted(prefix, member.getID(), member.getPeerURLsList());
             }
@@ -190,16 +229,8 @@ public final class ClusterJoin {
         return "";
     }
 
-    private Identity identity(ClusterResponse cluster) {
-        Set<String> own = new HashSet<>(peerUrls.getOrDefault(name, List.of()));
-        Member self =
-                cluster.getMembersList().stream()
-                        .filter(member -> own.equals(new HashSet<>(member.getPeerURLsList())))
-                        .findFirst()
-                        .orElseThrow(
-                                () ->
-                                        new IllegalStateException(
-                                                "no member of the cluster has the URLs " + own));
+    private Identity identity(ClusterResponse cluster, Map<String, Member> named) {
+        Member self = Objects.requireNonNull(named.get(name), "the settings lack this member");
         // Its data is lost. Under its old id it could vote twice in a term and lose acknowledged
         // writes.
         if (StartedMembers.hasStarted(self)) {

@@ -2,17 +2,22 @@ package io.metastore.node.membership;
 
 import com.google.common.net.InetAddresses;
 import io.metastore.address.PeerAddress;
+import io.metastore.raft.ConsensusConfig;
 import io.metastore.raft.Peer;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Where this member is for the others, according to its settings. After the first start, the
  * cluster goes by its member list, so the two can differ.
  *
  * @param advertisedUrls {@code --initial-advertise-peer-urls}
+ * @param aliases other spellings of those, with which the member has entered the member list
  */
-public record OwnAddress(List<String> advertisedUrls, String listenHost, int listenPort) {
+public record OwnAddress(
+        List<String> advertisedUrls, List<PeerAddress> aliases, String listenHost, int listenPort) {
     /**
      * The default, which a member has if it is restarted without the settings for a new cluster.
      */
@@ -20,12 +25,30 @@ public record OwnAddress(List<String> advertisedUrls, String listenHost, int lis
 
     public OwnAddress {
         advertisedUrls = List.copyOf(advertisedUrls);
+        aliases = List.copyOf(aliases);
     }
 
-    /** The advertised URLs, if the listed address is none of them. */
+    /** May wait for a name server, which the thread that compares the addresses later must not. */
+    public static OwnAddress of(List<String> advertisedUrls, ConsensusConfig config) {
+        List<PeerAddress> advertised = advertisedUrls.stream().map(PeerAddress::of).toList();
+        List<PeerAddress> aliases =
+                advertisedUrls.equals(NOT_SET)
+                        ? List.of()
+                        : config.self().addresses().stream()
+                                .filter(
+                                        first ->
+                                                !advertised.contains(first)
+                                                        && advertised.stream()
+                                                                .anyMatch(first::resolvesLike))
+                                .toList();
+        return new OwnAddress(advertisedUrls, aliases, config.listenHost(), config.listenPort());
+    }
+
+    /** The advertised URLs, if no listed address is among them. */
     Optional<String> advertisedInsteadOf(Peer listed) {
         boolean same =
-                advertisedUrls.stream().anyMatch(url -> Peer.at(listed.id(), url).equals(listed));
+                Stream.concat(advertisedUrls.stream().map(PeerAddress::of), aliases.stream())
+                        .anyMatch(listed.addresses()::contains);
         return same || advertisedUrls.equals(NOT_SET)
                 ? Optional.empty()
                 : Optional.of(String.join(",", advertisedUrls));
@@ -43,7 +66,10 @@ public record OwnAddress(List<String> advertisedUrls, String listenHost, int lis
                         comparable ? listenHost : listed.host(),
                         listenPort,
                         listed.secure());
-        return listening.equals(listed) ? Optional.empty() : Optional.of(url(listening));
+        // With several URLs, the first listener need not belong to the first of them.
+        return !listed.further().isEmpty() || listening.equals(listed)
+                ? Optional.empty()
+                : Optional.of(url(listening));
     }
 
     private static boolean isOneAddress(String host) {
@@ -53,6 +79,8 @@ public record OwnAddress(List<String> advertisedUrls, String listenHost, int lis
     }
 
     static String url(Peer peer) {
-        return new PeerAddress(peer.host(), peer.port(), peer.secure()).toString();
+        return peer.addresses().stream()
+                .map(PeerAddress::toString)
+                .collect(Collectors.joining(","));
     }
 }

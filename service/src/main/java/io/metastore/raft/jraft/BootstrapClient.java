@@ -33,7 +33,7 @@ public final class BootstrapClient implements AutoCloseable {
     private final PeerCalls calls;
 
     /** Stands for the members, whose ids are not known yet. */
-    private final List<PeerAddress> servers = new CopyOnWriteArrayList<>();
+    private final List<List<PeerAddress>> servers = new CopyOnWriteArrayList<>();
 
     /**
      * @param certificates for servers that expect TLS
@@ -58,11 +58,11 @@ public final class BootstrapClient implements AutoCloseable {
     }
 
     private synchronized int numberOf(Peer peer) {
-        var address = new PeerAddress(peer.host(), peer.port(), peer.secure());
-        if (!servers.contains(address)) {
-            servers.add(address);
+        List<PeerAddress> addresses = peer.addresses();
+        if (!servers.contains(addresses)) {
+            servers.add(addresses);
         }
-        return servers.indexOf(address);
+        return servers.indexOf(addresses);
     }
 
     @Override

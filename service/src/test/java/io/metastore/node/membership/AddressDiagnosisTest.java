@@ -17,7 +17,8 @@ final class AddressDiagnosisTest {
         member.leads = false;
         member.consensus.reachAt(member.members.stream().map(Peer::of).toList());
         member.membership.watchAddress(
-                new OwnAddress(List.of(advertised), host, port), text -> explanation = text);
+                new OwnAddress(List.of(advertised), List.of(), host, port),
+                text -> explanation = text);
         member.run(10_000);
     }
 

@@ -55,7 +55,7 @@ final class ClusterJoinTest {
 
     @Test
     void gives_up_when_its_address_is_unknown() {
-        answers.add(cluster(ONE, member(2, "", "http://elsewhere:2380")));
+        answers.add(cluster(ONE, member(2, "", "http://elsewhere:2381")));
 
         assertThatThrownBy(this::join)
                 .hasMessageContaining("no match found for existing member (2");
@@ -111,6 +111,27 @@ final class ClusterJoinTest {
         answers.add(cluster(ONE, member(7, "", "http://two:2380")));
         assertThatThrownBy(() -> asking().requireNew(9, 2))
                 .hasMessageContaining("initial-cluster-state to existing");
+    }
+
+    @Test
+    void joins_under_another_spelling_of_its_address_unless_that_fits_two_members() {
+        Member spelled = member(2, "", "http://127.0.0.1:2");
+        Member other = member(1, "one", "http://127.0.0.1:1");
+
+        assertThat(joinAtLocalhost(other, spelled).memberId()).isEqualTo(2);
+        assertThatThrownBy(() -> joinAtLocalhost(member(1, "", "http://LOCALHOST:2"), spelled))
+                .hasMessageContaining("no match found");
+    }
+
+    private static Identity joinAtLocalhost(Member... members) {
+        var told =
+                Map.of("one", List.of("http://localhost:1"), "two", List.of("http://localhost:2"));
+        return new ClusterJoin(
+                        "two",
+                        List.of(),
+                        told,
+                        (peer, request) -> Optional.of(cluster(members).toByteArray()))
+                .join(() -> {});
     }
 
     private Identity join() {

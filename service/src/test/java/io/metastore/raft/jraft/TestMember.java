@@ -255,7 +255,7 @@ public final class TestMember implements AutoCloseable {
                         from, PeerLevels.NONE, Optional.empty(), 60_000, 60_000, PeerTraffic.NONE);
         var address = new PeerAddress("127.0.0.1", config.listenPort(), false);
         var answer = new CompletableFuture<String>();
-        try (var transport = new PeerTransport(settings, id -> address, Runnable::run)) {
+        try (var transport = new PeerTransport(settings, id -> List.of(address), Runnable::run)) {
             transport.send(
                     id(),
                     PeerRequests.typeOf(request),

@@ -1,5 +1,6 @@
 package io.metastore.cli.tool.restore;
 
+import io.metastore.address.PeerAddress;
 import io.metastore.app.config.InitialMember;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.Flag;
@@ -7,7 +8,6 @@ import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.datadir.NewMember;
 import io.metastore.settings.UrlList;
 import java.net.URI;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +63,7 @@ final class RestoredMemberOptions {
                             .formatted(name, String.join(", ", peerUrls.keySet())));
         }
         List<String> advertised = advertised(String.join(",", own));
-        if (!new HashSet<>(advertised).equals(new HashSet<>(own))) {
+        if (!PeerAddress.resolveAlike(advertised, own)) {
             throw new ToolUsageException(
                     "--initial-cluster has %s for %s, --initial-advertise-peer-urls has %s"
                             .formatted(String.join(",", own), name, String.join(",", advertised)));

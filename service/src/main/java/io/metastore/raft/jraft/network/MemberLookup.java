@@ -99,7 +99,7 @@ final class MemberLookup {
     private static Member describe(Peer peer) {
         return Member.newBuilder()
                 .setID(peer.id())
-                .addPeerURLs(new PeerAddress(peer.host(), peer.port(), peer.secure()).toString())
+                .addAllPeerURLs(peer.addresses().stream().map(PeerAddress::toString).toList())
                 .build();
     }
 }

@@ -6,7 +6,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The addresses of members, by id. The address of a removed member stays known, because the leader
@@ -27,9 +26,9 @@ final class PeerAddresses {
         return List.copyOf(byId.values());
     }
 
-    /** Where a member is reached; null when the member is not known. */
-    @Nullable PeerAddress of(long memberId) {
+    /** Where a member is reached; empty when the member is not known. */
+    List<PeerAddress> of(long memberId) {
         Peer peer = byId.get(memberId);
-        return peer == null ? null : new PeerAddress(peer.host(), peer.port(), peer.secure());
+        return peer == null ? List.of() : peer.addresses();
     }
 }

@@ -19,7 +19,9 @@ import org.jboss.logging.Logger;
 /**
  * Remembers the addresses of members for the next start. When all members have restarted, none can
  * ask another before it knows an address, and the addresses in the log are not yet known to be
- * committed. One line per member: id, port, host, and a word if the member expects TLS.
+ * committed. One line per peer URL: id, port, host, and a word if the member expects TLS. A
+ * member's first URL comes last, because releases up to 0.6.0 keep only the last line of each
+ * member.
  *
  * <p>The file also lists the members that {@code --force-new-cluster} has removed. They do not know
  * that, and would continue with the old cluster. Any thread.
@@ -48,6 +50,7 @@ final class PeersFile {
     synchronized Collection<Peer> read() {
         try {
             if (Files.exists(file)) {
+                known.clear();
                 Files.readAllLines(file, StandardCharsets.US_ASCII).forEach(this::decode);
             }
             return List.copyOf(known.values());
@@ -81,7 +84,7 @@ final class PeersFile {
      */
     synchronized void write() {
         StringBuilder text = new StringBuilder();
-        known.values().forEach(peer -> text.append(encode(peer)).append('\n'));
+        known.values().forEach(peer -> text.append(encode(peer)));
         removed.forEach(
                 id -> text.append(HexFormat.of().toHexDigits(id)).append(REMOVED).append('\n'));
         try {
@@ -101,12 +104,23 @@ final class PeersFile {
     }
 
     private static String encode(Peer peer) {
-        return "%s %d %s%s"
-                .formatted(
-                        HexFormat.of().toHexDigits(peer.id()),
-                        peer.port(),
-                        peer.host(),
-                        peer.secure() ? SECURE : "");
+        var lines = new StringBuilder(line(peer.id(), peer.port(), peer.host(), peer.secure()));
+        peer.further()
+                .forEach(
+                        url ->
+                                lines.insert(
+                                        0, line(peer.id(), url.port(), url.host(), url.secure())));
+        return lines.toString();
+    }
+
+    private static String line(long id, int port, String host, boolean secure) {
+        return HexFormat.of().toHexDigits(id)
+                + " "
+                + port
+                + " "
+                + host
+                + (secure ? SECURE : "")
+                + "\n";
     }
 
     private void decode(String line) {
@@ -114,7 +128,8 @@ final class PeersFile {
             removed.add(HexFormat.fromHexDigitsToLong(line, 0, ID_CHARACTERS));
         } else {
             Peer peer = peer(line);
-            known.put(peer.id(), peer);
+            known.merge(
+                    peer.id(), peer, (further, first) -> first.withFurther(further.addresses()));
         }
     }
 

@@ -47,7 +47,7 @@ final class LibraryCallbackTest {
                             1000,
                             1000,
                             PeerTraffic.NONE),
-                    id -> null,
+                    id -> List.of(),
                     Runnable::run);
 
     @AfterEach

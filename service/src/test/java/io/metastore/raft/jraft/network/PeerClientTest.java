@@ -37,7 +37,7 @@ class PeerClientTest {
                             1000,
                             1000,
                             PeerTraffic.NONE),
-                    id -> null,
+                    id -> List.of(),
                     Runnable::run);
     private final PeerOptions options =
             new PeerOptions(

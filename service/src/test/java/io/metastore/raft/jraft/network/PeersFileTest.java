@@ -2,6 +2,7 @@ package io.metastore.raft.jraft.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.address.PeerAddress;
 import io.metastore.raft.Peer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,5 +50,23 @@ final class PeersFileTest {
 
         assertThat(file().read()).containsExactlyInAnyOrder(ONE, TWO);
         assertThat(later).isEmpty();
+    }
+
+    /** Release 0.6.0 keeps the last line of each member. */
+    @Test
+    void all_urls_are_kept_and_the_first_is_written_last() throws IOException {
+        Files.createDirectories(directory.resolve("raft"));
+        Peer peer =
+                ONE.withFurther(
+                        List.of(PeerAddress.of("http://[::1]:2"), PeerAddress.of("https://c:3")));
+
+        file().add(List.of(peer));
+
+        assertThat(file().read()).containsExactly(peer);
+        assertThat(Files.readAllLines(directory.resolve("raft/peers")))
+                .containsExactly(
+                        "0000000000000001 3 c tls",
+                        "0000000000000001 2 ::1",
+                        "0000000000000001 2380 one.example tls");
     }
 }
