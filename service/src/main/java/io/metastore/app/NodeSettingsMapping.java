@@ -17,11 +17,13 @@ import io.metastore.raft.ReadMode;
 import io.metastore.settings.SettingValues;
 import io.metastore.watch.WatchLimits;
 import java.net.URI;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
 /** Says to the node, in its own terms, what the settings say. */
@@ -59,7 +61,7 @@ public final class NodeSettingsMapping {
                                 values.count("max-watchers-per-stream"),
                                 values.whole("watch-buffer-bytes"),
                                 requestBytesMax,
-                                values.millis("watch-progress-notify-interval") * 1_000_000),
+                                progressIntervalNanos(values)),
                 new ReconfigurationRules(
                         values.flag("strict-reconfig-check"),
                         values.count("max-learners"),
@@ -104,6 +106,14 @@ public final class NodeSettingsMapping {
     public static long configuredQuotaBytes(NodeConfig config) {
         long given = config.values().whole("quota-backend-bytes");
         return given == 0 ? SpaceLimits.QUOTA_BYTES_DEFAULT : given;
+    }
+
+    /** As in etcd, zero or less stands for the default. */
+    private static long progressIntervalNanos(SettingValues values) {
+        long nanos = Duration.parse(values.text("watch-progress-notify-interval")).toNanos();
+        return nanos > 0
+                ? Math.max(nanos, TimeUnit.MILLISECONDS.toNanos(1))
+                : WatchLimits.defaults().progressIntervalNanos();
     }
 
     /** Explains why the quota is less than its setting, if it is. */

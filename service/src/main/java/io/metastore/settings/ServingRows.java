@@ -20,7 +20,7 @@ final class ServingRows {
             config-file|path||EFFECTIVE|YAML file with etcd's keys. When it is given, the server ignores its other flags and variables.
             # CLUSTER
             initial-cluster|list|${name}=http://localhost:2380|EFFECTIVE|All members of a new cluster as name=peer-url, separated by commas. Must contain this member.
-            initial-advertise-peer-urls|urls|http://localhost:2380|EFFECTIVE|URLs at which other members reach this member; the same as in initial-cluster.
+            initial-advertise-peer-urls|urls|http://localhost:2380|EFFECTIVE|URLs at which other members reach this member; those in initial-cluster, or ones that resolve alike.
             initial-cluster-token|text|etcd-cluster|EFFECTIVE|Token that makes the IDs of the cluster and its members unique.
             initial-cluster-state|choice new/existing|new|EFFECTIVE|new starts a new cluster. existing joins the running cluster in initial-cluster; add the member there first.
             pre-vote|bool|true|ACCEPTED|Pre-vote is always on.
@@ -75,7 +75,7 @@ final class ServingRows {
             console-label|text||EFFECTIVE|Text at the top of the console that tells clusters apart, for example PROD eu-1.
             console-color|choice gray/red/orange/green/blue/purple|gray|EFFECTIVE|Color of console-label.
             # LIMITS
-            max-request-bytes|int 1 10485760|1572864|EFFECTIVE|Maximum size of a request in bytes, up to 10 MiB.
+            max-request-bytes|int 1 10485760|1572864|EFFECTIVE|Maximum size of a request in bytes. A value above 10 MiB counts as 10 MiB, with a warning.
             max-txn-ops|int 1 2147483647|128|RELOADABLE|Maximum number of operations in a transaction.
             max-concurrent-streams|int 1 4294967295|4294967295|EFFECTIVE|Maximum number of concurrent streams on one client connection.
             grpc-keepalive-min-time|duration|5s|ACCEPTED|Clients may ping more often, but floods of pings are stopped; see limits.md.
@@ -103,7 +103,7 @@ final class ServingRows {
             # LOGGING
             log-level|choice debug/info/warn/error/dpanic/panic/fatal|info|RELOADABLE|Lowest level to log.
             log-format|choice console/json|console|EFFECTIVE|console writes lines for people, json writes JSON with etcd's keys.
-            log-outputs|list|default|EFFECTIVE|Where to write the log: stderr (the same as default), stdout or file paths, separated by commas.
+            log-outputs|list|default|EFFECTIVE|Where to write the log: stderr (the same as default and systemd/journal), stdout or file paths, separated by commas.
             logger|choice zap|zap|ACCEPTED|Only zap is accepted. If it is given without log-format, log-format becomes json.
             enable-log-rotation|bool|false|EFFECTIVE|Rotates the log file when it reaches its maximum size. log-outputs must then name exactly one file.
             log-rotation-config-json|text|{"maxsize": 100}|EFFECTIVE|Log rotation as JSON: maxsize in megabytes, maxage in days, maxbackups, localtime and compress. All but maxsize are off by default.

@@ -5,6 +5,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** Comma-separated URLs as etcd takes them: scheme, host and port, or the path of a socket. */
@@ -19,7 +20,10 @@ public final class UrlList {
     public static List<URI> parse(String text) {
         List<URI> urls = new ArrayList<>();
         for (String part : text.split(",", -1)) {
-            urls.add(url(part.trim()));
+            String url = part.trim();
+            int scheme = Math.max(0, url.indexOf("://"));
+            urls.add(
+                    url(url.substring(0, scheme).toLowerCase(Locale.ROOT) + url.substring(scheme)));
         }
         return urls;
     }

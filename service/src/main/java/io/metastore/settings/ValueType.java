@@ -1,7 +1,12 @@
 package io.metastore.settings;
 
 import io.metastore.text.GoDuration;
+import java.math.BigInteger;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * What the values of a setting look like. The canonical form is the one that the configuration tree
@@ -47,20 +52,44 @@ public sealed interface ValueType {
 
     /** A whole number in a range, both ends included. */
     record Whole(long min, long max) implements ValueType {
+        private static final Pattern NUMBER =
+                Pattern.compile("([+-]?)(0[xob]|(?=\\d))((?:_?\\p{XDigit}){1,80})");
+
+        /**
+         * Reads a number as Go's flags do, as in 10_000 or 0x400. A leading zero alone does not
+         * make it octal.
+         */
+        public static Optional<BigInteger> read(String text) {
+            Matcher parts = NUMBER.matcher(text.toLowerCase(Locale.ROOT));
+            if (!parts.matches()) {
+                return Optional.empty();
+            }
+            int radix =
+                    switch (parts.group(2)) {
+                        case "0x" -> 16;
+                        case "0o" -> 8;
+                        case "0b" -> 2;
+                        default -> 10;
+                    };
+            try {
+                return Optional.of(
+                        new BigInteger(parts.group(1) + parts.group(3).replace("_", ""), radix));
+            } catch (NumberFormatException wrongDigit) {
+                return Optional.empty();
+            }
+        }
+
         @Override
         public String canonical(String text) {
             if (text.isEmpty()) {
                 return "";
             }
-            try {
-                long value = Long.parseLong(text);
-                if (value >= min && value <= max) {
-                    return Long.toString(value);
-                }
-            } catch (NumberFormatException notANumber) {
-                throw new IllegalArgumentException(allowed(), notANumber);
-            }
-            throw new IllegalArgumentException(allowed());
+            return read(text)
+                    .filter(number -> number.bitLength() < Long.SIZE)
+                    .map(BigInteger::longValue)
+                    .filter(value -> value >= min && value <= max)
+                    .orElseThrow(() -> new IllegalArgumentException(allowed()))
+                    .toString();
         }
 
         @Override

@@ -49,7 +49,7 @@ public final class FeatureGates {
         Map<String, Boolean> given = new HashMap<>();
         for (String gate : text.split(",", -1)) {
             if (!gate.isBlank()) {
-                String[] parts = gate.trim().split("=", 2);
+                String[] parts = gate.trim().split("\\s*=\\s*", 2);
                 checkName(parts[0], origin);
                 String value = parts.length < 2 ? "" : parts[1].toLowerCase(Locale.ROOT);
                 if (!TRUE.contains(value) && !FALSE.contains(value)) {

@@ -29,6 +29,10 @@ public record InitialMember(String name, List<URI> peerUrls) {
         Map<String, List<URI>> urlsByName = new LinkedHashMap<>();
         for (String part : text.split(",", -1)) {
             String pair = part.trim();
+            if (pair.isEmpty()) {
+                // The loop of a template leaves a comma at the end.
+                continue;
+            }
             int equals = pair.indexOf('=');
             if (equals <= 0) {
                 throw new SettingException(

@@ -26,9 +26,8 @@ final class LoggingMapping {
             switch (output.trim()) {
                 case "default", "stderr", "/dev/stderr" -> stderr = true;
                 case "stdout", "/dev/stdout" -> stdout = true;
-                case "systemd/journal" ->
-                        throw new SettingException(
-                                "log-outputs: the journal is not available, use stderr");
+                // systemd passes the output of a service on to the journal.
+                case "systemd/journal" -> stderr = true;
                 default -> files.add(Path.of(output.trim()));
             }
         }

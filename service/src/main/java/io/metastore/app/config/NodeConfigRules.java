@@ -1,12 +1,12 @@
 package io.metastore.app.config;
 
+import io.metastore.address.PeerAddress;
 import io.metastore.address.UrlHosts;
 import io.metastore.datadir.ClusterFile;
 import io.metastore.settings.SettingException;
 import io.metastore.settings.SettingValues;
 import io.metastore.settings.UrlList;
 import java.net.URI;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -40,6 +40,7 @@ final class NodeConfigRules {
         reachable("listen-peer-urls", node.urls().listenPeer());
         reachable("initial-advertise-peer-urls", node.urls().advertisePeer());
         distinctListeners(node.urls());
+        oneSchemePerPort(node.urls().listenClient());
         httpApart(node.urls());
         metricsApart(node.urls());
         SecurityRules.check(node);
@@ -115,6 +116,17 @@ final class NodeConfigRules {
         }
     }
 
+    private static void oneSchemePerPort(List<URI> urls) {
+        Set<String> seen = new HashSet<>();
+        for (URI url : urls) {
+            if (!UnixSocket.is(url) && url.getPort() != 0 && !seen.add(url.getAuthority())) {
+                throw new SettingException(
+                        "listen-client-urls: %s is given with http and with https. Unlike etcd, a member needs a port for each; move one of them, or leave it out"
+                                .formatted(url.getAuthority()));
+            }
+        }
+    }
+
     private static void httpApart(NodeConfig.Urls urls) {
         for (URI http : urls.listenHttp()) {
             if (http.getPort() != 0 && urls.listenClient().contains(http)) {
@@ -145,11 +157,14 @@ final class NodeConfigRules {
                         .findFirst()
                         .orElseThrow(() -> notInCluster(node, name));
         // A member with data may have moved. It then tells how to correct the member list.
-        if (!sorted(own.peerUrls()).equals(sorted(node.urls().advertisePeer()))
-                && new ClusterFile(node.member().walDirectory()).read().isEmpty()) {
+        List<String> listed = sorted(own.peerUrls());
+        List<String> advertised = sorted(node.urls().advertisePeer());
+        if (!listed.equals(advertised)
+                && new ClusterFile(node.member().walDirectory()).read().isEmpty()
+                && !PeerAddress.resolveAlike(listed, advertised)) {
             throw new SettingException(
                     ("--initial-cluster has %s=%s but --initial-advertise-peer-urls is %s; both"
-                                    + " must name the same URLs")
+                                    + " must name the same URLs, or ones that resolve alike")
                             .formatted(
                                     name,
                                     UrlList.join(own.peerUrls()),
@@ -167,7 +182,7 @@ final class NodeConfigRules {
                         .formatted(name, name, node.urls().advertisePeer().get(0)));
     }
 
-    private static List<URI> sorted(List<URI> urls) {
-        return urls.stream().sorted(Comparator.naturalOrder()).toList();
+    private static List<String> sorted(List<URI> urls) {
+        return urls.stream().map(URI::toString).sorted().toList();
     }
 }

@@ -27,7 +27,7 @@ final class Flags {
     static SettingSource parse(List<String> arguments) {
         Map<String, GivenSetting> given = new LinkedHashMap<>();
         Deque<String> rest = new ArrayDeque<>(arguments);
-        while (!rest.isEmpty()) {
+        while (!rest.isEmpty() && !(rest.size() == 1 && rest.contains("--"))) {
             GivenSetting flag = next(rest);
             given.put(flag.setting().name(), flag);
         }

@@ -3,6 +3,8 @@ package io.metastore.app.sources;
 import io.metastore.settings.Setting;
 import io.metastore.settings.SettingException;
 import io.metastore.text.ByteSize;
+import java.util.Locale;
+import java.util.Optional;
 
 /**
  * A setting with a value from one of the sources.
@@ -10,8 +12,12 @@ import io.metastore.text.ByteSize;
  * @param setting the setting
  * @param value in canonical form
  * @param origin source of the value, as shown to the user
+ * @param warning says that the value is one of the {@link Substitutes}
  */
-record GivenSetting(Setting setting, String value, String origin) {
+record GivenSetting(Setting setting, String value, String origin, Optional<String> warning) {
+    GivenSetting(Setting setting, String value, String origin) {
+        this(setting, value, origin, Optional.empty());
+    }
 
     /**
      * Validates a value.
@@ -19,13 +25,33 @@ record GivenSetting(Setting setting, String value, String origin) {
      * @throws SettingException naming the setting, value, source and allowed values
      */
     static GivenSetting of(Setting setting, String text, String origin) {
+        String plain = plain(setting, text);
         try {
-            String plain = setting.name().endsWith("-bytes") ? ByteSize.inBytes(text) : text;
             return new GivenSetting(setting, setting.type().canonical(plain), origin);
         } catch (IllegalArgumentException wrong) {
+            Optional<String> substitute = Substitutes.of(setting, plain);
+            if (substitute.isPresent()) {
+                String warning =
+                        "%s: using %s in place of \"%s\" (from %s), because it must be %s"
+                                .formatted(
+                                        setting.name(),
+                                        substitute.get(),
+                                        text,
+                                        origin,
+                                        wrong.getMessage());
+                return new GivenSetting(setting, substitute.get(), origin, Optional.of(warning));
+            }
             throw new SettingException(
                     "%s: bad value \"%s\" (from %s); allowed: %s"
                             .formatted(setting.name(), text, origin, wrong.getMessage()));
         }
+    }
+
+    /** Replaces the spellings that only some settings have. */
+    private static String plain(Setting setting, String text) {
+        if (setting.name().equals("log-level")) {
+            return text.equalsIgnoreCase("warning") ? "warn" : text.toLowerCase(Locale.ROOT);
+        }
+        return setting.name().endsWith("-bytes") ? ByteSize.inBytes(text) : text;
     }
 }

@@ -29,10 +29,10 @@ final class PeerListenUrls {
     static void complete(Map<String, GivenSetting> settings, List<String> warnings) {
         GivenSetting advertised = settings.get(ADVERTISE);
         GivenSetting listen = settings.get(LISTEN);
-        if (advertised == null) {
+        if (advertised == null || advertised.value().isEmpty()) {
             return;
         }
-        if (listen == null) {
+        if (listen == null || listen.value().isEmpty()) {
             String urls =
                     Arrays.stream(advertised.value().split(",", -1))
                             .map(PeerListenUrls::local)

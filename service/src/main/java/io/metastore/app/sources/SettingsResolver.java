@@ -61,6 +61,10 @@ public final class SettingsResolver {
             @Nullable Map<String, String> overrides) {
         var merged = merge(arguments, environment, properties);
         override(merged, overrides);
+        merged.values().stream()
+                .flatMap(given -> given.warning().stream())
+                .sorted()
+                .forEach(warnings::add);
         ExperimentalSettings.replace(merged, warnings);
         merged.values().forEach(this::judge);
         linesForPrograms(merged);

@@ -46,7 +46,7 @@ class SettingErrorsTest {
             --election-timeout 499 | --election-timeout[499ms] should be at least as 5 times as --heartbeat-interval[100ms]
             --election-timeout 50001 | --election-timeout[50001ms] is too long, and should be set less than 50000ms
             --initial-cluster a=http://localhost:2380 | initial-cluster: couldn't find local name "default" in the initial cluster configuration; it must contain default=http://localhost:2380
-            --initial-cluster default=http://localhost:9 | --initial-cluster has default=http://localhost:9 but --initial-advertise-peer-urls is http://localhost:2380; both must name the same URLs
+            --initial-cluster default=http://localhost:9 | --initial-cluster has default=http://localhost:9 but --initial-advertise-peer-urls is http://localhost:2380; both must name the same URLs, or ones that resolve alike
             --initial-cluster default=http://localhost:2380,b=http://localhost:2380 | initial-cluster: http://localhost:2380 is given twice
             --initial-cluster http://localhost:2380 | initial-cluster: "http://localhost:2380" is not of the form name=http://host:port
             --id 2 | id: --id is a position in the list of members that --cluster gives, but --cluster is missing
