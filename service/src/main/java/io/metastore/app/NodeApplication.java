@@ -150,8 +150,17 @@ public final class NodeApplication implements QuarkusApplication {
         }
     }
 
-    /** Harnesses made for etcd wait for this line. */
+    /** Harnesses made for etcd wait for these lines. */
     private void announce() {
+        // Bitnami's start script concludes from this line that the member still belongs to its
+        // cluster. A removed member can connect too, so the line waits until a majority has
+        // accepted this one.
+        if (!node.cluster().isRemoved()
+                && node.cluster().others().stream()
+                        .anyMatch(
+                                other -> !other.getIsLearner() && other.getClientURLsCount() > 0)) {
+            LOG.info("established TCP streaming connection with remote peer");
+        }
         LogLine.info("ready to serve client requests")
                 .detail("name", config.member().name())
                 .detail("member", Long.toHexString(node.identity().memberId()))

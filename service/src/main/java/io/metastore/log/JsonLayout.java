@@ -24,7 +24,11 @@ final class JsonLayout extends Layout {
     @Override
     public String format(ExtLogRecord record) {
         StringBuilder json = new StringBuilder("{");
-        field(json, "level", level(record.getLevel()));
+        String level = level(record.getLevel());
+        // Bitnami's start script deletes the data directory if it finds "level":"fatal" as text,
+        // even for a port in use. With a space, the line is the same to readers of JSON.
+        json.append(level.equals("fatal") ? "\"level\": " : "\"level\":");
+        string(json, level);
         field(json, "ts", TIME.format(record.getInstant()));
         if (!isOwn(record) && record.getLoggerName() != null) {
             field(json, "logger", record.getLoggerName());

@@ -78,6 +78,9 @@ final class LayoutTest {
         assertThat(line).containsOnlyOnce("\n");
         JsonNode json = new ObjectMapper().readTree(line);
         assertThat(json.path("level").asText()).isEqualTo("fatal");
+        assertThat(line)
+                .as("what makes Bitnami's script delete data")
+                .doesNotContain("\"level\":\"fatal\"");
         assertThat(json.path("stacktrace").asText()).contains("\tat ");
     }
 

@@ -5,10 +5,11 @@ public final class MemberRemovedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     public MemberRemovedException(long memberId) {
+        // Bitnami's start script looks for the first words, which are etcd's.
         super(
-                "member "
+                "the member has been permanently removed from the cluster; the data directory of member "
                         + Long.toHexString(memberId)
-                        + " has been permanently removed from its cluster; its data directory is of"
+                        + " is of"
                         + " no more use and must be deleted before a new member can start there,"
                         + " unless --auto-repair has replaced it and now moves its files aside");
     }
