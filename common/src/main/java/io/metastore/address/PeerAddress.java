@@ -1,5 +1,6 @@
 package io.metastore.address;
 
+import io.metastore.jdk.HostAddresses;
 import java.net.URI;
 import java.util.Collections;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.metastore.peer;
 
-import io.metastore.address.HostAddresses;
+import io.metastore.jdk.HostAddresses;
 import io.metastore.address.PeerAddress;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;

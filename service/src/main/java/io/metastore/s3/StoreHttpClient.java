@@ -1,6 +1,6 @@
 package io.metastore.s3;
 
-import io.metastore.address.HostAddresses;
+import io.metastore.jdk.HostAddresses;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;

@@ -1,6 +1,6 @@
 package io.metastore.s3;
 
-import io.metastore.address.HostAddresses;
+import io.metastore.jdk.HostAddresses;
 import io.metastore.api.tls.DatedTrust;
 import io.metastore.text.Reasons;
 import io.metastore.tls.ClientContext;

@@ -1,6 +1,6 @@
 package io.metastore.cli.tool;
 
-import io.metastore.address.HostAddresses;
+import io.metastore.jdk.HostAddresses;
 import io.metastore.address.UrlHosts;
 import java.net.URI;
 import java.net.URISyntaxException;

@@ -1,7 +1,7 @@
 package io.metastore.cli.tool.connection;
 
-import io.metastore.address.AnyAddressSockets;
-import io.metastore.address.HostAddresses;
+import io.metastore.jdk.AnyAddressSockets;
+import io.metastore.jdk.HostAddresses;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.text.Reasons;
 import io.metastore.tls.ClientContext;

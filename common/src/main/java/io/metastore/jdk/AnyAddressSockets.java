@@ -1,4 +1,4 @@
-package io.metastore.address;
+package io.metastore.jdk;
 
 import java.io.IOException;
 import java.net.InetAddress;
