@@ -68,8 +68,10 @@ public final class HostAddresses {
             InetSocketAddress chosen = choose(url.getHost(), port);
             if (!chosen.equals(new InetSocketAddress(url.getHost(), port))) {
                 // Only with the server as its own proxy does Java keep the name in the header Host.
+                // The proxy's address has no name, because Java would look that up again.
+                var server = new InetSocketAddress(chosen.getAddress().getHostAddress(), port);
                 return (HttpURLConnection)
-                        url.toURL().openConnection(new Proxy(Proxy.Type.HTTP, chosen));
+                        url.toURL().openConnection(new Proxy(Proxy.Type.HTTP, server));
             }
         }
         return (HttpURLConnection) url.toURL().openConnection();

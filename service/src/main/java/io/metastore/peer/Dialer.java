@@ -1,7 +1,7 @@
 package io.metastore.peer;
 
-import io.metastore.jdk.HostAddresses;
 import io.metastore.address.PeerAddress;
+import io.metastore.jdk.HostAddresses;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;

@@ -1,7 +1,7 @@
 package io.metastore.s3;
 
-import io.metastore.jdk.HostAddresses;
 import io.metastore.api.tls.DatedTrust;
+import io.metastore.jdk.HostAddresses;
 import io.metastore.text.Reasons;
 import io.metastore.tls.ClientContext;
 import io.metastore.tls.Expiry;

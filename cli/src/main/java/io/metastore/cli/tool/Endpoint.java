@@ -1,7 +1,7 @@
 package io.metastore.cli.tool;
 
-import io.metastore.jdk.HostAddresses;
 import io.metastore.address.UrlHosts;
+import io.metastore.jdk.HostAddresses;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.metastore.cli.tool.connection;
 
+import io.metastore.cli.tool.Endpoint;
 import io.metastore.jdk.AnyAddressSockets;
 import io.metastore.jdk.HostAddresses;
-import io.metastore.cli.tool.Endpoint;
 import io.metastore.text.Reasons;
 import io.metastore.tls.ClientContext;
 import io.netty.handler.ssl.JdkSslContext;
