@@ -55,7 +55,7 @@ final class RefusalLog {
                                 LogLine.warn(
                                                 "no connection to the member at %s: %s"
                                                         .formatted(address, reason))
-                                        .fact("url", address)
+                                        .fact("url", url(address))
                                         .fact("reason", reason));
                     }
                 });
@@ -75,10 +75,15 @@ final class RefusalLog {
                     LogLine.info(
                                     "connected to the member at %s, but not at %s"
                                             .formatted(address, failed))
-                            .fact("url", address));
+                            .fact("url", url(address)));
         }
         inUse = address;
         failing = false;
         reported.clear();
+    }
+
+    /** The URL without the IP address that may follow it. */
+    private static String url(String address) {
+        return address.split(" ", 2)[0];
     }
 }
