@@ -166,7 +166,7 @@ final class MemberTroubles {
         return "kubectl delete pod --force " + pod.getMetadata().getName();
     }
 
-    private static Optional<String> exit(Pod pod) {
+    static Optional<String> exit(Pod pod) {
         String text = "it has ended with code %s; see kubectl logs --previous %s";
         return JobTroubles.lastEnd(pod)
                 .map(
