@@ -1,6 +1,7 @@
 package io.metastore.cli.tool;
 
 import io.metastore.address.UrlHosts;
+import io.metastore.api.etcdserverpb.Member;
 import io.metastore.jdk.HostAddresses;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -51,17 +52,37 @@ public record Endpoint(String scheme, String host, int port) {
      * The first of a member's client URLs that accepts a connection, or else the first. Blocks if
      * there are several.
      *
+     * <p>A later URL is left out if it would drop TLS, or if another member could answer there for
+     * this one: because that advertises it too, or because it means "this machine".
+     *
      * @throws IllegalArgumentException if one is invalid
      */
-    public static Endpoint reachable(List<String> urls) {
-        Endpoint first = parse(urls.get(0));
-        return urls.size() == 1
-                ? first
-                : urls.stream()
+    public static Endpoint reachable(Member member, List<Member> all) {
+        Endpoint first = parse(member.getClientURLs(0));
+        List<Endpoint> later =
+                member.getClientURLsList().stream()
+                        .skip(1)
+                        .filter(
+                                url ->
+                                        all.stream()
+                                                .noneMatch(
+                                                        other ->
+                                                                other.getID() != member.getID()
+                                                                        && other.getClientURLsList()
+                                                                                .contains(url)))
                         .map(Endpoint::parse)
-                        .filter(Endpoint::accepts)
-                        .findFirst()
-                        .orElse(first);
+                        .filter(
+                                each ->
+                                        (each.usesTls() || !first.usesTls())
+                                                && (first.isLocal() || !each.isLocal()))
+                        .toList();
+        return later.isEmpty() || first.accepts()
+                ? first
+                : later.stream().filter(Endpoint::accepts).findFirst().orElse(first);
+    }
+
+    private boolean isLocal() {
+        return isUnix() || host.matches("localhost|127[.\\d]+|0\\.0\\.0\\.0|\\[::1?]");
     }
 
     private boolean accepts() {

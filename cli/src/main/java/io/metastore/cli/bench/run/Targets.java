@@ -66,7 +66,7 @@ final class Targets {
                         .filter(member -> !member.getIsLearner())
                         .filter(member -> isMeant(member, leader, target))
                         .filter(member -> member.getClientURLsCount() > 0)
-                        .map(member -> endpoint(member.getClientURLsList()))
+                        .map(member -> endpoint(member, members))
                         .toList();
         if (chosen.isEmpty()) {
             throw new ToolFailure(
@@ -84,13 +84,15 @@ final class Targets {
         };
     }
 
-    private static Endpoint endpoint(List<String> urls) {
+    private static Endpoint endpoint(Member member, List<Member> all) {
         try {
-            return Endpoint.reachable(urls);
+            return Endpoint.reachable(member, all);
         } catch (IllegalArgumentException unusable) {
             throw new ToolFailure(
                     "a member advertises the client URL %s: %s"
-                            .formatted(String.join(",", urls), unusable.getMessage()),
+                            .formatted(
+                                    String.join(",", member.getClientURLsList()),
+                                    unusable.getMessage()),
                     unusable);
         }
     }

@@ -75,7 +75,7 @@ final class ToolCall {
     private static List<Endpoint> endpoints(List<Member> members) {
         return members.stream()
                 .filter(member -> member.getClientURLsCount() > 0)
-                .map(member -> Endpoint.reachable(member.getClientURLsList()))
+                .map(member -> Endpoint.reachable(member, members))
                 .toList();
     }
 
