@@ -1,22 +1,28 @@
 package io.metastore.app.config;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.metastore.address.PeerAddress;
 import io.metastore.address.UrlHosts;
 import io.metastore.datadir.ClusterFile;
+import io.metastore.jdk.HostAddresses;
 import io.metastore.settings.SettingException;
 import io.metastore.settings.SettingValues;
 import io.metastore.settings.UrlList;
 import java.net.URI;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** What must hold between settings; the same rules as etcd's, with texts that say what to do. */
 final class NodeConfigRules {
     /** How often the member looks for connections without progress. */
     private static final long STALL_MILLIS_MIN = 100;
 
+    private static final Duration NAME_WAIT_MAX = Duration.ofSeconds(30);
     private static final int ELECTION_HEARTBEATS_MIN = 5;
     private static final int ELECTION_TIMEOUT_MILLIS_MAX = 50_000;
     private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
@@ -161,7 +167,7 @@ final class NodeConfigRules {
         List<String> advertised = sorted(node.urls().advertisePeer());
         if (!listed.equals(advertised)
                 && new ClusterFile(node.member().walDirectory()).read().isEmpty()
-                && !PeerAddress.resolveAlike(listed, advertised)) {
+                && !resolveAlike(listed, advertised)) {
             throw new SettingException(
                     ("--initial-cluster has %s=%s but --initial-advertise-peer-urls is %s; both"
                                     + " must name the same URLs, or ones that resolve alike")
@@ -173,6 +179,35 @@ final class NodeConfigRules {
         different(
                 "initial-cluster",
                 node.cluster().members().stream().flatMap(m -> m.peerUrls().stream()).toList());
+    }
+
+    /** The name of a new machine or pod may reach DNS a little later than its first start. */
+    private static boolean resolveAlike(List<String> listed, List<String> advertised) {
+        List<PeerAddress> all =
+                Stream.concat(listed.stream(), advertised.stream()).map(PeerAddress::of).toList();
+        long deadline = System.nanoTime() + NAME_WAIT_MAX.toNanos();
+        while (ports(listed).equals(ports(advertised))) {
+            Optional<String> unknown =
+                    all.stream()
+                            .map(PeerAddress::host)
+                            .filter(host -> HostAddresses.of(host).isEmpty())
+                            .findFirst();
+            boolean alike = PeerAddress.resolveAlike(listed, advertised);
+            if (alike || unknown.isEmpty()) {
+                return alike;
+            }
+            if (System.nanoTime() - deadline > 0) {
+                throw new SettingException(
+                        "found no address for %s, so the URLs in --initial-cluster and --initial-advertise-peer-urls cannot be compared. Check DNS, or spell them alike"
+                                .formatted(unknown.get()));
+            }
+            Uninterruptibles.sleepUninterruptibly(Duration.ofSeconds(1));
+        }
+        return false;
+    }
+
+    private static List<Integer> ports(List<String> urls) {
+        return urls.stream().map(url -> PeerAddress.of(url).port()).sorted().toList();
     }
 
     private static SettingException notInCluster(NodeConfig node, String name) {
