@@ -10,8 +10,11 @@ import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Uses all addresses of a name. Java's sockets and its client of HTTP take only the first, and so
@@ -20,6 +23,11 @@ import java.util.Optional;
 public final class HostAddresses {
     /** The time that one address has to accept a connection while there are others to try. */
     private static final int PROBE_MILLIS = 2000;
+
+    /**
+     * Tried first, so that a silent address delays only one request. A process talks to few hosts.
+     */
+    private static final Map<String, InetAddress> LAST_CHOSEN = new ConcurrentHashMap<>();
 
     private HostAddresses() {}
 
@@ -43,7 +51,17 @@ public final class HostAddresses {
     public static InetSocketAddress choose(String host, int port) {
         List<InetAddress> all = of(host);
         var first = new InetSocketAddress(host, port);
-        return all.size() > 1 ? accepting(all, port).orElse(first) : first;
+        if (all.size() <= 1) {
+            return first;
+        }
+        InetAddress last = LAST_CHOSEN.get(host);
+        List<InetAddress> ordered =
+                all.stream().sorted(Comparator.comparing(each -> !each.equals(last))).toList();
+        InetSocketAddress chosen = accepting(ordered, port).orElse(first);
+        if (!chosen.isUnresolved()) {
+            LAST_CHOSEN.put(host, chosen.getAddress());
+        }
+        return chosen;
     }
 
     /** A socket that uses {@link #choose} when it is connected. */

@@ -45,6 +45,7 @@ final class ConnectionRace {
     private final EventLoop thread;
     private final Function<Route, CompletableFuture<OutgoingConnection>> connect;
     private final RefusalLog log;
+    private final boolean allAtOnce;
     private final CompletableFuture<OutgoingConnection> winner = new CompletableFuture<>();
     private final Deque<Route> untried = new ArrayDeque<>();
     private final Map<Route, CompletableFuture<OutgoingConnection>> running = new LinkedHashMap<>();
@@ -55,11 +56,15 @@ final class ConnectionRace {
 
     /**
      * @param connect begins an attempt, which closes its socket when it is cancelled
+     * @param allAtOnce for a process that is no member yet. It asks only once whether it has lost
+     *     its data, and takes a late answer for none
      */
     ConnectionRace(
             EventLoop thread,
             Function<Route, CompletableFuture<OutgoingConnection>> connect,
-            RefusalLog log) {
+            RefusalLog log,
+            boolean allAtOnce) {
+        this.allAtOnce = allAtOnce;
         this.thread = thread;
         this.connect = connect;
         this.log = log;
@@ -105,7 +110,7 @@ final class ConnectionRace {
                 log.refused(failures);
                 winner.completeExceptionally(lastFailure);
             }
-        } else if (running.isEmpty()) {
+        } else if (running.isEmpty() || allAtOnce) {
             tryNext();
         } else if (!headStartRuns && running.size() < RUNNING_MAX) {
             headStartRuns = true;

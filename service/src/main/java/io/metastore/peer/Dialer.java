@@ -61,7 +61,12 @@ final class Dialer {
     CompletionStage<OutgoingConnection> dial(EventLoop thread, PeerLink link) {
         List<PeerAddress> all = urls.get();
         lookups.values().removeIf(CompletableFuture::isDone);
-        var race = new ConnectionRace(thread, route -> attempt(thread, link, route), refusals);
+        var race =
+                new ConnectionRace(
+                        thread,
+                        route -> attempt(thread, link, route),
+                        refusals,
+                        settings.self().isStranger());
         // A name server that hangs must not hold up the next attempt at another URL.
         return race.run(
                 all,

@@ -1,6 +1,7 @@
 package io.metastore.peer;
 
 import io.metastore.log.LogLine;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -19,14 +20,16 @@ final class RefusalLog {
     private static final Logger LOG = Logger.getLogger(RefusalLog.class);
     private static final long LASTING_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** For one outage. A reason may differ each time, as when it has a local port. */
+    /** For one outage. */
     private static final int LINES_MAX = 64;
 
     private final LongSupplier nanoTime;
     private final Consumer<LogLine> lines;
     private final Set<String> reported = new HashSet<>();
-    private boolean failing;
-    private long sinceNanos;
+
+    /** Since when each address has failed for its present reason. */
+    private Map<Map.Entry<String, String>, Long> sinceNanos = Map.of();
+
     private String inUse = "";
 
     RefusalLog() {
@@ -41,16 +44,15 @@ final class RefusalLog {
     /** All addresses have failed, for these reasons. */
     synchronized void refused(Map<String, String> reasonsNow) {
         long now = nanoTime.getAsLong();
-        if (!failing) {
-            failing = true;
-            sinceNanos = now;
-        }
-        if (now - sinceNanos < LASTING_NANOS) {
-            return;
-        }
+        Map<Map.Entry<String, String>, Long> before = sinceNanos;
+        sinceNanos = new HashMap<>();
         reasonsNow.forEach(
                 (address, reason) -> {
-                    if (reported.size() < LINES_MAX && reported.add(address + " " + reason)) {
+                    long since = before.getOrDefault(Map.entry(address, reason), now);
+                    sinceNanos.put(Map.entry(address, reason), since);
+                    if (now - since >= LASTING_NANOS
+                            && reported.size() < LINES_MAX
+                            && reported.add(address + " " + reason)) {
                         lines.accept(
                                 LogLine.warn(
                                                 "no connection to the member at %s: %s"
@@ -78,7 +80,7 @@ final class RefusalLog {
                             .fact("url", url(address)));
         }
         inUse = address;
-        failing = false;
+        sinceNanos = Map.of();
         reported.clear();
     }
 

@@ -253,7 +253,7 @@ public final class GrpcMemberCalls implements MemberCalls {
     static <T> T at(MemberAddress address, Function<ManagedChannel, T> call) {
         var builder = NettyChannelBuilder.forTarget("dns:///" + address.target());
         // gRPC tries the addresses of a name in turn, and would wait 30 s for a silent one.
-        builder.withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) QUESTION_MILLIS_MAX / 2);
+        builder.withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) QUESTION_MILLIS_MAX * 3 / 4);
         ClusterTls tls = address.tls();
         ManagedChannel channel =
                 tls == null
