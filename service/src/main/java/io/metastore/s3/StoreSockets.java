@@ -1,6 +1,7 @@
 package io.metastore.s3;
 
 import io.metastore.api.tls.DatedTrust;
+import io.metastore.jdk.HostAddresses;
 import io.metastore.text.Reasons;
 import io.metastore.tls.ClientContext;
 import io.metastore.tls.Expiry;
@@ -104,6 +105,12 @@ public final class StoreSockets extends SSLSocketFactory {
         ClientContext.forgetSessions(sessions);
         socket.setSoLinger(true, LINGER_SECONDS);
         return socket;
+    }
+
+    /** A plain socket. The client connects it, and then asks this factory to add TLS. */
+    @Override
+    public Socket createSocket() {
+        return HostAddresses.socket();
     }
 
     @Override
