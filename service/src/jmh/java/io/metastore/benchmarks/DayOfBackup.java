@@ -1,0 +1,162 @@
+package io.metastore.benchmarks;
+
+import com.google.protobuf.ByteString;
+import io.metastore.api.mvccpb.Event;
+import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.backup.BackupWriter;
+import io.metastore.continuous.BackupKey;
+import io.metastore.continuous.Catalog;
+import io.metastore.continuous.DirectoryShelf;
+import io.metastore.continuous.Location;
+import io.metastore.continuous.SegmentWriter;
+import io.metastore.engine.Snapshot;
+import io.metastore.engine.WriteBatch;
+import io.metastore.engine.memory.MemoryEngine;
+import io.metastore.feed.Base;
+import io.metastore.feed.Changes;
+import io.metastore.feed.Position;
+import io.metastore.mvcc.MvccStore;
+import io.metastore.mvcc.WriteTxn;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.GZIPInputStream;
+
+/**
+ * Writes a day of a continuous backup with the agent's own classes and a simulated clock, for
+ * backup-history.sh. At scale 1, the base has 2,000 recorded pods, each segment of five seconds one
+ * more version, and the deployment shop/web changes each hour.
+ */
+public final class DayOfBackup {
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
+    private static final int SEGMENTS = 17_280;
+    private static final int SEGMENTS_PER_HOUR = 720;
+
+    private final MemoryEngine engine = new MemoryEngine();
+    private final Map<String, KeyValue> latest = new HashMap<>();
+    private final Instant start = Instant.now().minus(Duration.ofDays(1));
+    private final List<ByteString> recorded = new ArrayList<>();
+    private final Path work;
+    private final Location location;
+    private final SegmentWriter writer;
+    private long revision;
+
+    private DayOfBackup(Path work, Path recording) throws IOException {
+        this.work = work;
+        location =
+                Location.create(
+                        new DirectoryShelf(work.resolve("backup")),
+                        BackupKey.read(work.resolve("key")));
+        writer =
+                new SegmentWriter(
+                        location,
+                        Catalog.read(location),
+                        INTERVAL,
+                        (header, file) -> location.store(header.getNumber(), file));
+        try (var file = new GZIPInputStream(Files.newInputStream(recording))) {
+            for (ByteBuffer rest = ByteBuffer.wrap(file.readAllBytes()); rest.hasRemaining(); ) {
+                recorded.add(ByteString.copyFrom(rest, rest.getInt()));
+            }
+        }
+        recorded.removeIf(ByteString::isEmpty);
+    }
+
+    /**
+     * Takes the directory that has the key and gets the backup, the recorded pods, and the scale.
+     */
+    public static void main(String[] arguments) throws IOException {
+        new DayOfBackup(Path.of(arguments[0]), Path.of(arguments[1]))
+                .write(Integer.parseInt(arguments[2]));
+    }
+
+    private void write(int scale) throws IOException {
+        int pods = 2_000 * scale;
+        writeBase(pods);
+        long baseRevision = revision;
+        for (int segment = 0; segment < SEGMENTS; segment++) {
+            add(
+                    Changes.newBuilder()
+                            .setTimeMillis(
+                                    start.plus(INTERVAL.multipliedBy(segment)).toEpochMilli()));
+            for (int i = 0; i < scale; i++) {
+                put(podKey(revision % pods), pod(revision));
+            }
+            if (segment % (SEGMENTS_PER_HOUR / scale) == 0) {
+                put(
+                        "/registry/deployments/shop/web",
+                        ByteString.copyFromUtf8(
+                                "{\"apiVersion\":\"apps/v1\",\"kind\":\"Deployment\",\"spec\":{\"replicas\":%d}}"
+                                        .formatted(segment)));
+            }
+        }
+        add(Changes.newBuilder().setTimeMillis(Instant.now().toEpochMilli()));
+        System.out.printf("%d keys in the base, %d changes%n", pods, revision - baseRevision);
+    }
+
+    private void writeBase(int pods) throws IOException {
+        var keys = new MvccStore(engine);
+        for (int number = 0; number < pods; number++) {
+            try (WriteBatch batch = engine.begin()) {
+                WriteTxn txn = keys.write(batch);
+                txn.put(ByteString.copyFromUtf8(podKey(number)), pod(number), 0);
+                latest.put(podKey(number), txn.changes().get(0).kv());
+                txn.end();
+                batch.commit();
+            }
+        }
+        revision = keys.revision();
+        Path file = work.resolve("base.db");
+        try (Snapshot snapshot = engine.snapshot();
+                OutputStream output = Files.newOutputStream(file)) {
+            output.write(BackupWriter.of(snapshot).writeDatabase(Channels.newChannel(output)));
+        }
+        writer.useBase(
+                location.storeBase(
+                        file,
+                        Base.newBuilder()
+                                .setRevision(revision)
+                                .setFirstSegment(writer.state().getNumber())));
+    }
+
+    private static String podKey(long number) {
+        return "/registry/pods/shop/pod-" + number;
+    }
+
+    private ByteString pod(long number) {
+        return recorded.get((int) (number % recorded.size()));
+    }
+
+    private void put(String key, ByteString value) throws IOException {
+        revision++;
+        KeyValue before =
+                latest.getOrDefault(
+                        key,
+                        KeyValue.newBuilder()
+                                .setKey(ByteString.copyFromUtf8(key))
+                                .setCreateRevision(revision)
+                                .build());
+        KeyValue after =
+                before.toBuilder()
+                        .setModRevision(revision)
+                        .setVersion(before.getVersion() + 1)
+                        .setValue(value)
+                        .build();
+        latest.put(key, after);
+        add(Changes.newBuilder().addEvents(Event.newBuilder().setKv(after)));
+    }
+
+    private void add(Changes.Builder step) throws IOException {
+        writer.add(
+                step.setRevision(revision).build(),
+                Position.newBuilder().setRevision(revision).build());
+    }
+}
