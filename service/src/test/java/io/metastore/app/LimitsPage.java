@@ -32,6 +32,7 @@ final class LimitsPage {
             - `metastore_client_refusals_total` counts refusals by the label `limit`, which is the name of the setting, or `strangers`.
             - Where it can, a member makes a client wait. Where a request fails at a limit that etcd lacks, the member logs the limit and its remedy,
               at most once a minute for each. For connections, it warns at four fifths. `metastore_limit_reached_total` counts the failed requests by `limit` and `cause`.
+            - A `max-request-bytes` above 10 MiB counts as 10 MiB, with a warning.
             - Programs behind one proxy or NAT share its IP address. If there are many, raise `max-connections-per-address`.
             - A connection also takes a file descriptor. The limit for open files (`ulimit -n`) should be higher than `max-connections`.
 
