@@ -57,7 +57,7 @@ final class Grow {
     private static Decision joining(ObservedState state, Member learner) {
         Optional<Pod> pod = state.pod(learner.ordinal());
         String trouble =
-                pod.filter(Pod::failed).isPresent()
+                pod.filter(Pod::failed).isPresent() && Claims.mayGiveUp(state, learner.ordinal())
                         ? "; it keeps crashing: check its log, and delete its"
                                 + " claim if the log says that the data belongs to a"
                                 + " removed member"
@@ -121,16 +121,18 @@ final class Grow {
                     Reason.Restarting,
                     "deleting volume %d of a removed member".formatted(volume.ordinal()));
         }
-        if (state.hasOtherHistory(volume.ordinal())) {
+        Optional<Decision> deletion = Claims.delete(state, volume);
+if (deletion.isEmpty()) {
+String text = "volume %d stays until a healthy majority has the data%s";
+return new Wait(Reason.QuorumAtRisk, text.formatted(volume.ordinal(), Start.causes(state)));
+}
+if (state.hasOtherHistory(volume.ordinal())) {
             String text =
                     "volume %d has data of another history; if you do not need it, delete its claim and its pod";
             return new Blocked(Reason.VolumeInTheWay, text.formatted(volume.ordinal()));
         }
         return state.desired().deletesVolumes()
-                ? new Act(
-                        new Step.DeleteVolume(volume),
-                        "delete volume %d, whose member was removed".formatted(volume.ordinal()))
-                : new Blocked(
+                ? deletion.get() : new Blocked(
                         Reason.VolumeInTheWay,
                         ("volume %d belongs to a removed member and"
                                         + " spec.storage.whenScaled is Retain; delete its claim"

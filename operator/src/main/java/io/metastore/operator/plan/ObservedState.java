@@ -132,7 +132,7 @@ public record ObservedState(
     /** The trouble of a pod, which need not exist. */
     Trouble trouble(int ordinal) {
         return pod(ordinal)
-                .map(Pod::trouble)
+                .map(pod -> pod.isOnDeadNode() ? pod.trouble().and(Claims.adviceForDeadNode(this, ordinal)) : pod.trouble())
                 .or(() -> fleet.map(Fleet::missingPod))
                 .orElse(Trouble.RESTARTING);
     }

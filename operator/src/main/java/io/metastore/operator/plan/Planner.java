@@ -36,6 +36,7 @@ public final class Planner {
                     Repair::alarm,
                     Losses::memberOnDeadNode,
                     Losses::podOnDeadNode,
+Claims::strayMember,
                     Shrink::surplusMember,
                     Shrink::surplusPod,
                     Shrink::surplusVolume,

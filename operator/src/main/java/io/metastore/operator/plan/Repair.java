@@ -104,7 +104,7 @@ final class Repair {
      */
     private static boolean mayHoldMajority(ObservedState state, Pod pod) {
         return !pod.failed()
-                && state.member(pod.ordinal())
+                && state.member(pod.ordinal()).or(() -> Claims.strayHolder(state, pod.ordinal()))
                         .filter(member -> !Quorum.survivesAbsence(state, member))
                         .isPresent();
     }

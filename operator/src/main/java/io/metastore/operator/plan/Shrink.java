@@ -68,13 +68,6 @@ final class Shrink {
         }
         return state.volumes().stream()
                 .filter(volume -> volume.ordinal() >= state.replicas() && !volume.terminating())
-                .filter(volume -> state.pod(volume.ordinal()).isEmpty() && !volume.otherHistory())
-                .findFirst()
-                .map(
-                        volume ->
-                                new Act(
-                                        new Step.DeleteVolume(volume),
-                                        "delete volume %d, whose member was removed"
-                                                .formatted(volume.ordinal())));
+                .filter(volume -> state.pod(volume.ordinal()).isEmpty() && !volume.otherHistory()).flatMap(volume -> Claims.delete(state, volume).stream()).findFirst();
     }
 }

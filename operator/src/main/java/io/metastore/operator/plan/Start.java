@@ -90,10 +90,8 @@ final class Start {
     /** Without a majority, the only safe step is to start pods that are missing. */
     static Optional<Decision> quorum(ObservedState state) {
         if (state.members().isPresent()) {
-            return state.leader().isPresent()
-                    ? Optional.empty()
-                    : Optional.of(
-                            new Wait(Reason.Electing, "waiting for the members to elect a leader"));
+            var electing = new Wait(Reason.Electing, "waiting for the members to elect a leader");
+return state.leader().isPresent() ? Optional.empty() : Optional.of(Claims.strayMember(state).orElse(electing));
         }
         Optional<Decision> pods = podsOfJoinList(state);
         if (pods.isPresent()) {

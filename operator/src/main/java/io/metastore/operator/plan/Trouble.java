@@ -32,4 +32,7 @@ public record Trouble(Kind kind, String text, OptionalLong withoutData) {
     String suffix() {
         return text.isEmpty() ? "" : ": " + text;
     }
+
+/** The same trouble with a further sentence. */
+Trouble and(String sentence) { return new Trouble(kind, text + ". " + sentence, withoutData); }
 }

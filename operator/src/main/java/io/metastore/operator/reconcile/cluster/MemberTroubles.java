@@ -154,12 +154,12 @@ final class MemberTroubles {
                 unplaced.flatMap(pods::of)
                         .map(text -> ". No other node takes the pod: " + text)
                         .orElse("");
-        String remedy =
-                due.map(time -> "If the others have a majority, its member is replaced at " + time)
-                        .orElse("If it stays down, delete the pod and its claim");
+        String replacement = ". If the others have a majority, its member is replaced at %s,"
+ + " which needs a spare node";
+String remedy = due.map(time -> replacement.formatted(time)).orElse("");
         return new Trouble(
                 due.filter(this::hasPassed).isPresent() ? Kind.NodeLost : Kind.NodeDown,
-                outage.text() + ". " + remedy + scheduler);
+                outage.text() + remedy + scheduler);
     }
 
     private static String forcedDeletion(Pod pod) {

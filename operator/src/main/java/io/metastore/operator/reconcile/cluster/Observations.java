@@ -169,7 +169,7 @@ public final class Observations {
     static Member member(MemberEntry entry, Names names) {
         int ordinal =
                 IntStream.range(0, Planner.REPLICAS_MAX)
-                        .filter(o -> entry.peerUrls().contains(names.peerUrl(o)))
+                        .filter(o -> entry.peerUrls().stream().anyMatch(url -> names.isPeerUrl(o, url)))
                         .findFirst()
                         .orElse(Member.FOREIGN);
         return new Member(
