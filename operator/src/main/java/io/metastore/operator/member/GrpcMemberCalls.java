@@ -90,7 +90,7 @@ public final class GrpcMemberCalls implements MemberCalls {
                 version.map(told -> told.getProgram().getVersion()).orElse(""),
                 version.map(GrpcMemberCalls::levels),
                 duties(status, version.orElse(VersionResponse.getDefaultInstance())),
-                Refusals.of(status, address.metrics()));
+                Refusals.of(status, address.metrics()), Refusals.troubles(status));
     }
 
     private static MemberLevels levels(VersionResponse version) {

@@ -1,5 +1,6 @@
 package io.metastore.operator.member;
 
+import java.util.List;
 import io.metastore.operator.plan.Refusal;
 import io.metastore.operator.plan.Usage;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import java.util.Optional;
  * @param version of etcd, with which it is compatible
  * @param programVersion of MetaStore; empty if it does not tell it
  * @param levels empty if it does not tell them, as a learner does
+ * @param troubles why it is unfit for writes, in its own words
  */
 public record MemberReport(
         long clusterId,
@@ -24,4 +26,4 @@ public record MemberReport(
         String programVersion,
         Optional<MemberLevels> levels,
         MemberDuties duties,
-        Refusal refusal) {}
+        Refusal refusal, List<String> troubles) {}

@@ -1,5 +1,7 @@
 package io.metastore.operator.member;
 
+import io.metastore.api.OwnErrors;
+import java.util.List;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.metastore.api.etcdserverpb.StatusResponse;
@@ -43,7 +45,12 @@ final class Refusals {
                 : Refusal.None;
     }
 
-    private static boolean hasError(StatusResponse status, String part) {
+    /** What the member says about itself. Alarms concern the whole cluster, and are left out. */
+static List<String> troubles(StatusResponse status) {
+return status.getErrorsList().stream().filter(error -> error.startsWith(OwnErrors.NOT_READY)).map(error -> error.substring(OwnErrors.NOT_READY.length())).toList();
+}
+
+private static boolean hasError(StatusResponse status, String part) {
         return status.getErrorsList().stream().anyMatch(error -> error.contains(part));
     }
 

@@ -1,5 +1,6 @@
 package io.metastore.operator.plan;
 
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -7,6 +8,7 @@ import java.util.Set;
  *
  * @param leaderId ID of the leader; 0 if there is none
  * @param corrupt IDs of the members that the alarm CORRUPT names; 0 for an alarm that names none
+ * @param troubles why it is unfit for writes, in its own words
  */
 public record Answer(
         long memberId,
@@ -14,8 +16,8 @@ public record Answer(
         long appliedIndex,
         Set<Long> corrupt,
         Refusal refusal,
-        Usage usage) {
+        Usage usage, List<String> troubles) {
     public Answer(long memberId, long leaderId, long appliedIndex) {
-        this(memberId, leaderId, appliedIndex, Set.of(), Refusal.None, Usage.UNKNOWN);
+        this(memberId, leaderId, appliedIndex, Set.of(), Refusal.None, Usage.UNKNOWN, List.of());
     }
 }

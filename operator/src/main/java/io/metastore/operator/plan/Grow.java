@@ -40,7 +40,8 @@ final class Grow {
                             "restart pod %d so that it joins as the new member %x"
                                     .formatted(learner.ordinal(), learner.id())));
         }
-        if (!state.isHealthy(learner)) {
+        if (!state.ownTroubles(learner).isEmpty()) { return Optional.of(Repair.down(state, learner)); }
+if (!state.isHealthy(learner)) {
             return Optional.of(joining(state, learner));
         }
         if (!state.isInStep(learner)) {

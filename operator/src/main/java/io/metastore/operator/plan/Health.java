@@ -91,7 +91,7 @@ public record Health(
         };
     }
 
-    private static List<Member> silentVoters(ObservedState state) {
+    private static List<Member> unhealthyVoters(ObservedState state) {
         return state.voters().stream()
                 .filter(voter -> voter.ordinal() != Member.FOREIGN && !state.isHealthy(voter))
                 .toList();
@@ -99,7 +99,7 @@ public record Health(
 
     private static Optional<Problem> voterDown(ObservedState state) {
         List<String> texts =
-                silentVoters(state).stream()
+                unhealthyVoters(state).stream()
                         .map(voter -> Repair.down(state, voter).text())
                         .toList();
         return texts.isEmpty()
@@ -123,7 +123,7 @@ public record Health(
         boolean restarts =
                 switch (fault.reason()) {
                     case MemberDown ->
-                            silentVoters(state).stream()
+                            unhealthyVoters(state).stream()
                                     .allMatch(voter -> state.isRestarting(voter.ordinal()));
                     case QuorumLost -> state.replicas() == 1 && state.isRestarting(0);
                     default -> false;

@@ -19,7 +19,7 @@ final class Losses {
     }
 
     private static Optional<Decision> historyMark(ObservedState state, Volume volume) {
-        boolean serves = state.member(volume.ordinal()).filter(state::isHealthy).isPresent();
+        boolean serves = state.member(volume.ordinal()).filter(state::knowsLeader).isPresent();
         boolean emptied =
                 state.pod(volume.ordinal())
                         .filter(pod -> pod.trouble().withoutData().isPresent())

@@ -79,8 +79,13 @@ public record ObservedState(
                 .filter(answer -> answer.memberId() == member.id());
     }
 
-    /** Whether the member responds and knows a leader. */
-    public boolean isHealthy(Member member) {
+    /** Whether the member could make a write durable now, by its own account. */
+public boolean isHealthy(Member member) { return knowsLeader(member) && ownTroubles(member).isEmpty(); }
+
+List<String> ownTroubles(Member member) { return answer(member).map(Answer::troubles).orElse(List.of()); }
+
+/** Whether the member responds and knows a leader. */
+public boolean knowsLeader(Member member) {
         return answer(member).filter(answer -> answer.leaderId() != 0).isPresent();
     }
 

@@ -8,7 +8,7 @@ import java.util.function.Function;
 /**
  * Chooses the next step. The first rule that returns a decision wins, so later rules can rely on
  * earlier ones. For example, a pod is only restarted for an update when there is a quorum, the
- * member list is as desired and all members answer.
+ * member list is as desired and all members are healthy.
  */
 public final class Planner {
     /** A member counts as caught up if it is at most this many entries behind the leader. */
@@ -37,6 +37,7 @@ public final class Planner {
                     Losses::memberOnDeadNode,
                     Losses::podOnDeadNode,
 Claims::strayMember,
+Roll::troubledPod,
                     Shrink::surplusMember,
                     Shrink::surplusPod,
                     Shrink::surplusVolume,

@@ -119,6 +119,10 @@ final class Repair {
     }
 
     static Decision down(ObservedState state, Member member) {
+if (!state.ownTroubles(member).isEmpty()) {
+String words = String.join("; ", state.ownTroubles(member));
+return new Wait(Reason.MemberDown, "member %x in pod %d is unhealthy: %s".formatted(member.id(), member.ordinal(), words));
+}
         String pod =
                 state.pod(member.ordinal())
                         .map(

@@ -8,9 +8,41 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Restarts pods with an outdated template one at a time, the leader last. */
+/** Restarts pods with an outdated template one at a time: unready ones first, the leader last. */
 final class Roll {
     private Roll() {}
+
+/** The new template may cure a member's trouble, so that member restarts before the others. */
+static Optional<Decision> troubledPod(ObservedState state) {
+List<Member> own = state.memberList().stream().filter(member -> member.ordinal() != Member.FOREIGN).toList();
+if (!state.desired().rolls() || !own.stream().allMatch(state::knowsLeader)) { return Optional.empty(); }
+String text = "restart pod %d, whose member is unhealthy, with the new template";
+return own.stream().filter(member -> !state.isHealthy(member) && isDispensable(state, member))
+.filter(member -> harm(state, member).isEmpty())
+.flatMap(member -> state.pod(member.ordinal()).stream())
+.filter(pod -> !state.hasCurrentTemplate(pod)).findFirst()
+.map(pod -> new Act(new Step.RestartPod(pod), text.formatted(pod.ordinal())));
+}
+
+/** Whether the others take writes without this member, or no write succeeds anyway. */
+private static boolean isDispensable(ObservedState state, Member member) {
+return Quorum.survivesAbsence(state, member) || state.voters().size() == 1
+ || Health.refusal(state).filter(problem -> problem.reason() == Reason.WritesStuck).isPresent();
+}
+
+private static boolean isReady(ObservedState state, Member member) { return state.pod(member.ordinal()).filter(Pod::ready).isPresent(); }
+
+/** Waits until each updated pod has been ready for a while. */
+private static Optional<Decision> unprovenPod(ObservedState state) {
+return state.pods().stream().filter(state::hasCurrentTemplate).filter(pod -> !pod.ready() || pod.warming()).findFirst().map(pod -> awaiting(state, pod));
+}
+
+private static Decision awaiting(ObservedState state, Pod pod) {
+if (pod.ready()) { return new Wait(Reason.CatchingUp, "pod %d is warming up after a restart".formatted(pod.ordinal())); }
+String text = "the update waits until pod %d is ready%s. If that lasts, see its probes and"
+ + " containers, or take the change back";
+return new Wait(Reason.Updating, text.formatted(pod.ordinal(), state.trouble(pod.ordinal()).suffix()));
+}
 
     static Optional<Decision> outdatedPod(ObservedState state) {
         List<Member> outdated =
@@ -34,7 +66,7 @@ final class Roll {
         Member next =
                 outdated.stream()
                         .min(
-                                Comparator.comparing(state::isLeader)
+                                Comparator.comparing((Member member) -> isReady(state, member)).thenComparing(state::isLeader)
                                         .thenComparing(Member::ordinal, Comparator.reverseOrder()))
                         .orElseThrow();
         return harm(state, next).or(() -> Optional.of(restart(state, next)));
@@ -67,17 +99,9 @@ final class Roll {
                     Reason.CatchingUp,
                     "member %x is catching up after a restart".formatted(behind.get().id()));
         }
-        Optional<Pod> cold =
-                state.pods().stream()
-                        .filter(state::hasCurrentTemplate)
-                        .filter(Pod::warming)
-                        .findFirst();
-        if (cold.isPresent()) {
-            return new Wait(
-                    Reason.CatchingUp,
-                    "pod %d is warming up after a restart".formatted(cold.get().ordinal()));
-        }
-        boolean alone = state.voters().size() == 1;
+        Optional<Decision> unproven = unprovenPod(state);
+if (unproven.isPresent()) { return unproven.get(); }
+boolean alone = state.voters().size() == 1;
         if (!alone && !Quorum.survivesAbsence(state, member)) {
             return new Wait(
                     Reason.QuorumAtRisk,

@@ -34,7 +34,7 @@ final class Shrink {
                 state.voters().stream()
                         .filter(other -> other.ordinal() != Member.FOREIGN)
                         .filter(other -> other.ordinal() < state.desired().replicas())
-                        .filter(state::isInStep)
+                        .filter(state::isHealthy).filter(state::isInStep)
                         .findFirst();
         if (state.isLeader(member) && heir.isPresent() && !state.desired().placesLeader()) {
             return new Act(

@@ -204,7 +204,7 @@ final class Scene {
     }
 
     Scene leaderSays(Set<Long> corrupt, Refusal refusal) {
-        var answer = new Answer(id(0), id(0), INDEX, corrupt, refusal, Usage.UNKNOWN);
+        var answer = new Answer(id(0), id(0), INDEX, corrupt, refusal, Usage.UNKNOWN, List.of());
         return replace(
                 0,
                 pod ->
@@ -223,7 +223,7 @@ final class Scene {
     }
 
     Scene uses(int ordinal, Usage usage) {
-        var answer = new Answer(id(ordinal), id(0), INDEX, Set.of(), Refusal.None, usage);
+        var answer = new Answer(id(ordinal), id(0), INDEX, Set.of(), Refusal.None, usage, List.of());
         return replace(ordinal, pod -> serving(ordinal, pod.template(), answer));
     }
 

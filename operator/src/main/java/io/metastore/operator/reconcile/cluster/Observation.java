@@ -1,5 +1,6 @@
 package io.metastore.operator.reconcile.cluster;
 
+import java.util.Comparator;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.member.MemberAddress;
 import io.metastore.operator.member.MemberEntry;
@@ -31,9 +32,9 @@ record Observation(
         Optional<Finding> spreading,
         Sizes sizes) {
 
-    /** The address of a member that responds, for requests that every member can execute. */
+    /** The address of the healthiest member, for requests that every member can execute. */
     Optional<MemberAddress> anyAddress() {
-        return reports.keySet().stream().findFirst().map(addresses::get);
+        return reports.entrySet().stream().min(Comparator.comparingInt(report -> report.getValue().troubles().size())).map(report -> addresses.get(report.getKey()));
     }
 
     /** The report of the member that says that it leads. */

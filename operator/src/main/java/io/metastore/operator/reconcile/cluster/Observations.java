@@ -94,7 +94,7 @@ public final class Observations {
                 report.appliedIndex(),
                 report.duties().corrupt(),
                 report.refusal(),
-                report.usage());
+                report.usage(), report.troubles());
     }
 
     /** The digest in a pod or in a template for pods. */

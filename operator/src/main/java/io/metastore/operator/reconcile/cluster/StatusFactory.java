@@ -180,7 +180,7 @@ public class StatusFactory {
         String role =
                 entry.learner()
                         ? "Learner"
-                        : !healthy ? "Unknown" : state.isLeader(member) ? "Leader" : "Follower";
+                        : !state.knowsLeader(member) ? "Unknown" : state.isLeader(member) ? "Leader" : "Follower";
         return new MemberStatus(
                 Long.toHexString(entry.id()),
                 entry.name(),

@@ -64,7 +64,7 @@ public class StepTaker {
     private static MemberAddress remover(Observation observation, Member leaving) {
         return observation.state().memberList().stream()
                 .filter(member -> !member.equals(leaving) && !member.learner())
-                .filter(member -> observation.reports().containsKey(member.ordinal()))
+                .filter(observation.state()::isHealthy)
                 .map(member -> observation.addresses().get(member.ordinal()))
                 .findFirst()
                 .orElseGet(observation::leaderAddress);

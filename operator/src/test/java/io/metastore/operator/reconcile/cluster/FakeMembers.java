@@ -48,6 +48,10 @@ final class FakeMembers implements MemberCalls {
 
     MemberDuties duties = MemberDuties.NONE;
     Refusal refusal = Refusal.None;
+
+/** What members say about themselves, by the address of their pod. */
+final Map<String, List<String>> troubles = new ConcurrentSkipListMap<>();
+
     ModeReport mode = ModeReport.UNSUPPORTED;
 
     /** The highest level of the program by the address of its pod. */
@@ -116,7 +120,7 @@ final class FakeMembers implements MemberCalls {
                                                 "0.%d.0".formatted(8 + entry.id()),
                                                 levels,
                                                 duties,
-                                                refusal));
+                                                refusal, troubles.getOrDefault(address.target(), List.of())));
         return new MemberResponse(report, false);
     }
 
