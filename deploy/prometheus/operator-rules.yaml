@@ -82,3 +82,24 @@ groups:
         annotations:
           summary: The cluster is not as specified, or cannot be observed. Its condition Ready says why.
           runbook_url: "{{ $externalLabels.metastore_docs }}running/kubernetes-status.md#reasons"
+      - alert: MetaStoreClusterStatusOld
+        # The gauge of a deleted cluster ends too, so its past counts only while no operator responds.
+        expr: >-
+          time() - max without (instance, pod) (
+          metastore_operator_cluster_observed_timestamp_seconds
+          or (max_over_time(metastore_operator_cluster_observed_timestamp_seconds[30m])
+          and on () absent(up{job=~".*metastore-operator"} == 1))) > 180
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: The operator has not observed the cluster for minutes, so its status may be wrong.
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/kubernetes-status.md#how-old-the-status-is"
+      - alert: MetaStoreCaNotCurrent
+        expr: max without (instance, pod) (metastore_operator_cluster_ca_current) == 0
+        for: 60m
+        labels:
+          severity: warning
+        annotations:
+          summary: The replacement of the cluster's CA has not ended. Its condition CaCurrent says what to do.
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/kubernetes-ca.md"

@@ -19,7 +19,9 @@ replicas: 2
 # These replace what the operator's pods have by default.
 resources: {}
 nodeSelector: {}
-tolerations: []
 affinity: {}
 priorityClassName: ""
 podAnnotations: {}
+
+# These come before the default ones, with which a replica leaves a dead node at once.
+tolerations: []

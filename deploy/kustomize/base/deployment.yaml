@@ -19,6 +19,10 @@ spec:
         runAsNonRoot: true
         seccompProfile:
           type: RuntimeDefault
+      # By default, Kubernetes would replace a replica on a dead node only after five minutes.
+      tolerations:
+        - {key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 0}
+        - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 0}
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:

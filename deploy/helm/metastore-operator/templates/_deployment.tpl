@@ -19,7 +19,7 @@
 {{- end }}
 {{- with $values.resources }}{{ $_ := set $container "resources" . }}{{ end }}
 {{- with $values.nodeSelector }}{{ $_ := set $pod "nodeSelector" . }}{{ end }}
-{{- with $values.tolerations }}{{ $_ := set $pod "tolerations" . }}{{ end }}
+{{- with $values.tolerations }}{{ $_ := set $pod "tolerations" (concat . $pod.tolerations) }}{{ end }}
 {{- with $values.affinity }}{{ $_ := set $pod "affinity" . }}{{ end }}
 {{- with $values.priorityClassName }}{{ $_ := set $pod "priorityClassName" . }}{{ end }}
 {{- with $values.podAnnotations }}{{ $_ := set $.deployment.spec.template.metadata "annotations" . }}{{ end }}

@@ -1,5 +1,6 @@
 package io.metastore.operator.api;
 
+import java.util.Map;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -48,7 +49,9 @@ public record ClusterStatus(
                 @Nullable StandbyStatus standby,
         @JsonPropertyDescription("Numbers of tenants. They stay when members are unreachable.")
                 @Nullable TenantNumbers tenants,
-        @Nullable List<MemberStatus> members,
+        @JsonPropertyDescription("When the operator last observed the members. Renewed about every 30 seconds.") @Nullable String observedAt,
+@JsonPropertyDescription("Last known revision of each member, by the name of its pod.") @Nullable Map<String, Long> revisions,
+@Nullable List<MemberStatus> members,
         @Nullable List<Condition> conditions) {
     /** Whether the cluster is neither a standby nor about to become one. */
     public boolean takesWrites() {
@@ -87,7 +90,7 @@ public record ClusterStatus(
                 null,
                 null,
                 backup,
-                null,
+                null, null, null,
                 null,
                 null,
                 conditions);

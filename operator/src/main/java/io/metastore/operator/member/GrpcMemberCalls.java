@@ -80,7 +80,7 @@ public final class GrpcMemberCalls implements MemberCalls {
                 status.getHeader().getMemberId(),
                 status.getLeader(),
                 status.getIsLearner(),
-                status.getRaftAppliedIndex(),
+                status.getRaftAppliedIndex(), status.getHeader().getRevision(),
                 status.getDbSize(),
                 new Usage(
                         status.getDbSizeInUse(),

@@ -19,7 +19,7 @@ public record MemberReport(
         long memberId,
         long leaderId,
         boolean learner,
-        long appliedIndex,
+        long appliedIndex, long revision,
         long stateBytes,
         Usage usage,
         String version,

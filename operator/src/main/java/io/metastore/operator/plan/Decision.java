@@ -27,6 +27,7 @@ public sealed interface Decision {
         RestoreStuck,
         RestoreFailed,
         QuorumLost,
+NotObserved,
         Electing,
         MemberDown,
         Corrupt,

@@ -162,4 +162,10 @@ public boolean knowsLeader(Member member) {
         return pod(ordinal).filter(pod -> pod.has(Trouble.Kind.OtherHistory)).isPresent()
                 || volume(ordinal).filter(Volume::otherHistory).isPresent();
     }
+
+/** Whether no member responds to the operator, although a majority of the pods is ready. */
+public boolean cannotAsk() {
+long ready = pods.stream().filter(pod -> pod.ready() && !pod.terminating() && !pod.isOnDeadNode()).count();
+return members.isEmpty() && pods.stream().noneMatch(pod -> pod.answer().isPresent() || pod.recovering()) && ready >= Quorum.majority(replicas());
+}
 }

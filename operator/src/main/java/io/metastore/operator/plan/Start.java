@@ -109,6 +109,11 @@ return state.leader().isPresent() ? Optional.empty() : Optional.of(Claims.strayM
     }
 
     static Wait withoutMajority(ObservedState state) {
+if (state.cannotAsk()) {
+return new Wait(Reason.NotObserved, "the operator cannot ask the members, although their pods are ready. If that"
+ + " lasts, check the network policies for port 2379 and, with TLS, the"
+ + " secret of the user root");
+}
         String causes = causes(state);
         return state.joinList().filter(JoinList::existing).isEmpty()
                 ? new Wait(Reason.Starting, "waiting for the first member to start" + causes)

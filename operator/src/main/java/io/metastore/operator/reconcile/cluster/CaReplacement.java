@@ -34,7 +34,7 @@ import java.util.Optional;
  */
 @ApplicationScoped
 public class CaReplacement {
-    private static final String CONDITION = "CaCurrent";
+    static final String CONDITION = "CaCurrent";
 
     /**
      * The time for agents and jobs, which cannot be asked. By default, a kubelet needs up to 90 s.

@@ -1,5 +1,6 @@
 package io.metastore.operator.reconcile.cluster;
 
+import io.metastore.operator.plan.Decision;
 import io.metastore.operator.plan.Health;
 import io.metastore.operator.reconcile.Conditions;
 import io.metastore.operator.reconcile.Finding;
@@ -12,6 +13,10 @@ import java.util.Optional;
  */
 record ClusterFindings(Health health, Outcome outcome, Surroundings around) {
     List<Finding> all() {
+Optional<Health.Problem> doubt = health.outage().filter(problem -> problem.reason() == Decision.Reason.NotObserved);
+if (doubt.isPresent()) {
+return List.of(unknown(Conditions.AVAILABLE, doubt.get()), progressing(), unknown(Conditions.DEGRADED, doubt.get()), unknown(Conditions.READY, doubt.get()), around.applied());
+}
         return List.of(available(), progressing(), degraded(), ready(), around.applied());
     }
 
@@ -90,4 +95,6 @@ record ClusterFindings(Health health, Outcome outcome, Surroundings around) {
     private static Finding unready(Finding cause) {
         return Finding.lacks(Conditions.READY, cause.reason(), cause.message());
     }
+
+private static Finding unknown(String type, Health.Problem doubt) { return Finding.unknown(type, doubt.reason().name(), doubt.text()); }
 }

@@ -1,5 +1,9 @@
 package io.metastore.operator.reconcile.cluster;
 
+import java.time.temporal.ChronoUnit;
+import java.time.Duration;
+import java.util.TreeMap;
+import java.util.Map;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MemberStatus;
@@ -30,7 +34,10 @@ import org.jspecify.annotations.Nullable;
 /** Creates the status of a cluster. */
 @ApplicationScoped
 public class StatusFactory {
-    private final Clock clock;
+    /** Each new time is a write to the API server, so a quiet cluster does not get one each round. */
+private static final Duration TIME_KEPT = Duration.ofSeconds(30);
+
+private final Clock clock;
 
     StatusFactory(Clock clock) {
         this.clock = clock;
@@ -94,12 +101,28 @@ public class StatusFactory {
                 backups.last().orElse(null),
                 backups.status().orElse(null),
                 around.site().standby().orElse(null),
-                around.site().tenants(),
+                around.site().tenants(), observedAt(before, observation), revisions(before, observation),
                 members.isEmpty() && before != null ? silent(before) : members,
                 all);
     }
 
-    private static @Nullable Long snapshotBytes(
+    private @Nullable String observedAt(@Nullable ClusterStatus before, Observation observation) {
+String last = before == null ? null : before.observedAt();
+Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+boolean recent = last != null && Duration.between(Instant.parse(last), now).abs().compareTo(TIME_KEPT) < 0;
+return recent || observation.state().cannotAsk() ? last : now.toString();
+}
+
+/** A silent member keeps its last revision until it is removed. */
+private static @Nullable Map<String, Long> revisions(@Nullable ClusterStatus before, Observation observation) {
+Map<String, Long> revisions = new TreeMap<>();
+if (before != null && before.revisions() != null) { revisions.putAll(before.revisions()); }
+observation.reports().forEach((ordinal, report) -> revisions.put(observation.names().pod(ordinal), report.revision()));
+if (observation.entries().isPresent()) { revisions.keySet().retainAll(members(observation).stream().map(MemberStatus::pod).toList()); }
+return revisions.isEmpty() ? null : revisions;
+}
+
+private static @Nullable Long snapshotBytes(
             @Nullable ClusterStatus before, Observation observation) {
         Usage largest =
                 observation.reports().values().stream()

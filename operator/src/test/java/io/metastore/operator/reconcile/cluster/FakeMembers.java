@@ -37,6 +37,7 @@ final class FakeMembers implements MemberCalls {
     @Nullable AuthSpec secured;
     int level;
     long dataBytes = 1;
+long revision = 1;
     Usage usage = Usage.UNKNOWN;
     boolean majority = true;
 
@@ -113,8 +114,7 @@ final Map<String, List<String>> troubles = new ConcurrentSkipListMap<>();
                                                 entry.id(),
                                                 leader,
                                                 entry.learner(),
-                                                1,
-                                                dataBytes,
+                                                1, revision, dataBytes,
                                                 usage,
                                                 "3.7.3",
                                                 "0.%d.0".formatted(8 + entry.id()),
