@@ -180,7 +180,8 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
         Observation first = observer.observe(cluster, queue);
         boolean changed = failures.test(() -> settings.update(cluster, first));
         Observation observation = changed ? observer.observe(cluster, queue) : first;
-        SiteState site = sites.keep(cluster, observation);
+        IgnoredRestore.finding(cluster, observation.state()).ifPresent(others::add);
+SiteState site = sites.keep(cluster, observation);
         Outcome step = planAndAct(cluster, observation, failures);
         stepTaker.checkImage(cluster, observation).ifPresent(failures::add);
         // The users of a standby are those of its primary.
