@@ -60,7 +60,8 @@ rules:
   # Certificates of clusters with TLS. It cannot list secrets, but read each one whose name it knows.
   - apiGroups: [""]
     resources: [secrets]
-    verbs: [get, create, patch]
+    # It deletes none, but OpenShift requires that right to change the owners of a secret.
+    verbs: [get, create, patch, delete]
   - apiGroups: [cert-manager.io]
     resources: [certificates]
     verbs: [list, create, patch, delete]

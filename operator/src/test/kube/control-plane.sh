@@ -49,6 +49,7 @@ rules:
   - level: None
 END
 apiserver_start "$programs/kube-apiserver" "$run" "$client" \
+    --enable-admission-plugins=OwnerReferencesPermissionEnforcement \
     --audit-policy-file="$run/audit-policy.yaml" --audit-log-path="$run/audit.log"
 
 # Nodes are stood in for by the tests, so the controllers that watch over nodes are left out.

@@ -44,6 +44,6 @@ final class RolesTest {
         assertThat(rules)
                 .filteredOn(rule -> rule.getResources().contains("secrets"))
                 .flatExtracting(PolicyRule::getVerbs)
-                .containsExactly("get", "create", "patch");
+                .containsExactly("get", "create", "patch", "delete");
     }
 }
