@@ -25,7 +25,8 @@ rules:
     verbs: [update]
   - apiGroups: [apps]
     resources: [statefulsets]
-    verbs: [get, list, watch, create, patch]
+    # The size of new claims changes only with a new set, which takes over the pods.
+    verbs: [get, list, watch, create, patch, delete]
   - apiGroups: [""]
     resources: [configmaps]
     verbs: [get, list, watch, create, patch]

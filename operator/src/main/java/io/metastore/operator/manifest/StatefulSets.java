@@ -1,5 +1,6 @@
 package io.metastore.operator.manifest;
 
+import java.util.Objects;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -77,4 +78,10 @@ public final class StatefulSets {
                 .endSpec()
                 .build();
     }
+
+/** The size of the claims that a stateful set creates. */
+public static Quantity claimSize(StatefulSet set) {
+var claim = set.getSpec().getVolumeClaimTemplates().get(0).getSpec();
+return Objects.requireNonNull(claim.getResources().getRequests().get("storage"));
+}
 }

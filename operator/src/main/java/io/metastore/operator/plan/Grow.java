@@ -152,4 +152,11 @@ if (state.hasOtherHistory(volume.ordinal())) {
                                         new Step.GrowVolume(volume),
                                         "expand volume %d".formatted(volume.ordinal())));
     }
+
+/** If the operator dies in this step, {@link Start#create} must arrive at the same set. */
+static Optional<Decision> newClaimSize(ObservedState state) {
+boolean due = state.fleet().filter(Fleet::otherClaimSize).isPresent() && state.members().isPresent()
+ && Start.template(state).isEmpty() && Upgrade.heldImage(state).isEmpty() && Start.podsOfVolumes(state) >= state.replicas();
+return due ? Optional.of(new Act(new Step.ResizeNewClaims(), "give new claims the new size")) : Optional.empty();
+}
 }

@@ -150,7 +150,7 @@ public boolean knowsLeader(Member member) {
                 restore,
                 upgrade,
                 recovery,
-                fleet.map(set -> new Fleet(set.replicas(), present, false, set.missingPod())),
+                fleet.map(set -> new Fleet(set.replicas(), present, false, set.missingPod(), false)),
                 joinList,
                 pods,
                 volumes,

@@ -74,4 +74,13 @@ Roll::troubledPod,
         boolean waits = !(decision instanceof Decision.Act) && !state.desired().paused();
         return waits ? Grow.volumeSize(state) : Optional.empty();
     }
+
+/**
+ * The step that gives future claims the desired size. It is taken in addition to the decision, because
+ * Kubernetes may refuse either this or the expansion of a volume for ever.
+ */
+public static Optional<Decision> forNewClaims(Decision decision, ObservedState state) {
+boolean busy = decision instanceof Decision.Act act && !(act.step() instanceof Step.GrowVolume);
+return busy || state.desired().paused() || state.recovery().isPresent() ? Optional.empty() : Grow.newClaimSize(state);
+}
 }

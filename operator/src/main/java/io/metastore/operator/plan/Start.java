@@ -27,12 +27,7 @@ final class Start {
         if (state.fleet().isPresent()) {
             return Optional.empty();
         }
-        int held =
-                state.volumes().stream()
-                        .filter(volume -> volume.memberId().isPresent() && !volume.terminating())
-                        .mapToInt(volume -> volume.ordinal() + 1)
-                        .max()
-                        .orElse(0);
+        int held = podsOfVolumes(state);
         boolean existing = held > 0 || state.joinList().filter(JoinList::existing).isPresent();
         Optional<Decision> restore = existing ? Optional.empty() : restore(state);
         if (restore.isPresent()) {
@@ -45,7 +40,12 @@ final class Start {
         return Optional.of(new Act(new Step.Create(Math.max(1, held), existing), text));
     }
 
-    private static Optional<Decision> restore(ObservedState state) {
+    /** The number of pods needed to start each volume that has a member's data. */
+static int podsOfVolumes(ObservedState state) {
+return state.volumes().stream().filter(volume -> volume.memberId().isPresent() && !volume.terminating()).mapToInt(volume -> volume.ordinal() + 1).max().orElse(0);
+}
+
+private static Optional<Decision> restore(ObservedState state) {
         return switch (state.restore().stage()) {
             case NotWanted, Done -> Optional.empty();
             case Due ->

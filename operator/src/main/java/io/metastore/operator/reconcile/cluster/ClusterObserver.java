@@ -1,5 +1,6 @@
 package io.metastore.operator.reconcile.cluster;
 
+import io.metastore.operator.manifest.StatefulSets;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -216,7 +217,7 @@ public class ClusterObserver {
                 upgrade,
                 Recoveries.observe(client, cluster)
                         .map(recovery -> recovery.heldBy(sizes.memoryObstacle())),
-                seen.set().map(set -> fleet(set, pods.keySet(), repairs, accepted)),
+                seen.set().map(set -> fleet(set, pods.keySet(), repairs, accepted, bytes)),
                 joinList.map(Observations::joinList),
                 observed,
                 volumes,
@@ -262,13 +263,13 @@ public class ClusterObserver {
     }
 
     /** The template stays as it is until the image is accepted. */
-    private Fleet fleet(StatefulSet set, Set<Integer> pods, boolean repairs, boolean accepted) {
+    private Fleet fleet(StatefulSet set, Set<Integer> pods, boolean repairs, boolean accepted, long claimBytes) {
         var template = set.getSpec().getTemplate();
         return new Fleet(
                 set.getSpec().getReplicas(),
                 Repairs.template(template.getMetadata(), repairs),
                 accepted && !MemberPods.keepsLastWords(template.getSpec()),
-                memberTroubles.ofMissingPod(set, pods));
+                memberTroubles.ofMissingPod(set, pods), Quantity.getAmountInBytes(StatefulSets.claimSize(set)).longValue() != claimBytes);
     }
 
     private static <T extends HasMetadata> Map<Integer, T> byOrdinal(

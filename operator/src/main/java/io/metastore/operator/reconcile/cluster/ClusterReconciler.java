@@ -219,7 +219,8 @@ SiteState site = sites.keep(cluster, observation);
         if (outcome.isRejectedTemplate()) {
             outcome = act(Planner.next(state.keepingTemplate()), cluster, observation, failures);
         }
-        return outcome.and(
+        Planner.forNewClaims(outcome.decision(), state).ifPresent(step -> act(step, cluster, observation, failures));
+return outcome.and(
                 Planner.beside(outcome.decision(), state)
                         .flatMap(step -> act(step, cluster, observation, failures).failure()));
     }

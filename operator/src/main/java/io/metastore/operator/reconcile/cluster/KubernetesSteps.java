@@ -1,5 +1,10 @@
 package io.metastore.operator.reconcile.cluster;
 
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import java.net.HttpURLConnection;
+import java.util.concurrent.TimeUnit;
+import java.util.Objects;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -28,6 +33,8 @@ import java.util.stream.IntStream;
 @ApplicationScoped
 public class KubernetesSteps {
     static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
+
+private static final long ORPHANING_SECONDS_MAX = 10;
 
     private final KubernetesClient client;
     private final Images images;
@@ -77,7 +84,8 @@ public class KubernetesSteps {
                     "{\"resources\":{\"requests\":{\"storage\":\"%s\"}}}".formatted(size));
         } else if (step instanceof Step.ApplyTemplate) {
             applyTemplate(cluster, observation);
-        } else if (step instanceof Step.SetReplicas set) {
+        } else if (step instanceof Step.ResizeNewClaims) { resizeNewClaims(cluster, observation);
+} else if (step instanceof Step.SetReplicas set) {
             objects.statefulSet()
                     .patch(MERGE, "{\"spec\":{\"replicas\":%d}}".formatted(set.replicas()));
         } else if (step instanceof Step.RestartPod restart) {
@@ -136,19 +144,29 @@ public class KubernetesSteps {
     /** Keeps the number of replicas and the size of new claims. */
     private void applyTemplate(MetaStoreCluster cluster, Observation observation) {
         StatefulSet present = new ClusterObjects(client, observation.names()).statefulSet().get();
-        String size =
-                present.getSpec()
-                        .getVolumeClaimTemplates()
-                        .get(0)
-                        .getSpec()
-                        .getResources()
-                        .getRequests()
-                        .get("storage")
-                        .toString();
+        String size = StatefulSets.claimSize(present).toString();
         apply(StatefulSets.of(cluster, chosen(observation), present.getSpec().getReplicas(), size));
     }
 
-    /** Kubernetes deletes the claim after its pod. The stateful set then creates both again. */
+    private void resizeNewClaims(MetaStoreCluster cluster, Observation observation) {
+var present = new ClusterObjects(client, observation.names()).statefulSet();
+int replicas = observation.state().fleet().orElseThrow().replicas();
+String size = cluster.getSpec().storageOrDefault().sizeOrDefault();
+StatefulSet next = StatefulSets.of(cluster, chosen(observation), replicas, size);
+requireAdmission(next);
+present.withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
+present.waitUntilCondition(Objects::isNull, ORPHANING_SECONDS_MAX, TimeUnit.SECONDS);
+apply(next);
+}
+
+/** The API server asks its policies before it notices that the name is taken. */
+private void requireAdmission(StatefulSet set) {
+try { client.resource(set).dryRun().create(); } catch (KubernetesClientException e) {
+if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) { throw e; }
+}
+}
+
+/** Kubernetes deletes the claim after its pod. The stateful set then creates both again. */
     private void deleteVolume(ClusterObjects objects, Volume volume) {
         delete(objects.claim(volume.ordinal()), volume.uid());
         objects.pod(volume.ordinal()).delete();
