@@ -1594,6 +1594,10 @@ spec:
                       type: "string"
                   type: "object"
                 type: "array"
+              observedAt:
+                description: "When the operator last observed the members. Renewed\
+                  \ about every 30 seconds."
+                type: "string"
               observedGeneration:
                 description: "Generation of the specification that this status describes."
                 type: "integer"
@@ -1606,6 +1610,12 @@ spec:
               replicas:
                 description: "Number of existing pods."
                 type: "integer"
+              revisions:
+                additionalProperties:
+                  type: "integer"
+                description: "Last known revision of each member, by the name of its\
+                  \ pod."
+                type: "object"
               selector:
                 description: "Label selector for the pods."
                 type: "string"

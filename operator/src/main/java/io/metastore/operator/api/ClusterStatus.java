@@ -1,12 +1,12 @@
 package io.metastore.operator.api;
 
-import java.util.Map;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.model.annotation.LabelSelector;
 import io.fabric8.kubernetes.model.annotation.StatusReplicas;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The last observed state of a cluster and the current step. */
@@ -49,9 +49,12 @@ public record ClusterStatus(
                 @Nullable StandbyStatus standby,
         @JsonPropertyDescription("Numbers of tenants. They stay when members are unreachable.")
                 @Nullable TenantNumbers tenants,
-        @JsonPropertyDescription("When the operator last observed the members. Renewed about every 30 seconds.") @Nullable String observedAt,
-@JsonPropertyDescription("Last known revision of each member, by the name of its pod.") @Nullable Map<String, Long> revisions,
-@Nullable List<MemberStatus> members,
+        @JsonPropertyDescription(
+                        "When the operator last observed the members. Renewed about every 30 seconds.")
+                @Nullable String observedAt,
+        @JsonPropertyDescription("Last known revision of each member, by the name of its pod.")
+                @Nullable Map<String, Long> revisions,
+        @Nullable List<MemberStatus> members,
         @Nullable List<Condition> conditions) {
     /** Whether the cluster is neither a standby nor about to become one. */
     public boolean takesWrites() {
@@ -90,7 +93,9 @@ public record ClusterStatus(
                 null,
                 null,
                 backup,
-                null, null, null,
+                null,
+                null,
+                null,
                 null,
                 null,
                 conditions);

@@ -1,8 +1,5 @@
 package io.metastore.operator.manifest;
 
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
-import java.util.regex.Pattern;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.ContainerPort;
@@ -23,6 +20,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The container of a member's pod. */
 final class MemberContainer {
@@ -36,10 +36,11 @@ final class MemberContainer {
 
     private static final String ANYWHERE = "0.0.0.0";
     private static final String HOSTS = "host-whitelist";
-private static final String METRICS = "listen-metrics-urls";
-private static final String PROBED_URL = "http://" + ANYWHERE + ":" + Ports.METRICS;
-private static final Pattern PROBED_PORT = Pattern.compile(".*:" + Ports.METRICS + "/?");
-private static final Pattern REACHABLE = Pattern.compile("http://(?!127\\.|localhost:|\\[::1]).*", Pattern.CASE_INSENSITIVE);
+    private static final String METRICS = "listen-metrics-urls";
+    private static final String PROBED_URL = "http://" + ANYWHERE + ":" + Ports.METRICS;
+    private static final Pattern PROBED_PORT = Pattern.compile(".*:" + Ports.METRICS + "/?");
+    private static final Pattern REACHABLE =
+            Pattern.compile("http://(?!127\\.|localhost:|\\[::1]).*", Pattern.CASE_INSENSITIVE);
 
     /** Half an hour, because a member loads its snapshot and replays its log before it is ready. */
     private static final int START_TRIES_MAX = 900;
@@ -111,7 +112,7 @@ private static final Pattern REACHABLE = Pattern.compile("http://(?!127\\.|local
     private static Map<String, String> options(MetaStoreCluster cluster) {
         Names names = Names.of(cluster);
         Map<String, String> options = new TreeMap<>(cluster.getSpec().optionsOrEmpty());
-options.computeIfPresent(METRICS, (option, urls) -> withProbedListener(urls));
+        options.computeIfPresent(METRICS, (option, urls) -> withProbedListener(urls));
         if (!names.tls() && !hasHostsInEnv(cluster.getSpec().podOrNone())) {
             // Without TLS, the HTTP interface serves only hosts that are named, despite the "*".
             options.putIfAbsent(HOSTS, "*");
@@ -131,16 +132,25 @@ options.computeIfPresent(METRICS, (option, urls) -> withProbedListener(urls));
         return options;
     }
 
-    /** The user's listeners for metrics, and one that the kubelet reaches. Null if the default is enough. */
-private static @Nullable String withProbedListener(String given) {
-List<String> urls = Stream.of(given.split(",", -1)).map(String::strip).filter(url -> !url.isEmpty()).toList();
-var onPort = PROBED_PORT.asMatchPredicate();
-if (urls.stream().anyMatch(onPort.and(REACHABLE.asMatchPredicate()))) { return given; }
-List<String> others = urls.stream().filter(onPort.negate()).toList();
-return others.isEmpty() ? null : PROBED_URL + "," + String.join(",", others);
-}
+    /**
+     * The user's listeners for metrics, and one that the kubelet reaches. Null if the default is
+     * enough.
+     */
+    private static @Nullable String withProbedListener(String given) {
+        List<String> urls =
+                Stream.of(given.split(",", -1))
+                        .map(String::strip)
+                        .filter(url -> !url.isEmpty())
+                        .toList();
+        var onPort = PROBED_PORT.asMatchPredicate();
+        if (urls.stream().anyMatch(onPort.and(REACHABLE.asMatchPredicate()))) {
+            return given;
+        }
+        List<String> others = urls.stream().filter(onPort.negate()).toList();
+        return others.isEmpty() ? null : PROBED_URL + "," + String.join(",", others);
+    }
 
-/** A flag would override the variable. */
+    /** A flag would override the variable. */
     private static boolean hasHostsInEnv(PodOverrides pod) {
         return userEnv(pod).stream().anyMatch(v -> v.getName().endsWith("_HOST_WHITELIST"));
     }

@@ -177,10 +177,10 @@ public record Names(String namespace, String cluster, boolean tls) {
         return url(host(ordinal), Ports.PEER);
     }
 
-/** Whether the URL is the pod's peer URL, with or without the usual domain of Kubernetes. */
-public boolean isPeerUrl(int ordinal, String url) {
-return url.equals(peerUrl(ordinal)) || url.equals(url(fullHost(pod(ordinal)), Ports.PEER));
-}
+    /** Whether the URL is the pod's peer URL, with or without the usual domain of Kubernetes. */
+    public boolean isPeerUrl(int ordinal, String url) {
+        return url.equals(peerUrl(ordinal)) || url.equals(url(fullHost(pod(ordinal)), Ports.PEER));
+    }
 
     /** The cluster token, which keeps clusters apart that can reach each other. */
     String token() {

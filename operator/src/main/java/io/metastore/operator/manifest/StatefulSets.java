@@ -1,6 +1,5 @@
 package io.metastore.operator.manifest;
 
-import java.util.Objects;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -9,6 +8,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.StorageSpec;
 import java.util.Map;
+import java.util.Objects;
 
 /** The stateful set of a cluster. */
 public final class StatefulSets {
@@ -79,9 +79,9 @@ public final class StatefulSets {
                 .build();
     }
 
-/** The size of the claims that a stateful set creates. */
-public static Quantity claimSize(StatefulSet set) {
-var claim = set.getSpec().getVolumeClaimTemplates().get(0).getSpec();
-return Objects.requireNonNull(claim.getResources().getRequests().get("storage"));
-}
+    /** The size of the claims that a stateful set creates. */
+    public static Quantity claimSize(StatefulSet set) {
+        var claim = set.getSpec().getVolumeClaimTemplates().get(0).getSpec();
+        return Objects.requireNonNull(claim.getResources().getRequests().get("storage"));
+    }
 }

@@ -80,7 +80,8 @@ public final class GrpcMemberCalls implements MemberCalls {
                 status.getHeader().getMemberId(),
                 status.getLeader(),
                 status.getIsLearner(),
-                status.getRaftAppliedIndex(), status.getHeader().getRevision(),
+                status.getRaftAppliedIndex(),
+                status.getHeader().getRevision(),
                 status.getDbSize(),
                 new Usage(
                         status.getDbSizeInUse(),
@@ -90,7 +91,8 @@ public final class GrpcMemberCalls implements MemberCalls {
                 version.map(told -> told.getProgram().getVersion()).orElse(""),
                 version.map(GrpcMemberCalls::levels),
                 duties(status, version.orElse(VersionResponse.getDefaultInstance())),
-                Refusals.of(status, address.metrics()), Refusals.troubles(status));
+                Refusals.of(status, address.metrics()),
+                Refusals.troubles(status));
     }
 
     private static MemberLevels levels(VersionResponse version) {

@@ -1,8 +1,8 @@
 package io.metastore.operator.member;
 
-import java.util.List;
 import io.metastore.operator.plan.Refusal;
 import io.metastore.operator.plan.Usage;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -19,11 +19,13 @@ public record MemberReport(
         long memberId,
         long leaderId,
         boolean learner,
-        long appliedIndex, long revision,
+        long appliedIndex,
+        long revision,
         long stateBytes,
         Usage usage,
         String version,
         String programVersion,
         Optional<MemberLevels> levels,
         MemberDuties duties,
-        Refusal refusal, List<String> troubles) {}
+        Refusal refusal,
+        List<String> troubles) {}

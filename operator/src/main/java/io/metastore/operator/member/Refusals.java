@@ -1,9 +1,8 @@
 package io.metastore.operator.member;
 
-import io.metastore.api.OwnErrors;
-import java.util.List;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.metastore.api.OwnErrors;
 import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.operator.plan.Refusal;
 import java.io.BufferedReader;
@@ -17,6 +16,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.UnknownHostException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -46,11 +46,14 @@ final class Refusals {
     }
 
     /** What the member says about itself. Alarms concern the whole cluster, and are left out. */
-static List<String> troubles(StatusResponse status) {
-return status.getErrorsList().stream().filter(error -> error.startsWith(OwnErrors.NOT_READY)).map(error -> error.substring(OwnErrors.NOT_READY.length())).toList();
-}
+    static List<String> troubles(StatusResponse status) {
+        return status.getErrorsList().stream()
+                .filter(error -> error.startsWith(OwnErrors.NOT_READY))
+                .map(error -> error.substring(OwnErrors.NOT_READY.length()))
+                .toList();
+    }
 
-private static boolean hasError(StatusResponse status, String part) {
+    private static boolean hasError(StatusResponse status, String part) {
         return status.getErrorsList().stream().anyMatch(error -> error.contains(part));
     }
 

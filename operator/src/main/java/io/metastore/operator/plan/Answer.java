@@ -16,7 +16,8 @@ public record Answer(
         long appliedIndex,
         Set<Long> corrupt,
         Refusal refusal,
-        Usage usage, List<String> troubles) {
+        Usage usage,
+        List<String> troubles) {
     public Answer(long memberId, long leaderId, long appliedIndex) {
         this(memberId, leaderId, appliedIndex, Set.of(), Refusal.None, Usage.UNKNOWN, List.of());
     }

@@ -27,7 +27,7 @@ public sealed interface Decision {
         RestoreStuck,
         RestoreFailed,
         QuorumLost,
-NotObserved,
+        NotObserved,
         Electing,
         MemberDown,
         Corrupt,

@@ -7,7 +7,12 @@ package io.metastore.operator.plan;
  * @param missingPod the trouble of each pod that it should have and does not
  * @param otherClaimSize whether it creates claims of another size than the desired one
  */
-public record Fleet(int replicas, String template, boolean incomplete, Trouble missingPod, boolean otherClaimSize) {
+public record Fleet(
+        int replicas,
+        String template,
+        boolean incomplete,
+        Trouble missingPod,
+        boolean otherClaimSize) {
     public Fleet(int replicas, String template) {
         this(replicas, template, false, Trouble.RESTARTING, false);
     }

@@ -40,8 +40,10 @@ final class Grow {
                             "restart pod %d so that it joins as the new member %x"
                                     .formatted(learner.ordinal(), learner.id())));
         }
-        if (!state.ownTroubles(learner).isEmpty()) { return Optional.of(Repair.down(state, learner)); }
-if (!state.isHealthy(learner)) {
+        if (!state.ownTroubles(learner).isEmpty()) {
+            return Optional.of(Repair.down(state, learner));
+        }
+        if (!state.isHealthy(learner)) {
             return Optional.of(joining(state, learner));
         }
         if (!state.isInStep(learner)) {
@@ -117,23 +119,31 @@ if (!state.isHealthy(learner)) {
     }
 
     private static Decision clear(ObservedState state, Volume volume) {
+        Optional<Pod> holder = state.pod(volume.ordinal()).filter(pod -> !pod.terminating());
+        if (volume.terminating() && holder.isPresent()) {
+            // The operator may have died between deleting the claim and deleting the pod.
+            String text = "delete pod %d, which holds the deleted volume of a removed member";
+            return new Act(new Step.RestartPod(holder.get()), text.formatted(volume.ordinal()));
+        }
         if (volume.terminating()) {
             return new Wait(
                     Reason.Restarting,
                     "deleting volume %d of a removed member".formatted(volume.ordinal()));
         }
         Optional<Decision> deletion = Claims.delete(state, volume);
-if (deletion.isEmpty()) {
-String text = "volume %d stays until a healthy majority has the data%s";
-return new Wait(Reason.QuorumAtRisk, text.formatted(volume.ordinal(), Start.causes(state)));
-}
-if (state.hasOtherHistory(volume.ordinal())) {
+        if (deletion.isEmpty()) {
+            String text = "volume %d stays until a healthy majority has the data%s";
+            return new Wait(
+                    Reason.QuorumAtRisk, text.formatted(volume.ordinal(), Start.causes(state)));
+        }
+        if (state.hasOtherHistory(volume.ordinal())) {
             String text =
                     "volume %d has data of another history; if you do not need it, delete its claim and its pod";
             return new Blocked(Reason.VolumeInTheWay, text.formatted(volume.ordinal()));
         }
         return state.desired().deletesVolumes()
-                ? deletion.get() : new Blocked(
+                ? deletion.get()
+                : new Blocked(
                         Reason.VolumeInTheWay,
                         ("volume %d belongs to a removed member and"
                                         + " spec.storage.whenScaled is Retain; delete its claim"
@@ -153,10 +163,19 @@ if (state.hasOtherHistory(volume.ordinal())) {
                                         "expand volume %d".formatted(volume.ordinal())));
     }
 
-/** If the operator dies in this step, {@link Start#create} must arrive at the same set. */
-static Optional<Decision> newClaimSize(ObservedState state) {
-boolean due = state.fleet().filter(Fleet::otherClaimSize).isPresent() && state.members().isPresent()
- && Start.template(state).isEmpty() && Upgrade.heldImage(state).isEmpty() && Start.podsOfVolumes(state) >= state.replicas();
-return due ? Optional.of(new Act(new Step.ResizeNewClaims(), "give new claims the new size")) : Optional.empty();
-}
+    /** If the operator dies in this step, {@link Start#create} must arrive at the same set. */
+    static Optional<Decision> newClaimSize(ObservedState state) {
+        // The request of kubectl rollout restart would be lost with the set.
+        boolean restarts = state.pods().stream().anyMatch(pod -> pod.template().isEmpty());
+        boolean due =
+                !restarts
+                        && state.fleet().filter(Fleet::otherClaimSize).isPresent()
+                        && state.members().isPresent()
+                        && Start.template(state).isEmpty()
+                        && Upgrade.heldImage(state).isEmpty()
+                        && Start.podsOfVolumes(state) >= state.replicas();
+        return due
+                ? Optional.of(new Act(new Step.ResizeNewClaims(), "give new claims the new size"))
+                : Optional.empty();
+    }
 }

@@ -80,12 +80,16 @@ public record ObservedState(
     }
 
     /** Whether the member could make a write durable now, by its own account. */
-public boolean isHealthy(Member member) { return knowsLeader(member) && ownTroubles(member).isEmpty(); }
+    public boolean isHealthy(Member member) {
+        return knowsLeader(member) && ownTroubles(member).isEmpty();
+    }
 
-List<String> ownTroubles(Member member) { return answer(member).map(Answer::troubles).orElse(List.of()); }
+    List<String> ownTroubles(Member member) {
+        return answer(member).map(Answer::troubles).orElse(List.of());
+    }
 
-/** Whether the member responds and knows a leader. */
-public boolean knowsLeader(Member member) {
+    /** Whether the member responds and knows a leader. */
+    public boolean knowsLeader(Member member) {
         return answer(member).filter(answer -> answer.leaderId() != 0).isPresent();
     }
 
@@ -137,7 +141,11 @@ public boolean knowsLeader(Member member) {
     /** The trouble of a pod, which need not exist. */
     Trouble trouble(int ordinal) {
         return pod(ordinal)
-                .map(pod -> pod.isOnDeadNode() ? pod.trouble().and(Claims.adviceForDeadNode(this, ordinal)) : pod.trouble())
+                .map(
+                        pod ->
+                                pod.isOnDeadNode()
+                                        ? pod.trouble().and(Claims.adviceForDeadNode(this, ordinal))
+                                        : pod.trouble())
                 .or(() -> fleet.map(Fleet::missingPod))
                 .orElse(Trouble.RESTARTING);
     }
@@ -150,7 +158,8 @@ public boolean knowsLeader(Member member) {
                 restore,
                 upgrade,
                 recovery,
-                fleet.map(set -> new Fleet(set.replicas(), present, false, set.missingPod(), false)),
+                fleet.map(
+                        set -> new Fleet(set.replicas(), present, false, set.missingPod(), false)),
                 joinList,
                 pods,
                 volumes,
@@ -163,9 +172,11 @@ public boolean knowsLeader(Member member) {
                 || volume(ordinal).filter(Volume::otherHistory).isPresent();
     }
 
-/** Whether no member responds to the operator, although a majority of the pods is ready. */
-public boolean cannotAsk() {
-long ready = pods.stream().filter(pod -> pod.ready() && !pod.terminating() && !pod.isOnDeadNode()).count();
-return members.isEmpty() && pods.stream().noneMatch(pod -> pod.answer().isPresent() || pod.recovering()) && ready >= Quorum.majority(replicas());
-}
+    /** Whether no member responds to the operator, although a majority of the pods is ready. */
+    public boolean cannotAsk() {
+        long ready = pods.stream().filter(Pod::servesUnseen).count();
+        return members.isEmpty()
+                && pods.stream().noneMatch(pod -> pod.answer().isPresent() || pod.recovering())
+                && ready >= Quorum.majority(replicas());
+    }
 }

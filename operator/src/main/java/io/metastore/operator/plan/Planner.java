@@ -31,13 +31,13 @@ public final class Planner {
                     MetadataSync::joinList,
                     MetadataSync::volumeMark,
                     MetadataSync::missingPods,
+                    Claims::strayMember,
                     Losses::emptiedVolume,
                     Repair::lostVolume,
                     Repair::alarm,
                     Losses::memberOnDeadNode,
                     Losses::podOnDeadNode,
-Claims::strayMember,
-Roll::troubledPod,
+                    Roll::troubledPod,
                     Shrink::surplusMember,
                     Shrink::surplusPod,
                     Shrink::surplusVolume,
@@ -75,12 +75,15 @@ Roll::troubledPod,
         return waits ? Grow.volumeSize(state) : Optional.empty();
     }
 
-/**
- * The step that gives future claims the desired size. It is taken in addition to the decision, because
- * Kubernetes may refuse either this or the expansion of a volume for ever.
- */
-public static Optional<Decision> forNewClaims(Decision decision, ObservedState state) {
-boolean busy = decision instanceof Decision.Act act && !(act.step() instanceof Step.GrowVolume);
-return busy || state.desired().paused() || state.recovery().isPresent() ? Optional.empty() : Grow.newClaimSize(state);
-}
+    /**
+     * The step that gives future claims the desired size. It is taken in addition to the decision,
+     * because Kubernetes may refuse either this or the expansion of a volume for ever.
+     */
+    public static Optional<Decision> forNewClaims(Decision decision, ObservedState state) {
+        boolean busy =
+                decision instanceof Decision.Act act && !(act.step() instanceof Step.GrowVolume);
+        return busy || state.desired().paused() || state.recovery().isPresent()
+                ? Optional.empty()
+                : Grow.newClaimSize(state);
+    }
 }

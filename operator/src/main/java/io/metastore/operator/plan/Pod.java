@@ -66,4 +66,9 @@ public record Pod(
     boolean isOnDeadNode() {
         return has(Trouble.Kind.NodeDown) || has(Trouble.Kind.NodeLost);
     }
+
+    /** Whether the kubelet vouches for a member that tells the operator nothing. */
+    boolean servesUnseen() {
+        return ready && answer.isEmpty() && !recovering && !terminating && !isOnDeadNode();
+    }
 }

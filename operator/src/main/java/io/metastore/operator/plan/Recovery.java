@@ -88,7 +88,9 @@ public record Recovery(int ordinal, Stage stage, String cause) {
 
     /** What has to happen before a new cluster is forced. */
     private Optional<Decision> obstacle(ObservedState state) {
-if (state.cannotAsk() && stage != Stage.Forcing) { return Optional.of(Start.withoutMajority(state)); }
+        if (state.cannotAsk() && stage != Stage.Forcing) {
+            return Optional.of(Start.withoutMajority(state));
+        }
         return Losses.emptiedVolume(state)
                 .or(() -> unfitSurvivor(state))
                 .or(() -> snapshot(state))

@@ -100,11 +100,16 @@ final class Repair {
 
     /**
      * A member votes before it answers the operator. The member list proves that there is a
-     * majority, so if too few voters answer, a silent one belongs to it.
+     * majority, so if too few voters answer, a silent one belongs to it. Without the list, a ready
+     * pod that the operator cannot ask proves the same.
      */
     private static boolean mayHoldMajority(ObservedState state, Pod pod) {
+        if (state.members().isEmpty()) {
+            return !pod.failed() && state.pods().stream().anyMatch(Pod::servesUnseen);
+        }
         return !pod.failed()
-                && state.member(pod.ordinal()).or(() -> Claims.strayHolder(state, pod.ordinal()))
+                && state.member(pod.ordinal())
+                        .or(() -> Claims.strayHolder(state, pod.ordinal()))
                         .filter(member -> !Quorum.survivesAbsence(state, member))
                         .isPresent();
     }
@@ -119,10 +124,13 @@ final class Repair {
     }
 
     static Decision down(ObservedState state, Member member) {
-if (!state.ownTroubles(member).isEmpty()) {
-String words = String.join("; ", state.ownTroubles(member));
-return new Wait(Reason.MemberDown, "member %x in pod %d is unhealthy: %s".formatted(member.id(), member.ordinal(), words));
-}
+        if (!state.ownTroubles(member).isEmpty()) {
+            String words = String.join("; ", state.ownTroubles(member));
+            return new Wait(
+                    Reason.MemberDown,
+                    "member %x in pod %d is unhealthy: %s"
+                            .formatted(member.id(), member.ordinal(), words));
+        }
         String pod =
                 state.pod(member.ordinal())
                         .map(

@@ -12,37 +12,60 @@ import java.util.Optional;
 final class Roll {
     private Roll() {}
 
-/** The new template may cure a member's trouble, so that member restarts before the others. */
-static Optional<Decision> troubledPod(ObservedState state) {
-List<Member> own = state.memberList().stream().filter(member -> member.ordinal() != Member.FOREIGN).toList();
-if (!state.desired().rolls() || !own.stream().allMatch(state::knowsLeader)) { return Optional.empty(); }
-String text = "restart pod %d, whose member is unhealthy, with the new template";
-return own.stream().filter(member -> !state.isHealthy(member) && isDispensable(state, member))
-.filter(member -> harm(state, member).isEmpty())
-.flatMap(member -> state.pod(member.ordinal()).stream())
-.filter(pod -> !state.hasCurrentTemplate(pod)).findFirst()
-.map(pod -> new Act(new Step.RestartPod(pod), text.formatted(pod.ordinal())));
-}
+    /** The new template may cure a member's trouble, so that member restarts before the others. */
+    static Optional<Decision> troubledPod(ObservedState state) {
+        List<Member> own =
+                state.memberList().stream()
+                        .filter(member -> member.ordinal() != Member.FOREIGN)
+                        .toList();
+        if (!state.desired().rolls() || !own.stream().allMatch(state::knowsLeader)) {
+            return Optional.empty();
+        }
+        String text = "restart pod %d, whose member is unhealthy, with the new template";
+        return own.stream()
+                .filter(member -> !state.isHealthy(member) && isDispensable(state, member))
+                .filter(member -> harm(state, member).isEmpty())
+                .flatMap(member -> state.pod(member.ordinal()).stream())
+                .filter(pod -> !state.hasCurrentTemplate(pod))
+                .findFirst()
+                .map(pod -> new Act(new Step.RestartPod(pod), text.formatted(pod.ordinal())));
+    }
 
-/** Whether the others take writes without this member, or no write succeeds anyway. */
-private static boolean isDispensable(ObservedState state, Member member) {
-return Quorum.survivesAbsence(state, member) || state.voters().size() == 1
- || Health.refusal(state).filter(problem -> problem.reason() == Reason.WritesStuck).isPresent();
-}
+    /** Whether the others take writes without this member, or no write succeeds anyway. */
+    private static boolean isDispensable(ObservedState state, Member member) {
+        return Quorum.survivesAbsence(state, member)
+                || state.voters().size() == 1
+                || Health.refusal(state)
+                        .filter(problem -> problem.reason() == Reason.WritesStuck)
+                        .isPresent();
+    }
 
-private static boolean isReady(ObservedState state, Member member) { return state.pod(member.ordinal()).filter(Pod::ready).isPresent(); }
+    private static boolean isReady(ObservedState state, Member member) {
+        return state.pod(member.ordinal()).filter(Pod::ready).isPresent();
+    }
 
-/** Waits until each updated pod has been ready for a while. */
-private static Optional<Decision> unprovenPod(ObservedState state) {
-return state.pods().stream().filter(state::hasCurrentTemplate).filter(pod -> !pod.ready() || pod.warming()).findFirst().map(pod -> awaiting(state, pod));
-}
+    /** Waits until each updated pod has been ready for a while. */
+    private static Optional<Decision> unprovenPod(ObservedState state) {
+        return state.pods().stream()
+                .filter(state::hasCurrentTemplate)
+                .filter(pod -> !pod.ready() || pod.warming())
+                .findFirst()
+                .map(pod -> awaiting(state, pod));
+    }
 
-private static Decision awaiting(ObservedState state, Pod pod) {
-if (pod.ready()) { return new Wait(Reason.CatchingUp, "pod %d is warming up after a restart".formatted(pod.ordinal())); }
-String text = "the update waits until pod %d is ready%s. If that lasts, see its probes and"
- + " containers, or take the change back";
-return new Wait(Reason.Updating, text.formatted(pod.ordinal(), state.trouble(pod.ordinal()).suffix()));
-}
+    private static Decision awaiting(ObservedState state, Pod pod) {
+        if (pod.ready()) {
+            return new Wait(
+                    Reason.CatchingUp,
+                    "pod %d is warming up after a restart".formatted(pod.ordinal()));
+        }
+        String text =
+                "the update waits until pod %d is ready%s. If that lasts, see its probes and"
+                        + " containers, or take the change back";
+        return new Wait(
+                Reason.Updating,
+                text.formatted(pod.ordinal(), state.trouble(pod.ordinal()).suffix()));
+    }
 
     static Optional<Decision> outdatedPod(ObservedState state) {
         List<Member> outdated =
@@ -66,7 +89,8 @@ return new Wait(Reason.Updating, text.formatted(pod.ordinal(), state.trouble(pod
         Member next =
                 outdated.stream()
                         .min(
-                                Comparator.comparing((Member member) -> isReady(state, member)).thenComparing(state::isLeader)
+                                Comparator.comparing((Member member) -> isReady(state, member))
+                                        .thenComparing(state::isLeader)
                                         .thenComparing(Member::ordinal, Comparator.reverseOrder()))
                         .orElseThrow();
         return harm(state, next).or(() -> Optional.of(restart(state, next)));
@@ -100,8 +124,10 @@ return new Wait(Reason.Updating, text.formatted(pod.ordinal(), state.trouble(pod
                     "member %x is catching up after a restart".formatted(behind.get().id()));
         }
         Optional<Decision> unproven = unprovenPod(state);
-if (unproven.isPresent()) { return unproven.get(); }
-boolean alone = state.voters().size() == 1;
+        if (unproven.isPresent()) {
+            return unproven.get();
+        }
+        boolean alone = state.voters().size() == 1;
         if (!alone && !Quorum.survivesAbsence(state, member)) {
             return new Wait(
                     Reason.QuorumAtRisk,

@@ -34,7 +34,8 @@ final class Shrink {
                 state.voters().stream()
                         .filter(other -> other.ordinal() != Member.FOREIGN)
                         .filter(other -> other.ordinal() < state.desired().replicas())
-                        .filter(state::isHealthy).filter(state::isInStep)
+                        .filter(state::isHealthy)
+                        .filter(state::isInStep)
                         .findFirst();
         if (state.isLeader(member) && heir.isPresent() && !state.desired().placesLeader()) {
             return new Act(
@@ -68,6 +69,8 @@ final class Shrink {
         }
         return state.volumes().stream()
                 .filter(volume -> volume.ordinal() >= state.replicas() && !volume.terminating())
-                .filter(volume -> state.pod(volume.ordinal()).isEmpty() && !volume.otherHistory()).flatMap(volume -> Claims.delete(state, volume).stream()).findFirst();
+                .filter(volume -> state.pod(volume.ordinal()).isEmpty() && !volume.otherHistory())
+                .flatMap(volume -> Claims.delete(state, volume).stream())
+                .findFirst();
     }
 }

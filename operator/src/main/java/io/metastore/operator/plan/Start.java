@@ -41,11 +41,15 @@ final class Start {
     }
 
     /** The number of pods needed to start each volume that has a member's data. */
-static int podsOfVolumes(ObservedState state) {
-return state.volumes().stream().filter(volume -> volume.memberId().isPresent() && !volume.terminating()).mapToInt(volume -> volume.ordinal() + 1).max().orElse(0);
-}
+    static int podsOfVolumes(ObservedState state) {
+        return state.volumes().stream()
+                .filter(volume -> volume.memberId().isPresent() && !volume.terminating())
+                .mapToInt(volume -> volume.ordinal() + 1)
+                .max()
+                .orElse(0);
+    }
 
-private static Optional<Decision> restore(ObservedState state) {
+    private static Optional<Decision> restore(ObservedState state) {
         return switch (state.restore().stage()) {
             case NotWanted, Done -> Optional.empty();
             case Due ->
@@ -91,7 +95,9 @@ private static Optional<Decision> restore(ObservedState state) {
     static Optional<Decision> quorum(ObservedState state) {
         if (state.members().isPresent()) {
             var electing = new Wait(Reason.Electing, "waiting for the members to elect a leader");
-return state.leader().isPresent() ? Optional.empty() : Optional.of(Claims.strayMember(state).orElse(electing));
+            return state.leader().isPresent()
+                    ? Optional.empty()
+                    : Optional.of(Claims.strayMember(state).orElse(electing));
         }
         Optional<Decision> pods = podsOfJoinList(state);
         if (pods.isPresent()) {
@@ -109,11 +115,13 @@ return state.leader().isPresent() ? Optional.empty() : Optional.of(Claims.strayM
     }
 
     static Wait withoutMajority(ObservedState state) {
-if (state.cannotAsk()) {
-return new Wait(Reason.NotObserved, "the operator cannot ask the members, although their pods are ready. If that"
- + " lasts, check the network policies for port 2379 and, with TLS, the"
- + " secret of the user root");
-}
+        if (state.cannotAsk()) {
+            return new Wait(
+                    Reason.NotObserved,
+                    "the operator cannot ask the members, although their pods are ready. If that"
+                            + " lasts, check the network policies for port 2379 and, with TLS, the"
+                            + " secret of the user root");
+        }
         String causes = causes(state);
         return state.joinList().filter(JoinList::existing).isEmpty()
                 ? new Wait(Reason.Starting, "waiting for the first member to start" + causes)

@@ -32,8 +32,8 @@ public sealed interface Step {
 
     record ApplyTemplate() implements Step {}
 
-/** Replaces the stateful set by one with the desired size of claims. The pods keep running. */
-record ResizeNewClaims() implements Step {}
+    /** Replaces the stateful set by one with the desired size of claims. The pods keep running. */
+    record ResizeNewClaims() implements Step {}
 
     record SetReplicas(int replicas) implements Step {}
 

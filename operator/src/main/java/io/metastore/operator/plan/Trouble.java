@@ -33,6 +33,8 @@ public record Trouble(Kind kind, String text, OptionalLong withoutData) {
         return text.isEmpty() ? "" : ": " + text;
     }
 
-/** The same trouble with a further sentence. */
-Trouble and(String sentence) { return new Trouble(kind, text + ". " + sentence, withoutData); }
+    /** The same trouble with a further sentence. */
+    Trouble and(String sentence) {
+        return new Trouble(kind, text + ". " + sentence, withoutData);
+    }
 }

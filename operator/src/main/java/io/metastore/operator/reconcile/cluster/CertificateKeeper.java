@@ -65,7 +65,9 @@ public class CertificateKeeper {
             return Optional.empty();
         }
         CaState ca = authorities.keep(cluster);
-        if (ca.isReplacing() || looks.areDue(cluster) || secret(cluster, Names.of(cluster).rootSecret()) == null) {
+        if (ca.isReplacing()
+                || looks.areDue(cluster)
+                || secret(cluster, Names.of(cluster).rootSecret()) == null) {
             CertificateProfile.of(cluster).forEach(profile -> issue(cluster, profile, ca));
             authorities.keepWithVolumes(cluster);
             looks.succeeded(cluster);

@@ -13,10 +13,16 @@ import java.util.Optional;
  */
 record ClusterFindings(Health health, Outcome outcome, Surroundings around) {
     List<Finding> all() {
-Optional<Health.Problem> doubt = health.outage().filter(problem -> problem.reason() == Decision.Reason.NotObserved);
-if (doubt.isPresent()) {
-return List.of(unknown(Conditions.AVAILABLE, doubt.get()), progressing(), unknown(Conditions.DEGRADED, doubt.get()), unknown(Conditions.READY, doubt.get()), around.applied());
-}
+        Optional<Health.Problem> doubt =
+                health.outage().filter(problem -> problem.reason() == Decision.Reason.NotObserved);
+        if (doubt.isPresent()) {
+            return List.of(
+                    unknown(Conditions.AVAILABLE, doubt.get()),
+                    progressing(),
+                    unknown(Conditions.DEGRADED, doubt.get()),
+                    unknown(Conditions.READY, doubt.get()),
+                    around.applied());
+        }
         return List.of(available(), progressing(), degraded(), ready(), around.applied());
     }
 
@@ -96,5 +102,7 @@ return List.of(unknown(Conditions.AVAILABLE, doubt.get()), progressing(), unknow
         return Finding.lacks(Conditions.READY, cause.reason(), cause.message());
     }
 
-private static Finding unknown(String type, Health.Problem doubt) { return Finding.unknown(type, doubt.reason().name(), doubt.text()); }
+    private static Finding unknown(String type, Health.Problem doubt) {
+        return Finding.unknown(type, doubt.reason().name(), doubt.text());
+    }
 }

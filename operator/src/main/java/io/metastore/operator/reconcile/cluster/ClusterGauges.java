@@ -1,6 +1,5 @@
 package io.metastore.operator.reconcile.cluster;
 
-import org.jspecify.annotations.Nullable;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.ContinuousStatus;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Publishes the status of each cluster as gauges. There is no notification for deleted clusters:
@@ -55,12 +55,15 @@ public class ClusterGauges {
     /** Without any gauge, the cluster would look deleted, and raise no alert. */
     void showUnobserved(MetaStoreCluster cluster) {
         Map<String, Double> values = new TreeMap<>(Map.of("ready", 0.0));
-addObservationTime(values, cluster.getStatus());
-publish(cluster, values);
-}
+        addObservationTime(values, cluster.getStatus());
+        publish(cluster, values);
+    }
 
-private static void addObservationTime(Map<String, Double> values, @Nullable ClusterStatus status) {
-Optional.ofNullable(status).map(ClusterStatus::observedAt).ifPresent(time -> values.put("observed.timestamp.seconds", seconds(time)));
+    private static void addObservationTime(
+            Map<String, Double> values, @Nullable ClusterStatus status) {
+        Optional.ofNullable(status)
+                .map(ClusterStatus::observedAt)
+                .ifPresent(time -> values.put("observed.timestamp.seconds", seconds(time)));
     }
 
     private synchronized void publish(MetaStoreCluster cluster, Map<String, Double> values) {
@@ -89,13 +92,19 @@ Optional.ofNullable(status).map(ClusterStatus::observedAt).ifPresent(time -> val
                 status.readyReplicas() == null ? 0.0 : status.readyReplicas().doubleValue());
         values.put("ready", holds(status, Conditions.READY));
         values.put("progressing", holds(status, Conditions.PROGRESSING));
-values.put("available", holdsIfKnown(status, Conditions.AVAILABLE));
-values.put("degraded", holdsIfKnown(status, Conditions.DEGRADED));
-addObservationTime(values, status);
+        values.put("available", holdsIfKnown(status, Conditions.AVAILABLE));
+        values.put("degraded", holdsIfKnown(status, Conditions.DEGRADED));
+        addObservationTime(values, status);
         Optional.ofNullable(status.lastBackup())
                 .map(LastBackup::completedAt)
                 .ifPresent(time -> values.put("last.backup.timestamp.seconds", seconds(time)));
-        Map.of("backup.current", BackupState.CONDITION, "backup.verified", BackupVerifier.CONDITION, "ca.current", CaReplacement.CONDITION)
+        Map.of(
+                        "backup.current",
+                        BackupState.CONDITION,
+                        "backup.verified",
+                        BackupVerifier.CONDITION,
+                        "ca.current",
+                        CaReplacement.CONDITION)
                 .forEach(
                         (name, type) ->
                                 Conditions.find(status.conditions(), type)
@@ -118,11 +127,14 @@ addObservationTime(values, status);
     }
 
     private static double holdsIfKnown(ClusterStatus status, String type) {
-boolean unknown = Conditions.find(status.conditions(), type).filter(condition -> condition.getStatus().equals("Unknown")).isPresent();
-return unknown ? Double.NaN : holds(status, type);
-}
+        boolean unknown =
+                Conditions.find(status.conditions(), type)
+                        .filter(condition -> condition.getStatus().equals("Unknown"))
+                        .isPresent();
+        return unknown ? Double.NaN : holds(status, type);
+    }
 
-private static double holds(ClusterStatus status, String type) {
+    private static double holds(ClusterStatus status, String type) {
         return Conditions.find(status.conditions(), type)
                 .map(Condition::getStatus)
                 .filter("True"::equals)

@@ -1,6 +1,5 @@
 package io.metastore.operator.reconcile.cluster;
 
-import io.metastore.operator.manifest.StatefulSets;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -15,6 +14,7 @@ import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.manifest.Images;
 import io.metastore.operator.manifest.MemberPods;
 import io.metastore.operator.manifest.Names;
+import io.metastore.operator.manifest.StatefulSets;
 import io.metastore.operator.member.MemberAddress;
 import io.metastore.operator.member.MemberEntry;
 import io.metastore.operator.member.MemberLevels;
@@ -263,13 +263,19 @@ public class ClusterObserver {
     }
 
     /** The template stays as it is until the image is accepted. */
-    private Fleet fleet(StatefulSet set, Set<Integer> pods, boolean repairs, boolean accepted, long claimBytes) {
+    private Fleet fleet(
+            StatefulSet set,
+            Set<Integer> pods,
+            boolean repairs,
+            boolean accepted,
+            long claimBytes) {
         var template = set.getSpec().getTemplate();
         return new Fleet(
                 set.getSpec().getReplicas(),
                 Repairs.template(template.getMetadata(), repairs),
                 accepted && !MemberPods.keepsLastWords(template.getSpec()),
-                memberTroubles.ofMissingPod(set, pods), Quantity.getAmountInBytes(StatefulSets.claimSize(set)).longValue() != claimBytes);
+                memberTroubles.ofMissingPod(set, pods),
+                Quantity.getAmountInBytes(StatefulSets.claimSize(set)).longValue() != claimBytes);
     }
 
     private static <T extends HasMetadata> Map<Integer, T> byOrdinal(

@@ -181,7 +181,7 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
         boolean changed = failures.test(() -> settings.update(cluster, first));
         Observation observation = changed ? observer.observe(cluster, queue) : first;
         IgnoredRestore.finding(cluster, observation.state()).ifPresent(others::add);
-SiteState site = sites.keep(cluster, observation);
+        SiteState site = sites.keep(cluster, observation);
         Outcome step = planAndAct(cluster, observation, failures);
         stepTaker.checkImage(cluster, observation).ifPresent(failures::add);
         // The users of a standby are those of its primary.
@@ -219,8 +219,9 @@ SiteState site = sites.keep(cluster, observation);
         if (outcome.isRejectedTemplate()) {
             outcome = act(Planner.next(state.keepingTemplate()), cluster, observation, failures);
         }
-        Planner.forNewClaims(outcome.decision(), state).ifPresent(step -> act(step, cluster, observation, failures));
-return outcome.and(
+        Planner.forNewClaims(outcome.decision(), state)
+                .ifPresent(step -> act(step, cluster, observation, failures));
+        return outcome.and(
                 Planner.beside(outcome.decision(), state)
                         .flatMap(step -> act(step, cluster, observation, failures).failure()));
     }

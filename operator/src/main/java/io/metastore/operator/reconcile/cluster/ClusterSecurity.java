@@ -32,7 +32,8 @@ public class ClusterSecurity {
     /** Also for a paused cluster, which can be deleted like any other. */
     Optional<String> keepVolumes(MetaStoreCluster cluster) {
         return attempt(() -> volumes.keep(cluster))
-                .or(() -> attempt(cluster, () -> volumes.recordNodes(cluster))).or(() -> attempt(cluster, () -> volumes.releaseDeletedClaims(cluster)));
+                .or(() -> attempt(cluster, () -> volumes.recordNodes(cluster)))
+                .or(() -> attempt(cluster, () -> volumes.releaseDeletedClaims(cluster)));
     }
 
     Optional<Separation> separation(MetaStoreCluster cluster) {

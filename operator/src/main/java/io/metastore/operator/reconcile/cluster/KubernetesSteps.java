@@ -1,13 +1,10 @@
 package io.metastore.operator.reconcile.cluster;
 
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
-import java.net.HttpURLConnection;
-import java.util.concurrent.TimeUnit;
-import java.util.Objects;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -23,10 +20,13 @@ import io.metastore.operator.plan.Step;
 import io.metastore.operator.plan.Volume;
 import io.metastore.operator.reconcile.ClusterObjects;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /** Executes the steps that change Kubernetes objects. Each can be repeated. */
@@ -34,7 +34,7 @@ import java.util.stream.IntStream;
 public class KubernetesSteps {
     static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 
-private static final long ORPHANING_SECONDS_MAX = 10;
+    private static final long ORPHANING_SECONDS_MAX = 10;
 
     private final KubernetesClient client;
     private final Images images;
@@ -84,8 +84,9 @@ private static final long ORPHANING_SECONDS_MAX = 10;
                     "{\"resources\":{\"requests\":{\"storage\":\"%s\"}}}".formatted(size));
         } else if (step instanceof Step.ApplyTemplate) {
             applyTemplate(cluster, observation);
-        } else if (step instanceof Step.ResizeNewClaims) { resizeNewClaims(cluster, observation);
-} else if (step instanceof Step.SetReplicas set) {
+        } else if (step instanceof Step.ResizeNewClaims) {
+            resizeNewClaims(cluster, observation);
+        } else if (step instanceof Step.SetReplicas set) {
             objects.statefulSet()
                     .patch(MERGE, "{\"spec\":{\"replicas\":%d}}".formatted(set.replicas()));
         } else if (step instanceof Step.RestartPod restart) {
@@ -149,24 +150,28 @@ private static final long ORPHANING_SECONDS_MAX = 10;
     }
 
     private void resizeNewClaims(MetaStoreCluster cluster, Observation observation) {
-var present = new ClusterObjects(client, observation.names()).statefulSet();
-int replicas = observation.state().fleet().orElseThrow().replicas();
-String size = cluster.getSpec().storageOrDefault().sizeOrDefault();
-StatefulSet next = StatefulSets.of(cluster, chosen(observation), replicas, size);
-requireAdmission(next);
-present.withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
-present.waitUntilCondition(Objects::isNull, ORPHANING_SECONDS_MAX, TimeUnit.SECONDS);
-apply(next);
-}
+        var present = new ClusterObjects(client, observation.names()).statefulSet();
+        int replicas = observation.state().fleet().orElseThrow().replicas();
+        String size = cluster.getSpec().storageOrDefault().sizeOrDefault();
+        StatefulSet next = StatefulSets.of(cluster, chosen(observation), replicas, size);
+        requireAdmission(next);
+        present.withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
+        present.waitUntilCondition(Objects::isNull, ORPHANING_SECONDS_MAX, TimeUnit.SECONDS);
+        apply(next);
+    }
 
-/** The API server asks its policies before it notices that the name is taken. */
-private void requireAdmission(StatefulSet set) {
-try { client.resource(set).dryRun().create(); } catch (KubernetesClientException e) {
-if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) { throw e; }
-}
-}
+    /** The API server asks its policies before it notices that the name is taken. */
+    private void requireAdmission(StatefulSet set) {
+        try {
+            client.resource(set).dryRun().create();
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                throw e;
+            }
+        }
+    }
 
-/** Kubernetes deletes the claim after its pod. The stateful set then creates both again. */
+    /** Kubernetes deletes the claim after its pod. The stateful set then creates both again. */
     private void deleteVolume(ClusterObjects objects, Volume volume) {
         delete(objects.claim(volume.ordinal()), volume.uid());
         objects.pod(volume.ordinal()).delete();

@@ -154,9 +154,10 @@ final class MemberTroubles {
                 unplaced.flatMap(pods::of)
                         .map(text -> ". No other node takes the pod: " + text)
                         .orElse("");
-        String replacement = ". If the others have a majority, its member is replaced at %s,"
- + " which needs a spare node";
-String remedy = due.map(time -> replacement.formatted(time)).orElse("");
+        String replacement =
+                ". If the others have a majority, its member is replaced at %s,"
+                        + " which needs a spare node";
+        String remedy = due.map(time -> replacement.formatted(time)).orElse("");
         return new Trouble(
                 due.filter(this::hasPassed).isPresent() ? Kind.NodeLost : Kind.NodeDown,
                 outage.text() + remedy + scheduler);

@@ -1,12 +1,12 @@
 package io.metastore.operator.reconcile.cluster;
 
-import java.util.Comparator;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.member.MemberAddress;
 import io.metastore.operator.member.MemberEntry;
 import io.metastore.operator.member.MemberReport;
 import io.metastore.operator.plan.ObservedState;
 import io.metastore.operator.reconcile.Finding;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +34,9 @@ record Observation(
 
     /** The address of the healthiest member, for requests that every member can execute. */
     Optional<MemberAddress> anyAddress() {
-        return reports.entrySet().stream().min(Comparator.comparingInt(report -> report.getValue().troubles().size())).map(report -> addresses.get(report.getKey()));
+        return reports.entrySet().stream()
+                .min(Comparator.comparingInt(report -> report.getValue().troubles().size()))
+                .map(report -> addresses.get(report.getKey()));
     }
 
     /** The report of the member that says that it leads. */

@@ -94,7 +94,8 @@ public final class Observations {
                 report.appliedIndex(),
                 report.duties().corrupt(),
                 report.refusal(),
-                report.usage(), report.troubles());
+                report.usage(),
+                report.troubles());
     }
 
     /** The digest in a pod or in a template for pods. */
@@ -169,7 +170,10 @@ public final class Observations {
     static Member member(MemberEntry entry, Names names) {
         int ordinal =
                 IntStream.range(0, Planner.REPLICAS_MAX)
-                        .filter(o -> entry.peerUrls().stream().anyMatch(url -> names.isPeerUrl(o, url)))
+                        .filter(
+                                o ->
+                                        entry.peerUrls().stream()
+                                                .anyMatch(url -> names.isPeerUrl(o, url)))
                         .findFirst()
                         .orElse(Member.FOREIGN);
         return new Member(

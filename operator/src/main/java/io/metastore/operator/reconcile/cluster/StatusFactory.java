@@ -1,9 +1,5 @@
 package io.metastore.operator.reconcile.cluster;
 
-import java.time.temporal.ChronoUnit;
-import java.time.Duration;
-import java.util.TreeMap;
-import java.util.Map;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MemberStatus;
@@ -23,21 +19,27 @@ import io.metastore.operator.reconcile.backup.BackupState;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.lang.module.ModuleDescriptor;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the status of a cluster. */
 @ApplicationScoped
 public class StatusFactory {
-    /** Each new time is a write to the API server, so a quiet cluster does not get one each round. */
-private static final Duration TIME_KEPT = Duration.ofSeconds(30);
+    /**
+     * Each new time is a write to the API server, so a quiet cluster does not get one each round.
+     */
+    private static final Duration TIME_KEPT = Duration.ofSeconds(30);
 
-private final Clock clock;
+    private final Clock clock;
 
     StatusFactory(Clock clock) {
         this.clock = clock;
@@ -101,28 +103,44 @@ private final Clock clock;
                 backups.last().orElse(null),
                 backups.status().orElse(null),
                 around.site().standby().orElse(null),
-                around.site().tenants(), observedAt(before, observation), revisions(before, observation),
+                around.site().tenants(),
+                observedAt(before, observation),
+                revisions(before, observation),
                 members.isEmpty() && before != null ? silent(before) : members,
                 all);
     }
 
     private @Nullable String observedAt(@Nullable ClusterStatus before, Observation observation) {
-String last = before == null ? null : before.observedAt();
-Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
-boolean recent = last != null && Duration.between(Instant.parse(last), now).abs().compareTo(TIME_KEPT) < 0;
-return recent || observation.state().cannotAsk() ? last : now.toString();
-}
+        String last = before == null ? null : before.observedAt();
+        Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+        boolean recent =
+                last != null
+                        && Duration.between(Instant.parse(last), now).abs().compareTo(TIME_KEPT)
+                                < 0;
+        return recent || observation.state().cannotAsk() ? last : now.toString();
+    }
 
-/** A silent member keeps its last revision until it is removed. */
-private static @Nullable Map<String, Long> revisions(@Nullable ClusterStatus before, Observation observation) {
-Map<String, Long> revisions = new TreeMap<>();
-if (before != null && before.revisions() != null) { revisions.putAll(before.revisions()); }
-observation.reports().forEach((ordinal, report) -> revisions.put(observation.names().pod(ordinal), report.revision()));
-if (observation.entries().isPresent()) { revisions.keySet().retainAll(members(observation).stream().map(MemberStatus::pod).toList()); }
-return revisions.isEmpty() ? null : revisions;
-}
+    /** A silent member keeps its last revision until it is removed. */
+    private static @Nullable Map<String, Long> revisions(
+            @Nullable ClusterStatus before, Observation observation) {
+        Map<String, Long> revisions = new TreeMap<>();
+        if (before != null && before.revisions() != null) {
+            revisions.putAll(before.revisions());
+        }
+        observation
+                .reports()
+                .forEach(
+                        (ordinal, report) ->
+                                revisions.put(observation.names().pod(ordinal), report.revision()));
+        if (observation.entries().isPresent()) {
+            revisions
+                    .keySet()
+                    .retainAll(members(observation).stream().map(MemberStatus::pod).toList());
+        }
+        return revisions.isEmpty() ? null : revisions;
+    }
 
-private static @Nullable Long snapshotBytes(
+    private static @Nullable Long snapshotBytes(
             @Nullable ClusterStatus before, Observation observation) {
         Usage largest =
                 observation.reports().values().stream()
@@ -203,7 +221,9 @@ private static @Nullable Long snapshotBytes(
         String role =
                 entry.learner()
                         ? "Learner"
-                        : !state.knowsLeader(member) ? "Unknown" : state.isLeader(member) ? "Leader" : "Follower";
+                        : !state.knowsLeader(member)
+                                ? "Unknown"
+                                : state.isLeader(member) ? "Leader" : "Follower";
         return new MemberStatus(
                 Long.toHexString(entry.id()),
                 entry.name(),

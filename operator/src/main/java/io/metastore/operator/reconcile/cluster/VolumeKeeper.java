@@ -1,9 +1,9 @@
 package io.metastore.operator.reconcile.cluster;
 
-import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.metastore.operator.api.MetaStoreCluster;
@@ -74,31 +74,41 @@ public class VolumeKeeper {
     }
 
     /**
- * The pod of a finished restore or recovery keeps a deleted claim from going. It stays until then, for its log.
- * Before the first start it stays anyway, or an empty cluster would take the place of the restored one.
- */
-void releaseDeletedClaims(MetaStoreCluster cluster) {
-if (cluster.getStatus() == null || cluster.getStatus().clusterId() == null) { return; }
-Names names = Names.of(cluster);
-for (PersistentVolumeClaim claim : new ClusterObjects(client, names).claims()) {
-if (claim.isMarkedForDeletion()) {
-var pods = client.pods().inNamespace(names.namespace()).withLabels(names.labels());
-for (Pod pod : pods.list().getItems()) {
-if (isOfFinishedJob(pod) && mounts(pod, claim)) { client.resource(pod).withGracePeriod(0).delete(); }
-}}}
-}
+     * The pod of a finished restore or recovery keeps a deleted claim from going. It stays until
+     * then, for its log. Before the first start it stays anyway, or an empty cluster would take the
+     * place of the restored one.
+     */
+    void releaseDeletedClaims(MetaStoreCluster cluster) {
+        if (cluster.getStatus() == null || cluster.getStatus().clusterId() == null) {
+            return;
+        }
+        Names names = Names.of(cluster);
+        for (PersistentVolumeClaim claim : new ClusterObjects(client, names).claims()) {
+            if (claim.isMarkedForDeletion()) {
+                var pods = client.pods().inNamespace(names.namespace()).withLabels(names.labels());
+                for (Pod pod : pods.list().getItems()) {
+                    if (isOfFinishedJob(pod) && mounts(pod, claim)) {
+                        client.resource(pod).withGracePeriod(0).delete();
+                    }
+                }
+            }
+        }
+    }
 
-private static boolean isOfFinishedJob(Pod pod) {
-String phase = pod.getStatus().getPhase();
-return ("Succeeded".equals(phase) || "Failed".equals(phase)) && "Never".equals(pod.getSpec().getRestartPolicy());
-}
+    private static boolean isOfFinishedJob(Pod pod) {
+        String phase = pod.getStatus().getPhase();
+        return ("Succeeded".equals(phase) || "Failed".equals(phase))
+                && "Never".equals(pod.getSpec().getRestartPolicy());
+    }
 
-private static boolean mounts(Pod pod, PersistentVolumeClaim claim) {
-String name = claim.getMetadata().getName();
-return pod.getSpec().getVolumes().stream().map(Volume::getPersistentVolumeClaim).anyMatch(source -> source != null && name.equals(source.getClaimName()));
-}
+    private static boolean mounts(Pod pod, PersistentVolumeClaim claim) {
+        String name = claim.getMetadata().getName();
+        return pod.getSpec().getVolumes().stream()
+                .map(Volume::getPersistentVolumeClaim)
+                .anyMatch(source -> source != null && name.equals(source.getClaimName()));
+    }
 
-private void retainInStatefulSet(Names names) {
+    private void retainInStatefulSet(Names names) {
         var resource = new ClusterObjects(client, names).statefulSet();
         StatefulSet set = resource.get();
         var policy = set == null ? null : set.getSpec().getPersistentVolumeClaimRetentionPolicy();
