@@ -7,14 +7,17 @@ import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MetaStoreBackup;
 import io.metastore.operator.api.MetaStoreCluster;
+import io.metastore.operator.manifest.StatefulSets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -146,6 +149,17 @@ final class KubeLab implements AutoCloseable {
                 && condition(status, "Progressing").getReason().equals("Settled")
                 && status.members().size() == size
                 && status.members().stream().allMatch(m -> m.healthy() && !m.learner());
+    }
+
+    void awaitSizeOfNewClaims(String name, String size) throws Exception {
+        var set = admin.apps().statefulSets().inNamespace(NAMESPACE).withName(name);
+        await(
+                "new claims of " + size,
+                () ->
+                        Optional.ofNullable(set.get())
+                                .map(StatefulSets::claimSize)
+                                .filter(new Quantity(size)::equals)
+                                .isPresent());
     }
 
     static Condition condition(ClusterStatus status, String type) {

@@ -29,6 +29,7 @@ final class LostDisksIT {
 
             replacesTheMemberOfAnEmptiedDisk(lab);
             recoversFromTheLastMember(lab);
+            replacesTheSurvivorByALargerOne(lab);
 
             for (int ordinal = 0; ordinal < 3; ordinal++) {
                 assertThat(Kv.get(cluster.channel(ordinal, "root"), "key")).isEqualTo("kept");
@@ -65,6 +66,28 @@ final class LostDisksIT {
         assertThat(lab.volume("data-frail-1"))
                 .isDirectoryContaining("glob:**/before-recovery-*.db");
         assertThat(lab.kubectl("get", "pods", "-o", "yaml")).doesNotContain("FORCE_NEW_CLUSTER");
+    }
+
+    /**
+     * The finished job of the recovery has mounted the claim, and no volume here can be expanded.
+     */
+    private static void replacesTheSurvivorByALargerOne(KubeLab lab) throws Exception {
+        String uids = "jsonpath={.items[*].metadata.uid}";
+        String pods = lab.kubectl("get", "pods", "-o", uids);
+        String survivor = lab.status(NAME).members().get(1).id();
+        lab.patch(NAME, "{\"storage\":{\"size\":\"77Gi\"}}");
+        lab.awaitSizeOfNewClaims(NAME, "77Gi");
+        assertThat(lab.kubectl("get", "pods", "-o", uids)).isEqualTo(pods);
+
+        lab.kubectl("delete", "pvc/data-frail-1", "pod/frail-1", "--wait=false");
+
+        lab.await(
+                "another member",
+                () ->
+                        lab.isSettled(NAME, 3)
+                                && lab.status(NAME).members().stream()
+                                        .noneMatch(member -> member.id().equals(survivor)));
+        assertThat(lab.kubectl("get", "pvc/data-frail-1", "-o", "yaml")).contains("storage: 77Gi");
     }
 
     private static void empty(KubeLab lab, String pod) throws IOException {

@@ -75,11 +75,10 @@ final class OperatorIT {
     private static Instant beforeDeletion;
     private static Instant afterDeletion;
 
-    /**
-     * An admission plugin that is off here asks whether a maker of owner references may do this.
-     */
+    /** An admission plugin asks whether a maker of owner references may do this. */
     private static final List<String> ONLY_ASKED =
             List.of(
+                    "delete secrets",
                     "update metastorebackups/finalizers.metastore.io",
                     "update metastoreclusters/finalizers.metastore.io",
                     "update metastoretenants/finalizers.metastore.io");
@@ -217,7 +216,9 @@ final class OperatorIT {
                 .contains("cannot be reduced");
         // No claim has a volume here, so none is expanded.
         assertThat(lab.patch(NAME, "{\"storage\":{\"size\":\"100Ti\"}}")).contains("patched");
+        lab.awaitSizeOfNewClaims(NAME, "100Ti");
         assertThat(lab.patch(NAME, "{\"storage\":{\"size\":\"1Gi\"}}")).contains("patched");
+        lab.awaitSizeOfNewClaims(NAME, "1Gi");
         assertThat(lab.patch(NAME, "{\"storage\":{\"storageClassName\":\"other\"}}"))
                 .contains("storageClassName cannot be changed");
         assertThat(lab.patch(NAME, "{\"options\":{\"name\":\"x\"}}"))

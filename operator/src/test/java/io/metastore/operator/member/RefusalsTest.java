@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -50,5 +51,16 @@ final class RefusalsTest {
         } finally {
             server.stop(0);
         }
+    }
+
+    @Test
+    void an_alarm_is_no_trouble_of_a_member() {
+        var status =
+                StatusResponse.newBuilder()
+                        .addErrors("memberID:7 alarm:NOSPACE")
+                        .addErrors("not ready: its disk has not finished a write for 45 s");
+
+        assertThat(Refusals.troubles(status.build()))
+                .containsExactly("its disk has not finished a write for 45 s");
     }
 }

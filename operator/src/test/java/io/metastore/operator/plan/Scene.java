@@ -223,7 +223,8 @@ final class Scene {
     }
 
     Scene uses(int ordinal, Usage usage) {
-        var answer = new Answer(id(ordinal), id(0), INDEX, Set.of(), Refusal.None, usage, List.of());
+        var answer =
+                new Answer(id(ordinal), id(0), INDEX, Set.of(), Refusal.None, usage, List.of());
         return replace(ordinal, pod -> serving(ordinal, pod.template(), answer));
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -18,6 +19,9 @@ import java.util.TreeSet;
 final class SimulatedCluster {
     static final String BROKEN = "broken";
 
+    /** A template whose members work, but whose pods never become ready. */
+    static final String UNREADY = "unready";
+
     /** Rounds between the start of a member, which others see, and its first answer. */
     private static final int SILENT_ROUNDS = 2;
 
@@ -28,6 +32,10 @@ final class SimulatedCluster {
     final Map<Integer, SimulatedVolume> volumes = new TreeMap<>();
     final List<SimulatedMember> members = new ArrayList<>();
     long leader;
+    Trouble.Kind deadNodes = Trouble.Kind.NodeLost;
+    boolean operatorCutOff;
+    boolean otherClaimSize;
+    int warmUpRounds;
     private long ids = 100;
     private long lastIndex = 5_000;
 
@@ -139,20 +147,39 @@ final class SimulatedCluster {
                 && volume.data.getAsLong() == member.id;
     }
 
+    boolean stores(SimulatedMember member) {
+        return isServing(member) && !pods.get(member.ordinal).stalled;
+    }
+
     boolean hasQuorum() {
+        return hasQuorumWithout(Member.FOREIGN);
+    }
+
+    boolean hasQuorumWithout(int ordinal) {
         long voters = members.stream().filter(m -> !m.learner).count();
-        long serving = members.stream().filter(m -> !m.learner && isServing(m)).count();
-        return voters > 0 && serving >= voters / 2 + 1;
+        long storing =
+                members.stream()
+                        .filter(m -> !m.learner && m.ordinal != ordinal && stores(m))
+                        .count();
+        return storing >= voters / 2 + 1;
+    }
+
+    boolean isReady(SimulatedPod pod) {
+        return answer(pod).isPresent() && !pod.stalled && !pod.template.equals(UNREADY);
+    }
+
+    boolean isWarm(SimulatedPod pod) {
+        return pod.roundsServed >= SILENT_ROUNDS + warmUpRounds;
     }
 
     void elect() {
-        boolean leads = members.stream().anyMatch(m -> m.id == leader && isServing(m));
+        boolean leads = members.stream().anyMatch(m -> m.id == leader && stores(m));
         if (!hasQuorum()) {
             leader = 0;
         } else if (!leads) {
             leader =
                     members.stream()
-                            .filter(m -> !m.learner && isServing(m))
+                            .filter(m -> !m.learner && stores(m))
                             .max(Comparator.comparingLong(m -> m.applied))
                             .orElseThrow()
                             .id;
@@ -167,7 +194,14 @@ final class SimulatedCluster {
                 new Restore(Restore.Stage.NotWanted),
                 Scene.NO_UPGRADE,
                 Optional.empty(),
-                fleet,
+                fleet.map(
+                        set ->
+                                new Fleet(
+                                        set.replicas(),
+                                        set.template(),
+                                        false,
+                                        set.missingPod(),
+                                        otherClaimSize)),
                 joinList,
                 pods.values().stream().map(this::seen).toList(),
                 volumes.values().stream()
@@ -182,40 +216,53 @@ final class SimulatedCluster {
                                                 false,
                                                 false))
                         .toList(),
-                hasQuorum()
+                hasQuorum() && !operatorCutOff
                         ? Optional.of(members.stream().map(this::seen).toList())
                         : Optional.empty(),
                 SimulatedCluster::url);
     }
 
+    private Optional<Answer> answer(SimulatedPod pod) {
+        List<String> troubles = pod.stalled ? List.of("its disk hangs") : List.of();
+        return members.stream()
+                .filter(m -> m.ordinal == pod.ordinal && isServing(m))
+                .filter(m -> pod.roundsServed >= SILENT_ROUNDS)
+                .map(
+                        m ->
+                                new Answer(
+                                        m.id,
+                                        leader,
+                                        m.applied,
+                                        Set.of(),
+                                        Refusal.None,
+                                        Usage.UNKNOWN,
+                                        troubles))
+                .findFirst();
+    }
+
     private Pod seen(SimulatedPod pod) {
-        Optional<Answer> answer =
-                members.stream()
-                        .filter(m -> m.ordinal == pod.ordinal && isServing(m))
-                        .filter(m -> pod.roundsServed >= SILENT_ROUNDS)
-                        .map(m -> new Answer(m.id, leader, m.applied))
-                        .findFirst();
         boolean outdated = joinList.filter(pod.told::equals).isEmpty();
         return new Pod(
                 pod.ordinal,
                 pod.uid,
                 pod.template,
-                answer.isPresent(),
+                isReady(pod),
                 pod.terminating,
                 outdated,
                 pod.failed,
                 false,
-                false,
-                answer,
-                new Trouble(
-                        pod.nodeLost ? Trouble.Kind.NodeLost : Trouble.Kind.Other,
-                        "",
-                        pod.withoutData));
+                isReady(pod) && !isWarm(pod),
+                answer(pod).filter(told -> !operatorCutOff),
+                new Trouble(pod.nodeLost ? deadNodes : Trouble.Kind.Other, "", pod.withoutData));
     }
 
     private Member seen(SimulatedMember member) {
         return new Member(
-                member.id, member.ordinal, url(member.ordinal), member.learner, member.started);
+                member.id,
+                member.stray ? Member.FOREIGN : member.ordinal,
+                url(member.ordinal),
+                member.learner,
+                member.started);
     }
 
     long newId() {

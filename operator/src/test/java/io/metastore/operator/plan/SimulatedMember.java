@@ -8,6 +8,9 @@ final class SimulatedMember {
     boolean started;
     long applied;
 
+    /** The user has given it a peer URL that the operator does not know. */
+    boolean stray;
+
     SimulatedMember(long id, int ordinal, boolean learner) {
         this.id = id;
         this.ordinal = ordinal;

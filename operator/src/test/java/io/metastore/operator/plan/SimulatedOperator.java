@@ -20,6 +20,18 @@ final class SimulatedOperator {
         }
     }
 
+    /** The operator dies after the first request of a step. */
+    void begin(Step step) {
+        if (step instanceof Step.DeleteVolume delete) {
+            cluster.volumes.get(delete.volume().ordinal()).terminating = true;
+            return;
+        }
+        take(step);
+        if (step instanceof Step.Create || step instanceof Step.ResizeNewClaims) {
+            cluster.fleet = Optional.empty();
+        }
+    }
+
     private boolean onKubernetes(Step step) {
         if (step instanceof Step.Create create) {
             create(create);
@@ -43,6 +55,8 @@ final class SimulatedOperator {
                             new Fleet(
                                     cluster.fleet.orElseThrow().replicas(),
                                     cluster.desired.template()));
+        } else if (step instanceof Step.ResizeNewClaims) {
+            cluster.otherClaimSize = false;
         } else if (step instanceof Step.SetReplicas set) {
             cluster.fleet =
                     Optional.of(new Fleet(set.replicas(), cluster.fleet.orElseThrow().template()));

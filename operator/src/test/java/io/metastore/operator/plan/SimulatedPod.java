@@ -15,6 +15,9 @@ final class SimulatedPod {
     OptionalLong withoutData = OptionalLong.empty();
     int roundsServed;
 
+    /** Its member responds, but stores nothing. */
+    boolean stalled;
+
     SimulatedPod(int ordinal, String uid, String template, JoinList told) {
         this.ordinal = ordinal;
         this.uid = uid;

@@ -85,6 +85,8 @@ final class ClusterGaugesTest {
                 null,
                 null,
                 null,
+                null,
+                null,
                 List.of(condition));
     }
 

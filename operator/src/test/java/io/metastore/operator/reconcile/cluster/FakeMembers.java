@@ -37,7 +37,7 @@ final class FakeMembers implements MemberCalls {
     @Nullable AuthSpec secured;
     int level;
     long dataBytes = 1;
-long revision = 1;
+    long revision = 1;
     Usage usage = Usage.UNKNOWN;
     boolean majority = true;
 
@@ -50,8 +50,8 @@ long revision = 1;
     MemberDuties duties = MemberDuties.NONE;
     Refusal refusal = Refusal.None;
 
-/** What members say about themselves, by the address of their pod. */
-final Map<String, List<String>> troubles = new ConcurrentSkipListMap<>();
+    /** What members say about themselves, by the address of their pod. */
+    final Map<String, List<String>> troubles = new ConcurrentSkipListMap<>();
 
     ModeReport mode = ModeReport.UNSUPPORTED;
 
@@ -114,13 +114,17 @@ final Map<String, List<String>> troubles = new ConcurrentSkipListMap<>();
                                                 entry.id(),
                                                 leader,
                                                 entry.learner(),
-                                                1, revision, dataBytes,
+                                                1,
+                                                revision,
+                                                dataBytes,
                                                 usage,
                                                 "3.7.3",
                                                 "0.%d.0".formatted(8 + entry.id()),
                                                 levels,
                                                 duties,
-                                                refusal, troubles.getOrDefault(address.target(), List.of())));
+                                                refusal,
+                                                troubles.getOrDefault(
+                                                        address.target(), List.of())));
         return new MemberResponse(report, false);
     }
 

@@ -1,0 +1,176 @@
+package io.metastore.operator.reconcile.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.metastore.operator.manifest.MemberPods;
+import io.metastore.operator.manifest.Names;
+import io.metastore.operator.manifest.StatefulSets;
+import io.metastore.operator.member.MemberEntry;
+import io.metastore.operator.reconcile.ClusterObjects;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * How members, options and objects of Kubernetes reach the rules that keep the operator from doing
+ * harm.
+ */
+final class HarmlessnessTest extends ReconcilerFixture {
+    @Test
+    void the_only_member_on_a_dead_node_is_to_be_moved_with_its_volume() {
+        specify("{replicas: 1}");
+        settle();
+        loseNodeOf(0);
+
+        reconcile();
+
+        assertThat(cluster.getStatus().step())
+                .contains("delete pod --force")
+                .doesNotContain("its claim");
+    }
+
+    @Test
+    void the_full_form_of_a_peer_url_names_the_same_pod() {
+        Names names = Names.of(cluster);
+        String url = names.peerUrl(1).replace(".svc:", ".svc.cluster.local:");
+
+        var member = Observations.member(new MemberEntry(7, "demo-1", List.of(url), false), names);
+
+        assertThat(member.ordinal()).isEqualTo(1);
+    }
+
+    @Test
+    void a_trouble_degrades_the_cluster_and_only_its_member_is_updated() {
+        settle();
+        members.troubles.put(address(1), List.of("its disk has not finished a write for 45 s"));
+        specify("{replicas: 3, pod: {annotations: {restarted: now}}}");
+
+        for (int round = 0; round < 5; round++) {
+            reconcile();
+            assertThat(pods()).contains(0, 2);
+            runPods();
+        }
+
+        assertThat(eventReasons()).containsOnlyOnce("RestartPod");
+        assertThat(stateOf("Degraded")).isEqualTo("True MemberDown");
+        assertThat(conditionOf("Degraded").getMessage()).contains("pod 1", "a write for 45 s");
+        assertThat(cluster.getStatus().readyReplicas()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "http://127.0.0.1:2381 | http://0.0.0.0:2381",
+                "https://0.0.0.0:2381 | http://0.0.0.0:2381",
+                "http://0.0.0.0:9000 | http://0.0.0.0:2381,http://0.0.0.0:9000",
+                "http://[::]:9000,http://[::]:2381 | http://[::]:9000,http://[::]:2381"
+            })
+    void an_option_cannot_take_the_listener_of_the_probes_away(String given, String used) {
+        specify("{options: {listen-metrics-urls: '%s'}}".formatted(given));
+
+        reconcile();
+
+        assertThat(MemberPods.flags(statefulSet().getSpec().getTemplate().getSpec()))
+                .containsEntry("listen-metrics-urls", used);
+    }
+
+    @Test
+    void members_that_cannot_be_asked_are_no_outage_and_the_status_grows_old() {
+        settle();
+        clock.now = clock.now.plusSeconds(30);
+        reconcile();
+        Instant last = clock.now;
+        members.connects = address -> false;
+        clock.now = clock.now.plusSeconds(60);
+
+        reconcile();
+
+        assertThat(Stream.of("Available", "Degraded", "Ready").map(this::stateOf))
+                .containsOnly("Unknown NotObserved");
+        assertThat(cluster.getStatus().observedAt()).isEqualTo(last.toString());
+        assertThat(gauge("available")).isNaN();
+        assertThat(gauge("observed.timestamp.seconds")).isEqualTo((double) last.getEpochSecond());
+    }
+
+    @Test
+    void a_deleted_certificate_of_the_operator_is_issued_again_at_once() {
+        specify("{replicas: 1, tls: {}}");
+        settle();
+        client.secrets().inNamespace("team").withName("demo.root").delete();
+
+        reconcile();
+
+        assertThat(stateOf("Available")).isEqualTo("True QuorumServes");
+        assertThat(gauge("ca.current")).isOne();
+    }
+
+    @Test
+    void a_silent_member_keeps_its_last_revision() {
+        settle();
+        members.stop(address(2));
+        members.majority = false;
+        members.revision = 93;
+
+        reconcile();
+
+        assertThat(cluster.getStatus().revisions())
+                .isEqualTo(Map.of("demo-0", 93L, "demo-1", 93L, "demo-2", 1L));
+    }
+
+    @Test
+    void a_restore_that_old_claims_override_is_reported() {
+        client.resource(StatefulSets.claim(cluster, 0, 1)).create();
+        specify("{replicas: 1, restore: {claimName: backups, file: a.db}}");
+
+        settle();
+
+        assertThat(stateOf("Restored")).isEqualTo("False ExistingVolumes");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Succeeded, 1, false", "Running, 1, true", "Succeeded, 2, true"})
+    void only_a_finished_job_makes_way_for_the_deletion_of_its_claim(
+            String phase, int ordinal, boolean stays) {
+        settle();
+        var pod =
+                create(
+                        """
+                        apiVersion: v1
+                        kind: Pod
+                        metadata: {name: demo-restore-x}
+                        spec: {restartPolicy: Never, volumes: [{persistentVolumeClaim: {claimName: data-demo-%d}}]}
+                        status: {phase: %s}
+                        """
+                                .formatted(ordinal, phase));
+        ClusterObjects.of(client, cluster)
+                .claim(1)
+                .patch(
+                        KubernetesSteps.MERGE,
+                        "{\"metadata\":{\"deletionTimestamp\":\"%s\"}}".formatted(clock.now));
+
+        reconcile();
+
+        assertThat(client.resource(pod).get() != null).isEqualTo(stays);
+    }
+
+    @Test
+    void new_claims_get_the_new_size_although_no_volume_can_be_expanded() {
+        settle();
+        server.rejected.add("persistentvolumeclaims");
+        specify("{replicas: 3, storage: {size: 100Gi}}");
+
+        reconcile();
+
+        assertThat(StatefulSets.claimSize(statefulSet())).hasToString("100Gi");
+        assertThat(statefulSet().getSpec().getReplicas()).isEqualTo(3);
+    }
+
+    private double gauge(String name) {
+        return metrics.get("metastore.operator.cluster." + name).gauge().value();
+    }
+}
