@@ -117,3 +117,38 @@ tests:
             exp_annotations:
               summary: The cluster is not as specified, or cannot be observed. Its condition Ready says why.
               runbook_url: running/kubernetes-status.md#reasons
+  # One cluster cannot be asked, and one is deleted. After 70 minutes, the operator dies.
+  - interval: 1m
+    input_series:
+      - series: up{job="metastore-operator"}
+        values: 1+0x70 0+0x20
+      - series: metastore_operator_cluster_observed_timestamp_seconds{cluster="good", pod="a"}
+        values: 0+60x70 stale
+      - series: metastore_operator_cluster_observed_timestamp_seconds{cluster="unseen", pod="a"}
+        values: 0+0x20 stale
+      - series: metastore_operator_cluster_observed_timestamp_seconds{cluster="deleted", pod="a"}
+        values: 0+60x2 stale
+      - series: metastore_operator_cluster_ca_current{cluster="good", pod="a"}
+        values: 0+0x70
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: MetaStoreClusterStatusOld
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: unseen}
+            exp_annotations:
+              summary: The operator has not observed the cluster for minutes, so its status may be wrong.
+              runbook_url: running/kubernetes-status.md#how-old-the-status-is
+      - eval_time: 76m
+        alertname: MetaStoreClusterStatusOld
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: good}
+            exp_annotations:
+              summary: The operator has not observed the cluster for minutes, so its status may be wrong.
+              runbook_url: running/kubernetes-status.md#how-old-the-status-is
+      - eval_time: 61m
+        alertname: MetaStoreCaNotCurrent
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: good}
+            exp_annotations:
+              summary: The replacement of the cluster's CA has not ended. Its condition CaCurrent says what to do.
+              runbook_url: running/kubernetes-ca.md
