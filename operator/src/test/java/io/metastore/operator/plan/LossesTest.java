@@ -138,4 +138,11 @@ final class LossesTest {
         assertThat(waits(Scene.settled(3).recovers(1, Stage.Forcing).wantsTemplate("forced")))
                 .isEqualTo(Reason.Recovering);
     }
+
+@Test
+void a_pod_that_holds_the_deleted_claim_of_a_removed_member_is_deleted() {
+Decision next = Scene.settled(3).withoutMember(2).crashing(2).deletedVolumeOf(2).next();
+
+assertThat(next).isInstanceOfSatisfying(Decision.Act.class, act -> assertThat(act.step()).isInstanceOf(Step.RestartPod.class));
+}
 }
