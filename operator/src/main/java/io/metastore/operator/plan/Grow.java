@@ -165,10 +165,14 @@ final class Grow {
 
     /** If the operator dies in this step, {@link Start#create} must arrive at the same set. */
     static Optional<Decision> newClaimSize(ObservedState state) {
-        // The request of kubectl rollout restart would be lost with the set.
-        boolean restarts = state.pods().stream().anyMatch(pod -> pod.template().isEmpty());
+        // Without the set, no pod is created, and the request of kubectl rollout restart is lost.
+        long staying =
+                state.pods().stream()
+                        .filter(pod -> !pod.terminating() && !pod.isOnDeadNode())
+                        .filter(pod -> !pod.template().isEmpty())
+                        .count();
         boolean due =
-                !restarts
+                staying == state.replicas()
                         && state.fleet().filter(Fleet::otherClaimSize).isPresent()
                         && state.members().isPresent()
                         && Start.template(state).isEmpty()

@@ -44,6 +44,7 @@ public final class Planner {
                     Grow::learner,
                     Repair::memberDown,
                     Grow::vacancy,
+                    Repair::memberTroubled,
                     Roll::outdatedPod,
                     Upgrade::finish,
                     // The last step, because a storage class that refuses to expand must not

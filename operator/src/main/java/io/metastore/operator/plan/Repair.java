@@ -118,7 +118,17 @@ final class Repair {
     static Optional<Decision> memberDown(ObservedState state) {
         return state.memberList().stream()
                 .filter(member -> member.ordinal() != Member.FOREIGN)
-                .filter(member -> !state.isHealthy(member))
+                .filter(member -> !state.knowsLeader(member))
+                .findFirst()
+                .map(member -> down(state, member));
+    }
+
+    /**
+     * A member with a trouble holds up updates, but not new members, which make the cluster safer.
+     */
+    static Optional<Decision> memberTroubled(ObservedState state) {
+        return state.memberList().stream()
+                .filter(member -> !state.ownTroubles(member).isEmpty())
                 .findFirst()
                 .map(member -> down(state, member));
     }

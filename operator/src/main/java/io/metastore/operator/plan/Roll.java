@@ -18,12 +18,14 @@ final class Roll {
                 state.memberList().stream()
                         .filter(member -> member.ordinal() != Member.FOREIGN)
                         .toList();
-        if (!state.desired().rolls() || !own.stream().allMatch(state::knowsLeader)) {
+        if (!state.desired().rolls()
+                || own.stream().anyMatch(member -> holdsUpCure(state, member))) {
             return Optional.empty();
         }
         String text = "restart pod %d, whose member is unhealthy, with the new template";
         return own.stream()
-                .filter(member -> !state.isHealthy(member) && isDispensable(state, member))
+                .filter(member -> !state.ownTroubles(member).isEmpty())
+                .filter(member -> isDispensable(state, member))
                 .filter(member -> harm(state, member).isEmpty())
                 .flatMap(member -> state.pod(member.ordinal()).stream())
                 .filter(pod -> !state.hasCurrentTemplate(pod))
@@ -31,13 +33,33 @@ final class Roll {
                 .map(pod -> new Act(new Step.RestartPod(pod), text.formatted(pod.ordinal())));
     }
 
-    /** Whether the others take writes without this member, or no write succeeds anyway. */
+    /** Whether a member is restarting, or has yet to show that the new template does no harm. */
+    private static boolean holdsUpCure(ObservedState state, Member member) {
+        boolean unproven =
+                state.pod(member.ordinal()).filter(pod -> isUnproven(state, pod)).isPresent();
+        boolean restarts = !state.knowsLeader(member) && state.isRestarting(member.ordinal());
+        return restarts || (unproven && state.ownTroubles(member).isEmpty());
+    }
+
+    private static boolean isUnproven(ObservedState state, Pod pod) {
+        return state.hasCurrentTemplate(pod) && (!pod.ready() || pod.warming());
+    }
+
+    /**
+     * Whether the others take writes without this member, or it is why no write succeeds. Only
+     * members without a fault of their own report stuck writes.
+     */
     private static boolean isDispensable(ObservedState state, Member member) {
-        return Quorum.survivesAbsence(state, member)
-                || state.voters().size() == 1
-                || Health.refusal(state)
-                        .filter(problem -> problem.reason() == Reason.WritesStuck)
-                        .isPresent();
+        boolean blocksWrites =
+                !reportsStuckWrites(state, member)
+                        && state.leader()
+                                .filter(leader -> reportsStuckWrites(state, leader))
+                                .isPresent();
+        return Quorum.survivesAbsence(state, member) || state.voters().size() == 1 || blocksWrites;
+    }
+
+    private static boolean reportsStuckWrites(ObservedState state, Member member) {
+        return state.answer(member).filter(own -> own.refusal() == Refusal.WritesStuck).isPresent();
     }
 
     private static boolean isReady(ObservedState state, Member member) {
@@ -47,8 +69,7 @@ final class Roll {
     /** Waits until each updated pod has been ready for a while. */
     private static Optional<Decision> unprovenPod(ObservedState state) {
         return state.pods().stream()
-                .filter(state::hasCurrentTemplate)
-                .filter(pod -> !pod.ready() || pod.warming())
+                .filter(pod -> isUnproven(state, pod))
                 .findFirst()
                 .map(pod -> awaiting(state, pod));
     }

@@ -150,7 +150,10 @@ final class Start {
 
     private static boolean joins(ObservedState state, int ordinal) {
         String url = state.peerUrl().apply(ordinal);
-        return state.joinList().filter(list -> list.urls().contains(url)).isPresent();
+        String withDomain = url.substring(0, url.lastIndexOf(':')) + ".";
+        return state.joinList().stream()
+                .flatMap(list -> list.urls().stream())
+                .anyMatch(listed -> listed.equals(url) || listed.startsWith(withDomain));
     }
 
     private static String quorumLost(ObservedState state) {

@@ -139,10 +139,13 @@ final class LossesTest {
                 .isEqualTo(Reason.Recovering);
     }
 
-@Test
-void a_pod_that_holds_the_deleted_claim_of_a_removed_member_is_deleted() {
-Decision next = Scene.settled(3).withoutMember(2).crashing(2).deletedVolumeOf(2).next();
+    @Test
+    void a_pod_that_holds_the_deleted_claim_of_a_removed_member_is_deleted() {
+        Decision next = Scene.settled(3).withoutMember(2).crashing(2).deletedVolumeOf(2).next();
 
-assertThat(next).isInstanceOfSatisfying(Decision.Act.class, act -> assertThat(act.step()).isInstanceOf(Step.RestartPod.class));
-}
+        assertThat(next)
+                .isInstanceOfSatisfying(
+                        Decision.Act.class,
+                        act -> assertThat(act.step()).isInstanceOf(Step.RestartPod.class));
+    }
 }

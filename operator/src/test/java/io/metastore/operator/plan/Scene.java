@@ -228,6 +228,19 @@ final class Scene {
         return replace(ordinal, pod -> serving(ordinal, pod.template(), answer));
     }
 
+    Scene complains(int ordinal, Refusal refusal) {
+        var answer =
+                new Answer(
+                        id(ordinal),
+                        id(0),
+                        INDEX,
+                        Set.of(),
+                        refusal,
+                        Usage.UNKNOWN,
+                        List.of("slow"));
+        return replace(ordinal, pod -> serving(ordinal, pod.template(), answer));
+    }
+
     Scene crashing(int ordinal) {
         return replace(
                 ordinal,

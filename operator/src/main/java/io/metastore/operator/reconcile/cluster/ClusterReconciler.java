@@ -219,11 +219,17 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
         if (outcome.isRejectedTemplate()) {
             outcome = act(Planner.next(state.keepingTemplate()), cluster, observation, failures);
         }
-        Planner.forNewClaims(outcome.decision(), state)
-                .ifPresent(step -> act(step, cluster, observation, failures));
-        return outcome.and(
-                Planner.beside(outcome.decision(), state)
-                        .flatMap(step -> act(step, cluster, observation, failures).failure()));
+        // A cluster is as specified without this step, so its failure shows only in status.step.
+        Optional<String> resizing =
+                Planner.forNewClaims(outcome.decision(), state)
+                        .flatMap(step -> act(step, cluster, observation, new Failures()).failure());
+        return outcome.and(resizing)
+                .and(
+                        Planner.beside(outcome.decision(), state)
+                                .flatMap(
+                                        step ->
+                                                act(step, cluster, observation, failures)
+                                                        .failure()));
     }
 
     private Outcome act(

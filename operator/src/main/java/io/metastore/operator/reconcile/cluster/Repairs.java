@@ -17,7 +17,7 @@ final class Repairs {
 
     static Finding of(MetaStoreCluster cluster, Observation observation) {
         String byHand =
-                "; to replace a member with wrong or damaged data, delete its claim and its pod";
+                "; to replace a member with wrong or damaged data, delete its claim and its pod, but only while the others have a healthy majority";
         if (!cluster.getSpec().repairs()) {
             return Finding.lacks(CONDITION, "Disabled", "spec.autoRepair is false" + byHand);
         }

@@ -170,6 +170,18 @@ final class HarmlessnessTest extends ReconcilerFixture {
         assertThat(statefulSet().getSpec().getReplicas()).isEqualTo(3);
     }
 
+    @Test
+    void a_stateful_set_that_may_not_be_replaced_stays_and_the_cluster_is_ready() {
+        settle();
+        server.rejected.add("statefulsets");
+        specify("{replicas: 3, storage: {size: 100Gi}}");
+
+        reconcile();
+
+        assertThat(stateOf("Ready")).isEqualTo("True AsSpecified");
+        assertThat(cluster.getStatus().step()).contains("denied by a policy");
+    }
+
     private double gauge(String name) {
         return metrics.get("metastore.operator.cluster." + name).gauge().value();
     }
