@@ -59,7 +59,11 @@ final class NodeProducer {
         var identity = MemberIdentity.of(config, certificates.peers());
         new LogPlace(config.member().dataDirectory()).remember(config.member().walDirectory());
         keepEtcdOut(config.member().dataDirectory());
-        NodeSettingsMapping.quotaReduction(config).ifPresent(LOG::info);
+        // Most machines are too small for the default quota, which is no reason for a warning.
+        boolean expected =
+                config.values().whole("quota-backend-bytes") == 0
+                        && NodeSettingsMapping.quotaBytes(config) >= 1 << 20;
+        NodeSettingsMapping.quotaReduction(config).ifPresent(expected ? LOG::info : LOG::warn);
         return NodeSettingsMapping.from(current, identity, forceNewCluster);
     }
 
