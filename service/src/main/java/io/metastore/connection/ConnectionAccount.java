@@ -30,6 +30,11 @@ final class ConnectionAccount implements MessageMemory.Holder {
     /** So does one that transfers less than one part in so many of what it holds. */
     private static final int PROGRESS_FRACTION = 16;
 
+    /**
+     * An event loop that is so late may itself be why a client gets little, so any progress counts.
+     */
+    private static final long LATE_NANOS = 50_000_000;
+
     /** Incomplete requests up to this size are counted but never rejected. */
     static final int SMALL_BYTES = 16 << 10;
 
@@ -261,9 +266,13 @@ final class ConnectionAccount implements MessageMemory.Holder {
      */
     @Override
     public void probe(Runnable then) {
+        long askedNanos = nanoTime.getAsLong();
         channel.eventLoop()
                 .execute(
                         () -> {
+                            if (moved > 0 && nanoTime.getAsLong() - askedNanos > LATE_NANOS) {
+                                progressed();
+                            }
                             if (channel.unsafe() instanceof AbstractNioChannel.NioUnsafe socket) {
                                 socket.forceFlush();
                             }

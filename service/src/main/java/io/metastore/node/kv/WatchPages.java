@@ -15,8 +15,8 @@ public final class WatchPages implements PageReads {
      */
     private static final long CROWDED_PAGE_BYTES = 4 << 10;
 
-    /** With smaller pages, a fast client might never catch up. */
-    private static final long PAGE_BYTES_MIN = 32 << 10;
+    /** About what a slow link takes at once. A page that waits for longer burdens the collector. */
+    private static final long PAGE_BYTES_MIN = 12 << 10;
 
     /** A page takes one part in so many of the memory that can be spared. */
     private static final int PARTS = 4;
