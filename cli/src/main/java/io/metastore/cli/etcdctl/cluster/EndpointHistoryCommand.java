@@ -1,21 +1,28 @@
 package io.metastore.cli.etcdctl.cluster;
 
+import io.grpc.Channel;
 import io.metastore.api.HistoryText;
 import io.metastore.api.admin.AdminGrpc;
 import io.metastore.api.admin.HistoryInfo;
-import io.metastore.api.admin.HistoryRequest;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.cluster.EndpointAnswer.Layout;
 import io.metastore.cli.etcdctl.cluster.EndpointCommands.Report;
+import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.tool.ToolFailure;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Shows which history the data of each member belongs to. */
 final class EndpointHistoryCommand {
+    private static final String SPLIT =
+            "the endpoints are not one cluster: each side takes writes that the other lacks; see docs/running/histories.md";
+
     private static final Layout<Report<HistoryInfo>> LAYOUT =
             new Layout<>(
                     List.of("endpoint", "history", "origin"),
@@ -43,29 +50,43 @@ final class EndpointHistoryCommand {
 """
 A history begins when a cluster is founded, restored, forced to be a new one, or promoted. Unlike the cluster ID, it
 tells a cluster from an empty one with the same flags. A member needs a majority to answer. For one that has stopped,
-metastore check shows the history of its data directory.""")
+metastore check shows the history of its data directory. The command fails if the endpoints are not one cluster.""")
                 .examples("endpoint history --cluster -w table");
     }
 
     private static int run(Invocation call) {
+        var members = new HistoryComparison();
         if (!call.isTool()) {
-            return EndpointCommands.show(
-                    call,
-                    "history",
-                    member -> ask(member.stub(AdminGrpc::newBlockingStub)),
-                    LAYOUT);
+            int code =
+                    EndpointCommands.show(
+                            call,
+                            "history",
+                            member -> members.ask(member.stub(AdminGrpc::newBlockingStub)::history),
+                            LAYOUT);
+            if (!members.areOneCluster()) {
+                call.note("Error: " + SPLIT);
+                return ExitCodes.ERROR;
+            }
+            return code;
         }
         var tool = new ToolCall(call);
-        return EndpointTool.show(
-                tool,
-                all -> LAYOUT,
-                (endpoint, channel) ->
-                        new Report<>(
-                                endpoint, ask(tool.limited(AdminGrpc.newBlockingStub(channel)))));
-    }
-
-    private static HistoryInfo ask(AdminGrpc.AdminBlockingStub member) {
-        return member.history(HistoryRequest.getDefaultInstance()).getHistory();
+        Function<Channel, HistoryInfo> ask =
+                channel -> members.ask(tool.limited(AdminGrpc.newBlockingStub(channel))::history);
+        int code =
+                EndpointTool.show(
+                        tool,
+                        all -> LAYOUT,
+                        (endpoint, channel) -> new Report<>(endpoint, ask.apply(channel)));
+        if (code == ExitCode.OK) {
+            tool.askGivenToo(
+                    channel -> {
+                        var unused = ask.apply(channel);
+                    });
+        }
+        if (!members.areOneCluster()) {
+            throw new ToolFailure(SPLIT);
+        }
+        return code;
     }
 
     private static String id(Report<HistoryInfo> report) {

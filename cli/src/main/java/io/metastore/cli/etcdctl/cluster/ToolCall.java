@@ -18,6 +18,7 @@ import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.text.ControlCharacters;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -59,7 +60,28 @@ final class ToolCall {
     void askEach(BiConsumer<String, Channel> question, BiConsumer<String, String> failed) {
         boolean cluster = arguments.isOn(Members.CLUSTER.name());
         List<Member> members = cluster ? send(all -> all.list(false)).members() : List.of();
-        for (Endpoint endpoint : cluster ? endpoints(members) : connection.endpoints()) {
+        ask(cluster ? endpoints(members) : connection.endpoints(), question, failed);
+        MemberWithoutUrl.among(members).forEach(one -> failed.accept(one.label(), one.message()));
+    }
+
+    /**
+     * With {@code --cluster}, asks those of several given endpoints that respond. The member list
+     * comes from one of them, and may lack the others.
+     */
+    void askGivenToo(Consumer<Channel> question) {
+        if (arguments.isOn(Members.CLUSTER.name()) && connection.endpoints().size() > 1) {
+            ask(
+                    connection.endpoints(),
+                    (endpoint, channel) -> question.accept(channel),
+                    (endpoint, reason) -> {});
+        }
+    }
+
+    private void ask(
+            List<Endpoint> endpoints,
+            BiConsumer<String, Channel> question,
+            BiConsumer<String, String> failed) {
+        for (Endpoint endpoint : endpoints) {
             try (Connection member = connection.connect(endpoint)) {
                 try {
                     question.accept(endpoint.toString(), member.channel());
@@ -69,7 +91,6 @@ final class ToolCall {
                 }
             }
         }
-        MemberWithoutUrl.among(members).forEach(one -> failed.accept(one.label(), one.message()));
     }
 
     private static List<Endpoint> endpoints(List<Member> members) {
