@@ -340,7 +340,8 @@ final class TenantOperationsIT {
             assertThat(refused.err()).contains("1 of 3 tenants", "tenant taken: ");
             assertThat(mode(old, "second")).isEqualTo("primary");
             remove(old, "taken");
-            succeed("standby switch --yes --all-tenants", from, to);
+            assertThat(succeed("standby switch --yes --all-tenants", from, to).out())
+                    .containsPattern("standby follow .* --all-tenants\n");
             assertThat(mode(standby, "second")).isEqualTo("primary");
             assertThat(follower.awaitEnd().exitCode()).isZero();
             succeed("standby switch --yes --all-tenants", from, to);

@@ -123,7 +123,7 @@ public final class BackupListCommand {
 
     private static String gap(Span before, SegmentHeader next) {
         if (before.last().getTimeline() != next.getTimeline()) {
-            return "the cluster was restored or replaced";
+            return "the cluster was restored or replaced, or a standby has taken over";
         }
         long first = before.lastRevision() + 1;
         long last = next.getBase().getRevision() - 1;

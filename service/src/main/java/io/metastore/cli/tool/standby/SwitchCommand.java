@@ -271,7 +271,12 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
         if (fence instanceof ModeFence) {
             console.print(
                     "To be able to switch back:\n  metastore standby follow --from %s --endpoints %s%s\n"
-                            .formatted(sites.target(), sites.source(), sites.tenantsReversed()));
+                            .formatted(
+                                    sites.target(),
+                                    sites.source(),
+                                    flags.isOn("all-tenants")
+                                            ? " --all-tenants"
+                                            : sites.tenantsReversed()));
         }
         return ExitCode.OK;
     }
