@@ -29,6 +29,10 @@ final class ForcedNewCluster {
         Optional<DataOwner> owner = file.read();
         if (owner.isEmpty()) {
             // Without data there is nothing to continue with; a new cluster must not fall apart.
+            if (requested) {
+                LOG.warn(
+                        "ignoring --force-new-cluster: this member has no data. Is --data-dir right?");
+            }
             return false;
         }
         if (!owner.get().getForcedNewCluster()) {

@@ -89,10 +89,21 @@ final class NodeProducer {
             AuditLog auditLog,
             ExpandedSizeRecorder sizes) {
         var level = new DirectoryLevel(new ClusterFile(config.member().walDirectory()));
+        StateStorage storage = storage(config);
+        try {
+            RecoveryStart.check(
+                    settings,
+                    storage.engine(),
+                    () -> RecoveryStart.othersIn(config, settings),
+                    certificates.peers());
+        } catch (RuntimeException e) {
+            storage.engine().close();
+            throw e;
+        }
         Node node =
                 new Node(
                         settings,
-                        storage(config),
+                        storage,
                         new JRaftConsensus(
                                 settings.consensus(),
                                 peerAccess(config, certificates, level),

@@ -14,6 +14,7 @@ import io.metastore.engine.rocksdb.RocksDbInspection;
 import io.metastore.jdk.ProgressListener;
 import io.metastore.raft.CorruptLogException;
 import io.metastore.raft.DirectoryInUseException;
+import io.metastore.raft.Lineage;
 import io.metastore.raft.jraft.storage.DirectoryInspection;
 import io.metastore.raft.jraft.storage.DirectoryInspection.LogRange;
 import io.metastore.raft.jraft.storage.DirectoryInspection.SnapshotPosition;
@@ -171,6 +172,9 @@ public final class DataDirectoryCheck {
             var lineage = file.read();
             findings.facts(
                     HistoryText.of(lineage.getHistory())
+                            + (lineage.hasFigures()
+                                    ? "; last noted: " + new Lineage(lineage).contents()
+                                    : "")
                             + (lineage.getLeftBehind().isEmpty()
                                     ? ""
                                     : "; its cluster has gone on without it"));

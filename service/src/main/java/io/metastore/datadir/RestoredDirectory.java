@@ -310,7 +310,9 @@ public final class RestoredDirectory {
             RestoredLog.create(
                     member, voters(), state -> write(engine, encoded ? encoder : null, state));
             RestoredLog.beginHistory(
-                    member, history.toBuilder().setSource(history.getSource() + origin).build());
+                    member,
+                    history.toBuilder().setSource(history.getSource() + origin).build(),
+                    RestoredHistory.figures(engine));
             restored = RestoredState.of(engine, encoder::savedBytes);
             level = Math.max(new LevelStore(engine).current(), needed.number());
         }

@@ -12,7 +12,9 @@ import io.metastore.level.Level;
 import io.metastore.level.LevelStore;
 import io.metastore.member.Identity;
 import io.metastore.member.MemberStore;
+import io.metastore.mvcc.TimeReader;
 import io.metastore.mvcc.hash.RunningHash;
+import io.metastore.peer.DataFigures;
 import io.metastore.raft.jraft.RestoredLog;
 import io.metastore.tenant.Register;
 import io.metastore.tenant.TenantStore;
@@ -23,8 +25,8 @@ import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 
 /**
- * The history that a restore begins. Members are restored one by one, so its ID is a hash of the
- * data.
+ * The history that a restore begins. Members are restored one by one, so its root is a hash of the
+ * data. That is also its ID, until the first leader draws one.
  */
 public final class RestoredHistory {
     private static final byte[] AUTH_ENABLED =
@@ -50,6 +52,17 @@ public final class RestoredHistory {
                 .setCause(HistoryInfo.Cause.RESTORED)
                 .setUnixSeconds(System.currentTimeMillis() / 1000)
                 .setSource(source)
+                .build();
+    }
+
+    /** Describes the state that {@link #begin} has made. */
+    public static DataFigures figures(Engine state) {
+        RestoredState restored = RestoredState.of(state, tenant -> 0);
+        return DataFigures.newBuilder()
+                .setIndex(RestoredLog.INDEX)
+                .setRevision(restored.revision())
+                .setUnixSeconds(new TimeReader(state).secondOf(restored.revision()))
+                .setKeys(restored.keys() + restored.tenantKeys())
                 .build();
     }
 

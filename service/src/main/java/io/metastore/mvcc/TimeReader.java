@@ -24,6 +24,10 @@ public final class TimeReader {
         this.current = MetaRows.revision(view);
     }
 
+    public long currentRevision() {
+        return current;
+    }
+
     /** The second since 1970 in which a revision was made; 0 if that is not known. */
     public long secondOf(long revision) {
         if (revision <= 0 || revision > current) {

@@ -17,6 +17,7 @@ import io.metastore.node.runtime.CorruptionGuard;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.node.runtime.NodeStats;
 import io.metastore.node.state.SnapshotSaver;
+import io.metastore.node.state.StateFigures;
 import io.metastore.node.state.Stores;
 import io.metastore.node.traffic.Traffic;
 import io.metastore.raft.Consensus;
@@ -85,6 +86,7 @@ final class SharedParts {
                         cluster,
                         membership.peerHealth(),
                         consensus,
+                        () -> StateFigures.of(storage.engine()),
                         environment);
         gate =
                 new MemberGate(

@@ -121,6 +121,17 @@ public interface Consensus extends AutoCloseable {
      */
     default void leftBehind(String message) {}
 
+    /**
+     * Takes over which members another one of the same history has seen serve, or has admitted.
+     * Never waits.
+     */
+    default void learnFrom(Lineage other) {}
+
+    /** Empty unless the log is open. */
+    default Optional<RefusedMembers> refusedMembers() {
+        return Optional.empty();
+    }
+
     /** The snapshots that this member is sending or receiving. */
     default List<SnapshotTransfer> transfers() {
         return List.of();

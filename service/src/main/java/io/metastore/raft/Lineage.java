@@ -1,8 +1,10 @@
 package io.metastore.raft;
 
 import io.metastore.api.admin.HistoryInfo;
+import io.metastore.peer.DataFigures;
 import io.metastore.peer.LineageRecord;
 import io.metastore.peer.TermRecord;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -104,10 +106,13 @@ public final class Lineage {
     }
 
     /**
-     * Whether Raft cannot make the two logs equal. A member that is only behind has not diverged.
+     * Whether Raft must not make the two logs equal. A member that is only behind has not diverged.
+     * Call it on the lineage of this member; see {@link #isRestoredAgainAfter}.
      */
     public boolean hasDivergedFrom(Lineage other) {
         return hasOtherRootThan(other)
+                || isOfOtherRestoreThan(other)
+                || isRestoredAgainAfter(other)
                 || usesTermAgain(other)
                 || (lacksCommitted(committed(), other)
                         && other.lacksCommitted(other.committed(), this));
@@ -130,10 +135,86 @@ public final class Lineage {
                 && !other.mayHaveMissedRootOf(this);
     }
 
+    /** Whether this member was restored, and knows of no committed entry since. */
+    public boolean isFreshlyRestored() {
+        return history().getCause() == HistoryInfo.Cause.RESTORED && committed().term() == 1;
+    }
+
+    /**
+     * Whether this member has already served in the cluster of the other one, and was then restored
+     * from the same backup again. Only the member itself may ask this: in an old message, every
+     * restored member looks fresh.
+     */
+    public boolean isRestoredAgainAfter(Lineage other) {
+        return isFreshlyRestored()
+                && history().getRootId() == other.history().getRootId()
+                && other.record.getServedIdsList().contains(record.getMemberId());
+    }
+
+    private boolean isOfOtherRestoreThan(Lineage other) {
+        return hasDrawnRestoreId()
+                && other.hasDrawnRestoreId()
+                && history().getId() != other.history().getId();
+    }
+
+    /** A first leader of release 0.6.0 or before draws no ID, and leaves the hash of the data. */
+    private boolean hasDrawnRestoreId() {
+        return history().getCause() == HistoryInfo.Cause.RESTORED
+                && !isFreshlyRestored()
+                && history().getId() != history().getRootId();
+    }
+
+    /**
+     * Whether a member may connect although its program shows no history. Raft would take the first
+     * entry of any old log for the restored state, so a restored cluster checks such a member
+     * first.
+     */
+    public boolean admitsOlderProgramAt(long memberId) {
+        boolean wasMixedBeforeUpgrade =
+                record.getMemberId() == 0
+                        || (record.getMetOlderProgram()
+                                && !hasDrawnRestoreId()
+                                && record.getAdmittedIdsCount() == 0);
+        return history().getCause() != HistoryInfo.Cause.RESTORED
+                || wasMixedBeforeUpgrade
+                || record.getAdmittedIdsList().contains(memberId)
+                || record.getServedIdsList().contains(memberId);
+    }
+
+    /** The same with these figures, unless they are of a state that still replays its log. */
+    public Lineage with(DataFigures figures) {
+        return figures.getIndex() > record.getFigures().getIndex()
+                ? new Lineage(record.toBuilder().setFigures(figures).build())
+                : this;
+    }
+
+    /** The revision, keys and time of the data, and the end of the log, for people. */
+    public String contents() {
+        if (last().index() == 0) {
+            return "no entries";
+        }
+        String end = "log up to term %d, entry %d".formatted(last().term(), last().index());
+        if (!record.hasFigures()) {
+            return end;
+        }
+        DataFigures figures = record.getFigures();
+        String time =
+                figures.getUnixSeconds() == 0
+                        ? ""
+                        : " of " + Instant.ofEpochSecond(figures.getUnixSeconds());
+        String age =
+                figures.getIndex() < last().index()
+                        ? " (as of entry %d)".formatted(figures.getIndex())
+                        : "";
+        return "revision %d%s, keys: %d%s; %s"
+                .formatted(figures.getRevision(), time, figures.getKeys(), age, end);
+    }
+
     /** A founder with an older program notes no root, and later takes its data for upgraded. */
     private boolean mayHaveMissedRootOf(Lineage other) {
         return history().getRootId() == record.getUpgradedRootId()
-                && other.record.getMetOlderProgram();
+                && other.record.getMetOlderProgram()
+                && (record.getMemberId() == 0 || other.admitsOlderProgramAt(record.getMemberId()));
     }
 
     private boolean lacksCommitted(EntryId end, Lineage other) {

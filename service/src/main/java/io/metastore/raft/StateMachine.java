@@ -1,5 +1,6 @@
 package io.metastore.raft;
 
+import io.metastore.peer.DataFigures;
 import java.nio.file.Path;
 import java.util.concurrent.CompletionStage;
 
@@ -19,6 +20,16 @@ public interface StateMachine {
     /** The last entry in the state that the machine has at its start. */
     default EntryId appliedAtStart() {
         return EntryId.NONE;
+    }
+
+    /** Describes the present state; with the index 0 if that is not possible. Any thread. */
+    default DataFigures figures() {
+        return DataFigures.getDefaultInstance();
+    }
+
+    /** The last entry in the state of a snapshot, which may be after the snapshot's position. */
+    default long appliedIndexIn(Path snapshot) {
+        return 0;
     }
 
     /** Applies a committed entry. An exception stops the member for good. */

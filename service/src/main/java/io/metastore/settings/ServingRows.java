@@ -41,6 +41,7 @@ final class ServingRows {
             port|text||EFFECTIVE|Client port on localhost, with TLS if cert-file or auto-tls is given. Replaces listen-client-urls.
             grpc-addr|text||EFFECTIVE|Client address as host:port, or :port for all interfaces. Replaces the same settings as port.
             message-memory-bytes|int 0|0|EFFECTIVE|Memory for the requests and responses in progress, for all clients together. A request that does not fit waits briefly and is then rejected. 0 means a quarter of the heap, or two fifths with --storage rocksdb.
+            skip-recovery-checks|bool|false|EFFECTIVE|Starts a forced or freshly restored member although that looks like a mistake, for example because a majority still works. Set it for one start only.
             auto-repair|bool|false|EFFECTIVE|Replaces a member with wrong data, a damaged log or a lost vote by a fresh copy, if all others are healthy and agree. Keeps the damaged files. Give it to all members.
             disk-reserve-bytes|int 0||EFFECTIVE|With less free space on a disk, the member hands over the lead and drops its log. If all have less, writes that add data are rejected. Default: 512 MiB, or 5 % of the disk and room for the data if that is less. 0 turns the check off.
             enable-store-api|bool|false|EFFECTIVE|Serves the keys of /store at the root of the client port, too, if no other path matches.

@@ -190,6 +190,11 @@ record CheckedConsensus(Consensus real, long self, Promises promises) implements
         }
 
         @Override
+        public long appliedIndexIn(Path snapshot) {
+            return machine.appliedIndexIn(snapshot);
+        }
+
+        @Override
         public EntryId appliedAtStart() {
             return machine.appliedAtStart();
         }

@@ -75,6 +75,13 @@ public final class RealLives {
         2_000_000_003, // The member that has founded the cluster alone loses its disk.
         2_000_000_004,
         2_000_000_005,
+        2_000_000_006, // A second restore from the same file forgets a member.
+        2_000_000_007, // Members are restored without their flags.
+        2_000_000_008, // An empty member is forced.
+        2_000_000_009, // A member is forced against a working majority.
+        2_000_000_010, // The older one of two survivors is forced.
+        2_000_000_011, // An old release runs beside a restored cluster.
+        2_000_000_013, // Nobody makes a mistake.
     };
 
     /** What the fixed seeds, or many others, must have gone through together. */

@@ -203,11 +203,20 @@ public final class Member implements AutoCloseable {
      * started before.
      */
     public void restore(Path snapshot, String... moreFlags) {
+        restore(product.restorer(), snapshot, moreFlags);
+    }
+
+    private void restore(Tool restorer, Path snapshot, String... moreFlags) {
         List<String> arguments = new ArrayList<>(List.of("snapshot", "restore"));
         arguments.add(snapshot.toString());
         arguments.addAll(config.identity());
         arguments.addAll(List.of(moreFlags));
-        product.restorer().run(arguments);
+        restorer.run(arguments);
+    }
+
+    /** Restores with the program of {@link #startRelease}. */
+    public void restoreWithRelease(Path snapshot) {
+        restore(Tool.RELEASE, snapshot);
     }
 
     public Path dataDir() {

@@ -1,19 +1,20 @@
 package io.metastore.node.history;
 
-import io.metastore.api.HistoryText;
 import io.metastore.api.admin.HistoryInfo;
 import io.metastore.api.admin.HistoryInfo.Cause;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.peer.Standing;
 import io.metastore.raft.Lineage;
-import io.metastore.text.ShellWord;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** What this member and another one have told each other, and what follows for this one. Pure. */
+/**
+ * What this member and another one have told each other, and what follows for this one. The first
+ * {@link Case} that applies decides. ADR 0099 has the same table, with its invariants. Pure.
+ */
 record Encounter(Standing own, Standing other) {
     /** An order that both sides agree on while their logs grow. */
     private static final Comparator<Lineage> BY_TERM =
@@ -35,30 +36,68 @@ record Encounter(Standing own, Standing other) {
         SUPERSEDED
     }
 
+    /** In the order in which they are tried. From FOUNDED_AGAIN on, the data differs. */
+    enum Case {
+        /** An address has been given to another cluster. */
+        UNRELATED(Verdict.AGREED),
+        /** A recovery has removed this member. After an ordinary removal, the leader lets it go. */
+        LEFT_BEHIND(Verdict.SUPERSEDED),
+        /** One log is at most behind the other. */
+        SAME_DATA(Verdict.AGREED),
+        /** This member has founded its cluster alone, lost its disk, and founded it again. */
+        FOUNDED_AGAIN(Verdict.SUPERSEDED),
+        /** The other side has no majority, or only member lists that may be old connect the two. */
+        UNDECIDED(Verdict.DIFFERENT),
+        /** This member was restored, but the majority of its peers was not restored with it. */
+        RESTORED_APART(Verdict.SUPERSEDED),
+        /** The last choice of a person was the other side. */
+        OTHER_CHOSEN(Verdict.SUPERSEDED),
+        /** The last choice of a person was this side. */
+        CHOSEN(Verdict.DIFFERENT),
+        /** Nobody has chosen, and the other side has the better claim to be the cluster. */
+        OUTRANKED(Verdict.SUPERSEDED),
+        /** Nobody has chosen, and this side has the better claim. */
+        OUTRANKS(Verdict.DIFFERENT);
+
+        private final Verdict verdict;
+
+        Case(Verdict verdict) {
+            this.verdict = verdict;
+        }
+    }
+
     Verdict verdict() {
-        if (!hasSameClusterId() && !lists(own, other) && !lists(other, own)) {
-            // An address has been given to another cluster.
-            return Verdict.AGREED;
-        }
-        // After an ordinary removal, a member is still needed until the leader lets it go.
-        if (hasSameClusterId() && other.getRemovedOther() && prevails(other, own)) {
-            return Verdict.SUPERSEDED;
-        }
-        if (!lineage(own).hasDivergedFrom(lineage(other))) {
-            return Verdict.AGREED;
-        }
-        if (hasFoundedAloneAgain()) {
-            return Verdict.SUPERSEDED;
-        }
-        boolean yields = hasSameClusterId() ? yieldsToMajority() : yieldsToOtherCluster();
-        return (other.getHasMajority() && yields) ? Verdict.SUPERSEDED : Verdict.DIFFERENT;
+        return firstCase().verdict;
+    }
+
+    Case firstCase() {
+        return Stream.of(Case.values()).filter(this::applies).findFirst().orElseThrow();
+    }
+
+    private boolean applies(Case row) {
+        return switch (row) {
+            case UNRELATED -> !hasSameClusterId() && !lists(own, other) && !lists(other, own);
+            case LEFT_BEHIND ->
+                    hasSameClusterId() && other.getRemovedOther() && prevails(other, own);
+            case SAME_DATA -> !lineage(own).hasDivergedFrom(lineage(other));
+            case FOUNDED_AGAIN -> hasFoundedAloneAgain();
+            case UNDECIDED ->
+                    !other.getHasMajority() || (!hasSameClusterId() && !own.getHasMajority());
+            case RESTORED_APART ->
+                    history(own).getCause() == Cause.RESTORED
+                            && !own.getHasMajority()
+                            && listEachOther();
+            case OTHER_CHOSEN -> prevails(other, own);
+            case CHOSEN -> prevails(own, other);
+            case OUTRANKED -> isOutranked();
+            case OUTRANKS -> true;
+        };
     }
 
     private boolean hasSameClusterId() {
         return own.getCluster().getClusterId() == other.getCluster().getClusterId();
     }
 
-    /** The first member of a cluster that has grown does that when it has lost its disk. */
     private boolean hasFoundedAloneAgain() {
         return hasSameClusterId()
                 && history(own).getCause() == Cause.FOUNDED
@@ -70,30 +109,14 @@ record Encounter(Standing own, Standing other) {
     }
 
     /**
-     * A member that is restored or founded with other peers keeps its ID, in a cluster with a new
-     * one. Only the member lists connect the two, so this one waits until its list is current.
-     */
-    private boolean yieldsToOtherCluster() {
-        return own.getHasMajority()
-                && !prevails(own, other)
-                && (prevails(other, own) || isYounger(history(own), history(other)));
-    }
-
-    /**
      * Both sides can have a majority if their member lists are from different times. Then exactly
      * one of them yields. A member that has just started must not yield if its side would win.
      */
-    private boolean yieldsToMajority() {
+    private boolean isOutranked() {
+        if (!hasSameClusterId()) {
+            return isYounger(history(own), history(other));
+        }
         boolean claimed = placeIn(other, own).isPresent();
-        if (prevails(other, own)) {
-            return true;
-        }
-        if (prevails(own, other)) {
-            // It is the only one that was restored, or the only one that got its backup.
-            return history(own).getCause() == Cause.RESTORED
-                    && !own.getHasMajority()
-                    && listEachOther();
-        }
         if (own.getRemovedOther() != other.getRemovedOther()) {
             return other.getRemovedOther();
         }
@@ -142,92 +165,16 @@ record Encounter(Standing own, Standing other) {
 
     /** With two roots, the majority may be an empty cluster, and this member have the only data. */
     boolean isRepairable() {
-        return !mustStayStopped() && history(own).getId() == history(other).getId();
-    }
-
-    /** How the two differ. */
-    String difference() {
-        Lineage here = lineage(own);
-        Lineage there = lineage(other);
-        if (here.history().getId() != there.history().getId()) {
-            return "this member has %s, but %s has %s"
-                    .formatted(
-                            HistoryText.of(here.history()),
-                            nameOfOther(),
-                            HistoryText.of(there.history()));
-        }
-        return ("this member and %s have different entries in %s, because disks were emptied, restored or put back."
-                        + " The log has reached entry %d here, and entry %d there")
-                .formatted(
-                        nameOfOther(),
-                        HistoryText.of(here.history()),
-                        here.last().index(),
-                        there.last().index());
-    }
-
-    /**
-     * Why this member stops, and the two ways back.
-     *
-     * @param name that of this member
-     * @param peerUrls where the others reach it
-     */
-    String explanation(String name, List<String> peerUrls) {
-        String endpoints =
-                other.getCluster().getMembersList().stream()
-                        .filter(
-                                member ->
-                                        !member.getIsLearner()
-                                                && Collections.disjoint(
-                                                        member.getPeerURLsList(), peerUrls))
-                        .flatMap(member -> member.getClientURLsList().stream())
-                        .collect(Collectors.joining(","));
-        String at =
-                " --endpoints "
-                        + (endpoints.isEmpty()
-                                ? "CLIENT_URL_OF_ANOTHER_MEMBER"
-                                : ShellWord.quote(endpoints));
-        // The list of a member that has joined lacks it until its log is replayed.
-        String removal =
-                entryIn(other, own)
-                        .or(() -> entryAt(other, peerUrls))
-                        .map(
-                                place ->
-                                        "\"metastore member remove %x%s\" and "
-                                                .formatted(place.getID(), at))
-                        .orElse("");
-        String addition =
-                "\"metastore member add %s --peer-urls %s%s\""
-                        .formatted(
-                                ShellWord.quote(name),
-                                ShellWord.quote(String.join(",", peerUrls)),
-                                at);
-        String why =
-                lists(other, own)
-                        ? "a majority has other data"
-                        : "its cluster has gone on without it";
-        String rejoin =
-                "move this data directory aside, run %s%s, and start with the settings that are printed"
-                        .formatted(removal, addition);
-        // A member without data would become an empty cluster by force.
-        String ways =
-                own.getLineage().hasHistory()
-                        ? "Its data is kept. If the data of the others is right, %s. If the data here is right, stop the others, and start this member with --force-new-cluster"
-                                .formatted(rejoin)
-                        : "To join, " + rejoin;
-        return "this member stops, because %s: %s. %s. A member with a configuration file takes its settings only from there. See docs/running/histories.md"
-                .formatted(why, difference(), ways);
-    }
-
-    private String nameOfOther() {
-        String name = entryIn(other, other).map(Member::getName).orElse("");
-        return "member " + (name.isEmpty() ? Long.toHexString(other.getMemberId()) : name);
+        return !mustStayStopped()
+                && !lineage(own).isFreshlyRestored()
+                && history(own).getId() == history(other).getId();
     }
 
     private static boolean lists(Standing lister, Standing listed) {
         return entryIn(lister, listed).isPresent();
     }
 
-    private static Optional<Member> entryIn(Standing lister, Standing listed) {
+    static Optional<Member> entryIn(Standing lister, Standing listed) {
         return lister.getCluster().getMembersList().stream()
                 .filter(member -> member.getID() == listed.getMemberId())
                 .findFirst();
@@ -240,7 +187,7 @@ record Encounter(Standing own, Standing other) {
         return entryIn(lister, listed).or(() -> entryAt(lister, urls));
     }
 
-    private static Optional<Member> entryAt(Standing lister, List<String> peerUrls) {
+    static Optional<Member> entryAt(Standing lister, List<String> peerUrls) {
         return lister.getCluster().getMembersList().stream()
                 .filter(member -> !Collections.disjoint(member.getPeerURLsList(), peerUrls))
                 .findFirst();

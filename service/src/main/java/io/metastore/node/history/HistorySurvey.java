@@ -14,8 +14,10 @@ import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.node.runtime.NodeEvents;
 import io.metastore.node.runtime.Stages;
 import io.metastore.node.runtime.TaskScheduler;
+import io.metastore.peer.DataFigures;
 import io.metastore.peer.Standing;
 import io.metastore.raft.Consensus;
+import io.metastore.raft.Lineage;
 import io.metastore.raft.OtherHistoryException;
 import io.metastore.raft.Peer;
 import java.time.Duration;
@@ -27,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -53,7 +56,7 @@ public final class HistorySurvey {
     private static final int FOREIGN_MAX = 64;
 
     private static final String AT_EARLIER_START =
-            "found at an earlier start, so check the commands against \"metastore member list\": ";
+            "found at an earlier start, so check the commands against \"metastore member list\":\n";
 
     private final Identity identity;
     private final boolean forced;
@@ -65,6 +68,8 @@ public final class HistorySurvey {
     private final NodeEvents events;
     private final TaskScheduler timer;
     private final Occasional failureLog;
+    private final Supplier<DataFigures> figures;
+    private final UncomparedMembers uncompared;
 
     /** The last question to each member. */
     private final Map<Long, CompletableFuture<Void>> questions = new HashMap<>();
@@ -77,6 +82,10 @@ public final class HistorySurvey {
     private final CompletableFuture<Void> passed = new CompletableFuture<>();
     private volatile boolean stopped;
     private int leaderlessTicks;
+
+    /** How many served and admitted members this one knew of when it last told the others. */
+    private int toldMembers;
+
     private long servingSinceSeconds;
 
     /**
@@ -90,7 +99,10 @@ public final class HistorySurvey {
             ClusterView cluster,
             PeerHealth peers,
             Consensus consensus,
+            Supplier<DataFigures> figures,
             NodeEnvironment environment) {
+        this.figures = figures;
+        uncompared = new UncomparedMembers(cluster, consensus, environment);
         this.identity = identity;
         this.forced = forced;
         this.cluster = cluster;
@@ -108,6 +120,10 @@ public final class HistorySurvey {
                 "metastore_history_foreign_members",
                 "Number of members that were last seen with data of another history.",
                 foreign::size);
+        meters.gauge(
+                "metastore_history_uncompared_members",
+                "Number of members that last answered without a usable history.",
+                uncompared::count);
     }
 
     /**
@@ -172,13 +188,30 @@ public final class HistorySurvey {
         foreign.entrySet().removeIf(seen -> isForgotten(seen.getKey(), seen.getValue()));
         boolean leaderless = consensus.status().leaderId() == 0;
         noteService(leaderless);
+        uncompared.forgetRemoved();
+        boolean news = takeNews();
         for (Member other : cluster.others()) {
             if (leaderless
+                    || news
+                    || uncompared.contains(other.getID())
                     || !peers.isActive(other.getID())
                     || foreign.containsKey(other.getID())) {
                 var unused = ask(other);
             }
         }
+    }
+
+    private boolean takeNews() {
+        int before = toldMembers;
+        toldMembers =
+                consensus
+                        .lineage()
+                        .map(
+                                own ->
+                                        own.record().getServedIdsCount()
+                                                + own.record().getAdmittedIdsCount())
+                        .orElse(before);
+        return toldMembers != before;
     }
 
     private void noteService(boolean leaderless) {
@@ -212,11 +245,22 @@ public final class HistorySurvey {
                 .thenComposeAsync(majority -> send(member, majority), timer)
                 .handleAsync(
                         (done, failure) -> {
-                            // A member that is down is asked again later.
                             Background.reportError(failure);
+                            if (failure != null) {
+                                unanswered(member.id(), failure);
+                            }
                             return null;
                         },
                         timer);
+    }
+
+    /** A member that is down is asked again later. One that has answered must not pass for down. */
+    private void unanswered(long id, Throwable failure) {
+        if (PeerRequestSender.isUnknownRequest(failure)) {
+            uncompared.addOlderProgram(id);
+        } else if (PeerRequestSender.isUnusableAnswer(failure)) {
+            uncompared.add(id, String.valueOf(failure.getMessage()));
+        }
     }
 
     /** The answer is judged in a task of its own, whose failure stops this member. */
@@ -268,17 +312,23 @@ public final class HistorySurvey {
                         .setServingSince(servingSinceSeconds)
                         .setRemovedOther(cluster.isRemoved(otherId));
         own.getClusterBuilder().setClusterId(cluster.clusterId()).addAllMembers(cluster.members());
-        consensus.lineage().ifPresent(lineage -> own.setLineage(lineage.record()));
-        return own.build();
+        consensus
+                .lineage()
+                .ifPresent(lineage -> own.setLineage(lineage.with(figures.get()).record()));
+        return Standings.fitted(own.build());
     }
 
     private void judge(Standing own, Standing other) {
         if (stopped || !own.hasLineage() || !other.hasLineage() || (forced && !passed.isDone())) {
             return;
         }
+        uncompared.compared(other.getMemberId());
         var encounter = new Encounter(own, other);
         switch (encounter.verdict()) {
-            case AGREED -> foreign.remove(other.getMemberId());
+            case AGREED -> {
+                foreign.remove(other.getMemberId());
+                consensus.learnFrom(new Lineage(other.getLineage()));
+            }
             case DIFFERENT -> differs(other.getMemberId(), encounter);
             case SUPERSEDED -> stop(encounter);
         }
@@ -289,11 +339,7 @@ public final class HistorySurvey {
             return;
         }
         if (foreign.put(id, timer.nanoTime()) == null) {
-            events.happened(
-                    LogLine.warn(
-                                    encounter.difference()
-                                            + ". They refuse each other. If no majority has the right data, stop the members with the wrong data, and start one with the right data with --force-new-cluster. See docs/running/histories.md")
-                            .event("history"));
+            events.happened(LogLine.warn(HistoryMessages.refusal(encounter)).event("history"));
         }
     }
 
@@ -304,7 +350,7 @@ public final class HistorySurvey {
                         .findFirst()
                         .orElseThrow()
                         .getPeerURLsList();
-        String explanation = encounter.explanation(identity.name(), peerUrls);
+        String explanation = HistoryMessages.stop(encounter, identity.name(), peerUrls);
         stopped = true;
         CompletionStage<Void> noted =
                 encounter.mustStayStopped()

@@ -1,5 +1,6 @@
 package io.metastore.node.membership;
 
+import com.google.common.base.Throwables;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import io.metastore.api.admin.TopRequest;
@@ -22,6 +23,7 @@ import io.metastore.peer.RaftMembershipRequest;
 import io.metastore.peer.RaftMembershipResponse;
 import io.metastore.peer.RepairRequest;
 import io.metastore.peer.RepairResponse;
+import io.metastore.peer.RequestFailure;
 import io.metastore.peer.RequestOutcome;
 import io.metastore.peer.Standing;
 import io.metastore.peer.TenantLoadsRequest;
@@ -168,6 +170,19 @@ public final class PeerRequestSender {
     /** Whether a request failed because the program of the member is too old for it. */
     public static boolean isUnknownRequest(Throwable failure) {
         return String.valueOf(failure.getMessage()).contains(UNKNOWN_REQUEST);
+    }
+
+    /**
+     * Whether a member has got a request, and its handler has failed or its response is malformed.
+     */
+    public static boolean isUnusableAnswer(Throwable failure) {
+        return Throwables.getCausalChain(failure).stream()
+                .anyMatch(
+                        cause ->
+                                cause instanceof InvalidProtocolBufferException
+                                        || (cause instanceof RequestFailure rejected
+                                                && rejected.code()
+                                                        == RequestFailure.HANDLER_FAILED));
     }
 
     private <T> CompletionStage<T> send(

@@ -1,6 +1,7 @@
 package io.metastore.node.state;
 
 import io.metastore.apply.EntryResult;
+import io.metastore.peer.DataFigures;
 import io.metastore.raft.EntryId;
 import io.metastore.raft.OtherHistoryException;
 import io.metastore.raft.StateMachine;
@@ -83,6 +84,16 @@ public final class Replica implements StateMachine {
     @Override
     public EntryId appliedAtStart() {
         return stores.applied();
+    }
+
+    @Override
+    public DataFigures figures() {
+        return StateFigures.of(stores.engine());
+    }
+
+    @Override
+    public long appliedIndexIn(Path snapshot) {
+        return stores.storage().open(snapshot).appliedIndex();
     }
 
     /**

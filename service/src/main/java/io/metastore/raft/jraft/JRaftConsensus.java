@@ -15,6 +15,7 @@ import io.metastore.raft.NotLeaderException;
 import io.metastore.raft.Peer;
 import io.metastore.raft.PeerHandler;
 import io.metastore.raft.ProposalLostException;
+import io.metastore.raft.RefusedMembers;
 import io.metastore.raft.Role;
 import io.metastore.raft.SnapshotTransfer;
 import io.metastore.raft.StateMachine;
@@ -312,6 +313,21 @@ public final class JRaftConsensus implements Consensus {
             }
             return client.call(address, request, timeoutMillis);
         }
+    }
+
+    @Override
+    public void learnFrom(Lineage other) {
+        RunningNode node = running;
+        if (node != null) {
+            node.lineage().learnFrom(other);
+        }
+    }
+
+    @Override
+    public Optional<RefusedMembers> refusedMembers() {
+        return Optional.ofNullable(running)
+                .filter(RunningNode::isOpen)
+                .map(RunningNode::refusedMembers);
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.metastore.api.admin.HistoryInfo;
 import io.metastore.disk.DirectoryTree;
 import io.metastore.disk.DurableFiles;
 import io.metastore.disk.PrivateFiles;
+import io.metastore.peer.DataFigures;
 import io.metastore.peer.LineageRecord;
 import io.metastore.raft.Peer;
 import io.metastore.raft.StateMachine;
@@ -81,11 +82,14 @@ public final class RestoredLog {
      *
      * @param history its ID must follow from the state alone
      */
-    public static void beginHistory(Path directory, HistoryInfo history) throws IOException {
+    public static void beginHistory(Path directory, HistoryInfo history, DataFigures figures)
+            throws IOException {
         var lineage =
                 LineageRecord.newBuilder()
                         .setCommittedTerm(TERM)
                         .setCommittedIndex(INDEX)
+                        .setRestoredRevision(figures.getRevision())
+                        .setFigures(figures)
                         .setHistory(history);
         lineage.addTermsBuilder().setTerm(TERM).setId(history.getId()).setHistory(history);
         new DataDirectory(directory).historyFile().write(lineage.build());
@@ -112,7 +116,7 @@ public final class RestoredLog {
         log.shutdown();
     }
 
-    private static void createSnapshot(Path directory, SnapshotMeta position, StateWriter state)
+    static void createSnapshot(Path directory, SnapshotMeta position, StateWriter state)
             throws IOException {
         var storage = new LocalSnapshotStorage(directory.toString(), "", new RaftOptions());
         if (!storage.init(null)) {

@@ -18,6 +18,7 @@ import io.metastore.raft.EntryId;
 import io.metastore.raft.GroupChange;
 import io.metastore.raft.Peer;
 import io.metastore.raft.PeerHandler;
+import io.metastore.raft.RefusedMembers;
 import io.metastore.raft.Role;
 import io.metastore.raft.SnapshotTransfer;
 import io.metastore.raft.StateMachine;
@@ -65,7 +66,8 @@ final class RunningNode implements AutoCloseable {
     private final GuardedNode node;
     private final VoteFile voteFile;
     private final LineageStore lineage;
-    private final EntryId appliedAtStart;
+    private final DataDirectory directory;
+    private final StateMachine machine;
     private final RaftLog log;
     private final StateMachineDriver driver;
     private final SoleVoter soleVoter;
@@ -90,11 +92,12 @@ final class RunningNode implements AutoCloseable {
             int silenceMillis,
             BooleanSupplier allowsSegments,
             ConsensusObserver observer) {
-        var directory = new DataDirectory(config.directory());
+        this.directory = new DataDirectory(config.directory());
         this.self = PeerIds.peerId(config.self());
         this.forceNewCluster = config.forceNewCluster();
         this.lineage = directory.openLineage(config, this::inBackground);
-        this.appliedAtStart = machine.appliedAtStart();
+        this.machine = machine;
+        lineage.describeWith(machine::figures);
         this.voteFile = directory.open();
         voteFile.beforeOwnVote(term -> lineage.campaign(term, lastEntry()));
         this.handler = handler;
@@ -112,7 +115,7 @@ final class RunningNode implements AutoCloseable {
                         silenceMillis,
                         node,
                         observer,
-                        lineage::metOlderProgram);
+                        lineage);
         this.changes =
                 new GroupChanges(node, network.slowThreads(), config.electionTimeoutMillis());
         var lateHeartbeats =
@@ -146,7 +149,7 @@ final class RunningNode implements AutoCloseable {
         options.replicators().onProgress(snapshotDelay::matched);
         this.commitNotifier = new CommitIndexNotifier(options.replicators()::sendHeartbeat);
         options.replicators().onMatch(commitNotifier::matched);
-        options.setServiceFactory(new StorageFactory(voteFile, log, snapshotStorage(directory)));
+        options.setServiceFactory(new StorageFactory(voteFile, log, snapshotStorage()));
         options.setInitialConf(PeerIds.voters(config.voters()));
         options.setFsm(driver);
         this.firstElection =
@@ -196,7 +199,7 @@ final class RunningNode implements AutoCloseable {
         return node.isBlocked() ? "this member waits for its disk or its apply thread" : null;
     }
 
-    private RaftSnapshotStorage snapshotStorage(DataDirectory directory) {
+    private RaftSnapshotStorage snapshotStorage() {
         var files = new SnapshotFileService(PeerIds.idOf(self), transfers, snapshotDelay);
         network.serve(files);
         return new RaftSnapshotStorage(
@@ -229,6 +232,10 @@ final class RunningNode implements AutoCloseable {
 
     ReadIndexes readIndexes() {
         return readIndexes;
+    }
+
+    RefusedMembers refusedMembers() {
+        return network.refusedMembers();
     }
 
     PeerCalls peerCalls() {
@@ -313,7 +320,10 @@ final class RunningNode implements AutoCloseable {
     void start() {
         NodeManager.getInstance().addAddress(self.getEndpoint());
         network.open();
-        lineage.committed(appliedAtStart);
+        if (forceNewCluster) {
+            SurvivorSnapshot.writeIfAhead(directory, voteFile, machine);
+        }
+        lineage.committed(machine.appliedAtStart());
         if (!node.init(options)) {
             throw new IllegalStateException(
                     "cannot open log and snapshot in " + options.getLogUri(), driver.failure());

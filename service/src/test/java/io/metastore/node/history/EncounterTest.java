@@ -6,9 +6,13 @@ import io.metastore.api.admin.HistoryInfo;
 import io.metastore.api.admin.HistoryInfo.Cause;
 import io.metastore.node.history.Encounter.Verdict;
 import io.metastore.peer.Standing;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class EncounterTest {
@@ -128,7 +132,7 @@ final class EncounterTest {
                 new Encounter(
                         member(2, FIRST, 1, 2).clearLineage().build(),
                         member(1, FORCED, 1).setRemovedOther(true).build());
-        assertThat(encounter.explanation("b", List.of("http://p2")))
+        assertThat(HistoryMessages.stop(encounter, "b", List.of("http://p2")))
                 .contains("member add")
                 .doesNotContain("stop the others");
     }
@@ -137,16 +141,80 @@ final class EncounterTest {
     void the_advice_needs_no_entry_in_the_own_list() {
         Encounter lost =
                 wins(member(1, RESTORED, 1, 2, 3).setHasMajority(true), member(13, FIRST, 1, 2));
-        assertThat(lost.explanation("c", List.of("http://p3"))).contains("member remove 3 ");
+        assertThat(HistoryMessages.stop(lost, "c", List.of("http://p3")))
+                .contains("member remove 3 ");
     }
 
     @Test
     void the_advice_removes_whoever_has_the_address() {
         Encounter lost =
                 wins(member(1, FIRST, 1, 2, 13).setHasMajority(true), member(3, FIRST, 1, 2, 3));
-        assertThat(lost.explanation("my name", List.of("http://p3")))
+        assertThat(HistoryMessages.stop(lost, "my name", List.of("http://p3")))
                 .contains(
-                        "\"metastore member remove d --endpoints http://c1,http://c2\"",
+                        " metastore member remove d --endpoints http://c1,http://c2\n",
                         "member add 'my name' --peer-urls http://p3 ");
+    }
+
+    private static Encounter example(Encounter.Case row) {
+        var first = member(1, FIRST, 1, 2, 3);
+        var majority = member(2, FIRST, 1, 2, 3).setHasMajority(true);
+        var stranger = member(9, EMPTY, 9);
+        stranger.getClusterBuilder().setClusterId(9);
+        List<Standing.Builder> pair =
+                switch (row) {
+                    case UNRELATED -> List.of(first, stranger);
+                    case LEFT_BEHIND -> List.of(first, member(2, FORCED, 2).setRemovedOther(true));
+                    case SAME_DATA -> List.of(first, majority.setLineage(first.getLineage()));
+                    case FOUNDED_AGAIN ->
+                            List.of(member(1, EMPTY, 1).setHasMajority(true), majority);
+                    case UNDECIDED -> List.of(majority, first);
+                    case RESTORED_APART -> List.of(member(1, RESTORED, 1, 2, 3), majority);
+                    case OTHER_CHOSEN ->
+                            List.of(first, member(2, RESTORED, 1, 2, 3).setHasMajority(true));
+                    case CHOSEN -> List.of(member(1, FORCED, 1), majority);
+                    case OUTRANKED -> List.of(first, majority);
+                    case OUTRANKS -> List.of(majority, first.setHasMajority(true));
+                };
+        return new Encounter(pair.get(0).build(), pair.get(1).build());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void each_case_ends_as_the_table_says_and_stops_at_most_one(Encounter.Case row)
+            throws IOException {
+        Encounter here = example(row);
+        String result =
+                switch (here.verdict()) {
+                    case AGREED -> "Goes on";
+                    case DIFFERENT -> "Warns";
+                    case SUPERSEDED -> "Stops";
+                };
+
+        assertThat(here.firstCase()).isEqualTo(row);
+        assertThat(Files.readString(Path.of("../docs/adr/0099-recoveries.md")))
+                .containsPattern("`%s` .* %s ".formatted(row, result));
+        assertThat(List.of(here.verdict(), new Encounter(here.other(), here.own()).verdict()))
+                .anyMatch(verdict -> verdict != Verdict.SUPERSEDED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 3, 5})
+    void clocks_do_not_choose_between_two_restores_of_the_same_members(long seconds) {
+        HistoryInfo again = RESTORED.toBuilder().setId(8).setUnixSeconds(seconds).build();
+
+        Encounter lost =
+                wins(member(1, again, 1, 2, 3).setHasMajority(true), member(3, RESTORED, 1, 2, 3));
+
+        assertThat(lost.isRepairable()).isFalse();
+    }
+
+    @Test
+    void the_message_has_short_lines_and_gives_up_data_last() {
+        String message =
+                HistoryMessages.stop(example(Encounter.Case.OUTRANKED), "a", List.of("http://p1"));
+
+        assertThat(message.lines()).allMatch(line -> line.length() <= 120);
+        assertThat(message)
+                .containsSubsequence("entry 50", "First decide", "If the data here", "aside");
     }
 }

@@ -12,15 +12,19 @@ import io.metastore.node.ManualTimer;
 import io.metastore.node.TestEnvironment;
 import io.metastore.node.membership.ClusterView;
 import io.metastore.node.membership.Placement;
+import io.metastore.peer.DataFigures;
 import io.metastore.peer.LineageRecord;
 import io.metastore.peer.Standing;
 import io.metastore.raft.Lineage;
 import io.metastore.raft.Peer;
 import java.time.DateTimeException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class HistorySurveyTest {
     /** No date can show the beginning of its history, so describing the difference throws. */
@@ -42,7 +46,13 @@ final class HistorySurveyTest {
         consensus.reachAt(List.of(new Peer(2, "127.0.0.1", 1, false)));
         survey =
                 new HistorySurvey(
-                        identity, false, cluster, null, consensus, environment.environment());
+                        identity,
+                        false,
+                        cluster,
+                        null,
+                        consensus,
+                        DataFigures::getDefaultInstance,
+                        environment.environment());
     }
 
     private static LineageRecord lineage(long id, long unixSeconds) {
@@ -84,5 +94,41 @@ final class HistorySurveyTest {
         assertThat(answer).isCompleted();
         assertThat(environment.lines).singleElement().asString().contains("cannot compare");
         assertThat(environment.failures).isEmpty();
+    }
+
+    @Test
+    void a_malformed_answer_is_logged_and_not_taken_for_silence() {
+        consensus.memberCalls = (id, request) -> CompletableFuture.completedStage(new byte[] {-1});
+
+        survey.start(new CompletableFuture<>());
+        timer.runDue();
+
+        assertThat(environment.lines).singleElement().asString().contains("cannot compare");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 70_000})
+    void the_question_fits_into_the_message_of_a_stranger(int sourceLength) {
+        var own = lineage(1, 1).toBuilder().clearTerms();
+        own.getHistoryBuilder().setSource("x".repeat(sourceLength));
+        for (long term = 1; term <= 512; term++) {
+            own.addTermsBuilder()
+                    .setTerm(term)
+                    .setId(-1)
+                    .setPreviousIndex(Long.MAX_VALUE)
+                    .setHistory(own.getHistory());
+        }
+        consensus.lineage = Optional.of(new Lineage(own.build()));
+        List<Integer> sizes = new ArrayList<>();
+        consensus.memberCalls =
+                (id, request) -> {
+                    sizes.add(request.length);
+                    return new CompletableFuture<>();
+                };
+
+        survey.start(new CompletableFuture<>());
+        timer.runDue();
+
+        assertThat(sizes).singleElement().matches(size -> size < Standings.BYTES_MAX);
     }
 }

@@ -2,22 +2,19 @@ package io.metastore.simulation.careless;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.metastore.backup.BackupWriter;
-import io.metastore.engine.Snapshot;
+import io.metastore.simulation.careless.Chores.Backup;
 import io.metastore.simulation.process.Scheduler;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * One life: a cluster gets data, the administrator has some accidents with it, and then follows the
@@ -36,11 +33,22 @@ public final class CarelessLife implements AutoCloseable {
                     "disks put back",
                     "forced starts",
                     "restores compared",
-                    "members restored");
+                    "members restored",
+                    "many terms",
+                    "upgrades",
+                    "RESTORE_REPEATED",
+                    "OLD_RELEASE_KEPT",
+                    "RESTORED_ONE_BY_ONE");
 
     private static final int ACCIDENTS = 4;
 
-    private record Backup(Path file, Set<String> facts) {}
+    /** The lives with these numbers have one of the mistakes each. The one after them has none. */
+    private static final int FIRST_MISTAKE = 6;
+
+    private static final int CAREFUL = FIRST_MISTAKE + Mistakes.Kind.values().length;
+
+    /** One in so many lives has more terms than a member remembers, which takes long. */
+    private static final int LIVES_PER_LONG_ONE = 50;
 
     private final Site site;
     private final SplittableRandom random;
@@ -49,6 +57,7 @@ public final class CarelessLife implements AutoCloseable {
     private final Map<Machine, List<Volume.Copy>> copies = new LinkedHashMap<>();
     private final List<Backup> backups = new ArrayList<>();
     private final Model model;
+    private final Chores chores;
     private final Recovery recovery;
 
     public CarelessLife(Scheduler scheduler, Path directory) throws IOException {
@@ -60,13 +69,14 @@ public final class CarelessLife implements AutoCloseable {
             copies.put(machine, new ArrayList<>());
         }
         model = new Model(site, machines);
+        chores = new Chores(site, machines, model);
         recovery = new Recovery(site, machines, model);
     }
 
     /** Throws an {@link AssertionError} if a promise is broken. */
     public void live(long seed) throws IOException {
         long number = seed - FIRST_SEED;
-        found(number == 3 || (number > 3 && random.nextInt(4) == 0));
+        found(number == 3 || (number > CAREFUL && random.nextInt(4) == 0));
         work();
         if (number == 0) {
             disksFromTwoMoments();
@@ -76,10 +86,38 @@ public final class CarelessLife implements AutoCloseable {
             lostMembersReturn();
         } else if (number == 3) {
             firstMemberLosesItsDisk();
+        } else if (number >= FIRST_MISTAKE && number < CAREFUL) {
+            make(Mistakes.Kind.values()[(int) number - FIRST_MISTAKE]);
+        } else if (number == CAREFUL) {
+            liveCarefully(List.of(CarefulLife.Event.values()), false);
+        } else if (number > CAREFUL && number % 4 == 0) {
+            var events = Stream.generate(() -> site.any(List.of(CarefulLife.Event.values())));
+            liveCarefully(events.limit(3).toList(), number % LIVES_PER_LONG_ONE == 0);
+        } else if (number % LIVES_PER_LONG_ONE == 0) {
+            make(Mistakes.Kind.LOST_AFTER_MANY_TERMS);
         } else {
             haveAccidents();
         }
         recovery.run();
+    }
+
+    private void liveCarefully(List<CarefulLife.Event> events, boolean manyTerms)
+            throws IOException {
+        var life = new CarefulLife(chores, recovery, site.any(backups));
+        if (random.nextBoolean()) {
+            life.upgrade();
+        }
+        for (int done = 0; done < events.size(); done++) {
+            life.meet(events.get(done));
+            if (manyTerms && done == 0) {
+                life.stayAwayForLong();
+            }
+        }
+    }
+
+    private void make(Mistakes.Kind mistake) {
+        recovery.run();
+        new Mistakes(chores, site.any(backups)).make(mistake);
     }
 
     /** A cluster that has grown has a member whose flags would found a cluster of one. */
@@ -166,7 +204,7 @@ public final class CarelessLife implements AutoCloseable {
     }
 
     private void haveAccident() {
-        switch (random.nextInt(9)) {
+        switch (random.nextInt(11)) {
             case 0 -> some().forEach(this::empty);
             case 1, 2 -> some().forEach(machine -> putBack(machine, site.any(copies.get(machine))));
             case 3 -> some().forEach(machine -> restore(machine, site.any(backups)));
@@ -179,6 +217,14 @@ public final class CarelessLife implements AutoCloseable {
             }
             case 6 -> some().forEach(Machine::stop);
             case 7 -> recovery.run();
+            case 8, 9 ->
+                    make(
+                            site.any(
+                                    List.copyOf(
+                                            EnumSet.complementOf(
+                                                    EnumSet.of(
+                                                            Mistakes.Kind
+                                                                    .LOST_AFTER_MANY_TERMS)))));
             default -> machines.forEach(machine -> machine.start(false));
         }
     }
@@ -224,6 +270,7 @@ public final class CarelessLife implements AutoCloseable {
         machines.forEach(Machine::stop);
         List<Machine> restored = machines.subList(0, founders.size() / 2 + 1);
         restored.forEach(machine -> restore(machine, backup));
+        restored.forEach(machine -> machine.setFlags(founders, false));
         restored.forEach(machine -> machine.start(false));
         site.await(20_000, () -> restored.stream().allMatch(Machine::serves));
         site.act("restores compared", restored);
@@ -236,7 +283,7 @@ public final class CarelessLife implements AutoCloseable {
     private void work() throws IOException {
         for (Machine member : model.settle()) {
             if (model.write(member, 1 + random.nextInt(5))) {
-                backUp(member);
+                chores.backUp(member, "backup" + backups.size()).ifPresent(backups::add);
             }
         }
         for (Machine machine : machines) {
@@ -245,19 +292,6 @@ public final class CarelessLife implements AutoCloseable {
         for (Machine member : machines) {
             var unused = model.write(member, 1 + random.nextInt(3));
         }
-    }
-
-    private void backUp(Machine member) throws IOException {
-        Optional<Set<String>> facts = Content.read(member);
-        if (facts.isEmpty() || !member.isRunning()) {
-            return;
-        }
-        Path file = site.directory().resolve("backup" + backups.size());
-        try (Snapshot state = member.engine().snapshot();
-                OutputStream out = Files.newOutputStream(file)) {
-            out.write(BackupWriter.of(state).writeDatabase(Channels.newChannel(out)));
-        }
-        backups.add(new Backup(file, facts.get()));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.metastore.simulation.careless;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.app.RecoveryStart;
 import io.metastore.engine.SnapshotFileFormat;
 import io.metastore.engine.SnapshotFormats;
 import io.metastore.engine.StateStorage;
@@ -28,8 +29,10 @@ import io.metastore.node.runtime.NodeEvents;
 import io.metastore.node.runtime.NodeExecutors;
 import io.metastore.peer.PeerLevels;
 import io.metastore.peer.PeerLimits;
+import io.metastore.raft.Consensus;
 import io.metastore.raft.ConsensusConfig;
 import io.metastore.raft.ConsensusObserver;
+import io.metastore.raft.ConsensusStatus;
 import io.metastore.raft.OtherHistoryException;
 import io.metastore.raft.Peer;
 import io.metastore.raft.ReadMode;
@@ -78,9 +81,13 @@ final class Machine {
 
     private boolean joins;
 
+    private boolean oldRelease;
+    private boolean diskFull;
+    private String firstComplaint = "";
     private int runs;
     private @Nullable Process process;
     private Jvm jvm;
+    private Consensus consensus;
     private Executor client;
     private @Nullable MemoryEngine engine;
     private @Nullable Node node;
@@ -100,6 +107,36 @@ final class Machine {
     void setFlags(Map<String, List<String>> cluster, boolean existing) {
         initialCluster = cluster;
         joins = existing;
+    }
+
+    /** Stops the member, and changes its program. The old one keeps no file about its history. */
+    void install(boolean old) {
+        changeDisk(Volume::deleteHistory);
+        oldRelease = old;
+    }
+
+    /** From the next start on, the free space is below the reserve. */
+    void setDiskFull(boolean full) {
+        diskFull = full;
+    }
+
+    /**
+     * What any of its runs has first said against its own data or that of another; empty if none
+     * has.
+     */
+    String firstComplaint() {
+        return firstComplaint;
+    }
+
+    private void complain(String words) {
+        firstComplaint = firstComplaint.isEmpty() ? words : firstComplaint;
+    }
+
+    private List<Peer> othersInFlags() {
+        return initialCluster.entrySet().stream()
+                .filter(member -> !member.getKey().equals(name))
+                .map(member -> Peer.at(0, member.getValue().get(0)))
+                .toList();
     }
 
     Identity founder(Map<String, List<String>> cluster) {
@@ -153,6 +190,26 @@ final class Machine {
                 && node.leadership().isKnown();
     }
 
+    /** The library's locks may only be taken by a simulated thread. */
+    ConsensusStatus status() {
+        return ask((own, caller) -> CompletableFuture.completedStage(own.consensusStatus()))
+                .orElseThrow();
+    }
+
+    boolean leads() {
+        return node != null && node.leadership().isSelf();
+    }
+
+    /** Has no effect unless this member leads. */
+    void handOverTo(Machine other) {
+        if (leads() && !other.leads()) {
+            var unused =
+                    ask(
+                            (own, caller) ->
+                                    consensus.transferLeadership(other.volume.owner.memberId()));
+        }
+    }
+
     /** Why its last run has ended by itself; empty if it has not. */
     String lastWords() {
         return lastWords;
@@ -193,6 +250,7 @@ final class Machine {
         }
         engine = volume.openEngine();
         NodeSettings settings = settings(volume.owner, forced);
+        RecoveryStart.check(settings, engine, this::othersInFlags, Optional.empty());
         var access =
                 new PeerAccess(
                         Optional.empty(),
@@ -200,7 +258,8 @@ final class Machine {
                         List.of(),
                         false,
                         PeerLimits.NONE,
-                        new PeerLevels(Level.HIGHEST.number(), () -> 0));
+                        new PeerLevels(
+                                oldRelease ? OldRelease.LEVEL : Level.HIGHEST.number(), () -> 0));
         var storage =
                 new StateStorage(
                         engine,
@@ -216,11 +275,12 @@ final class Machine {
                         site.random().split()::nextLong,
                         Meters.NONE,
                         new Events(run));
+        consensus = new JRaftConsensus(settings.consensus(), access, ConsensusObserver.NONE);
         var starting =
                 new Node(
                         settings,
                         storage,
-                        new JRaftConsensus(settings.consensus(), access, ConsensusObserver.NONE),
+                        oldRelease ? OldRelease.of(consensus) : consensus,
                         environment);
         starting.start();
         node = starting;
@@ -283,7 +343,7 @@ final class Machine {
                 new CompactionSettings(
                         7, 10, new AutoCompactionSettings(AutoCompactionSettings.Mode.REVISION, 0)),
                 new VerificationSettings(false, true, 0, 60_000),
-                new SpaceLimits(-1, OptionalLong.of(0), 64 << 20),
+                new SpaceLimits(-1, OptionalLong.of(diskFull ? 1L << 50 : 0), 64 << 20),
                 new AuthSettings(300_000, 4, null, 100),
                 () -> values);
     }
@@ -310,6 +370,7 @@ final class Machine {
         }
         lastWords = String.valueOf(cause.getMessage());
         Jvm.log("ENDS: " + lastWords);
+        complain(lastWords);
         boolean refusedToJoin = volume.owner == null && cause instanceof IllegalStateException;
         if (!(refusedToJoin
                 || cause instanceof OtherHistoryException
@@ -362,6 +423,9 @@ final class Machine {
         @Override
         public void happened(LogLine line) {
             Jvm.log(line.toString());
+            if ("history".equals(line.facts().get(LogLine.EVENT))) {
+                complain(line.message());
+            }
         }
 
         @Override

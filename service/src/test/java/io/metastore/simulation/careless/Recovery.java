@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.api.etcdserverpb.MemberAddRequest;
 import io.metastore.api.etcdserverpb.MemberAddResponse;
+import io.metastore.api.etcdserverpb.MemberPromoteRequest;
 import io.metastore.api.etcdserverpb.MemberRemoveRequest;
 import java.util.List;
 import java.util.Map;
@@ -18,10 +19,9 @@ record Recovery(Site site, List<Machine> machines, Model model) {
     private static final int STEPS_MAX = 12;
     private static final int ATTEMPTS_MAX = 15;
     private static final Pattern REMOVAL =
-            Pattern.compile("\"metastore member remove (\\w+) --endpoints ");
+            Pattern.compile("metastore member remove (\\w+) --endpoints ");
     private static final Pattern ADDITION =
-            Pattern.compile(
-                    "\"metastore member add (\\w+) --peer-urls (\\S+) --endpoints (\\S+)\"");
+            Pattern.compile("metastore member add (\\w+) --peer-urls (\\S+) --endpoints (\\S+)");
 
     void run() {
         for (int step = 0; step < STEPS_MAX; step++) {
@@ -59,6 +59,10 @@ record Recovery(Site site, List<Machine> machines, Model model) {
         if (!model.settle().isEmpty()) {
             return;
         }
+        forceAny();
+    }
+
+    private void forceAny() {
         List<Machine> survivors =
                 machines.stream().filter(machine -> machine.volume.owner != null).toList();
         if (survivors.isEmpty()) {
@@ -79,6 +83,13 @@ record Recovery(Site site, List<Machine> machines, Model model) {
             survivor.changeDisk(volume -> volume.state = null);
             survivor.start(true);
             site.await(10_000, survivor::serves);
+        }
+        if (survivor.lastWords().contains("has never had an entry")) {
+            // Without a disk, it is not taken for a survivor again.
+            survivor.changeDisk(Volume::empty);
+            model.diskChanged(survivor);
+            forceAny();
+            return;
         }
         assertThat(model.write(survivor, 1))
                 .as("%s takes writes by force. %s", survivor, survivor.lastWords())
@@ -137,7 +148,7 @@ record Recovery(Site site, List<Machine> machines, Model model) {
         add(machine, guide);
     }
 
-    private void remove(long id, Machine endpoint) {
+    void remove(long id, Machine endpoint) {
         var request = MemberRemoveRequest.newBuilder().setID(id).build();
         var unused =
                 repeat(
@@ -154,9 +165,33 @@ record Recovery(Site site, List<Machine> machines, Model model) {
      * Gives a machine an empty disk, and starts it with the flags that {@code member add} prints.
      */
     void add(Machine machine, Machine endpoint) {
+        add(machine, endpoint, false);
+    }
+
+    /** Adds a machine as a learner, and promotes it. */
+    void addLearner(Machine machine, Machine endpoint) {
+        add(machine, endpoint, true);
+        var request =
+                MemberPromoteRequest.newBuilder().setID(machine.volume.owner.memberId()).build();
+        var unused =
+                repeat(
+                        "member promote",
+                        () ->
+                                endpoint.ask(
+                                        (node, caller) ->
+                                                node.services()
+                                                        .cluster()
+                                                        .memberPromote(request, caller)));
+    }
+
+    private void add(Machine machine, Machine endpoint, boolean learner) {
         machine.changeDisk(Volume::empty);
         model.diskChanged(machine);
-        var request = MemberAddRequest.newBuilder().addPeerURLs(machine.url).build();
+        var request =
+                MemberAddRequest.newBuilder()
+                        .addPeerURLs(machine.url)
+                        .setIsLearner(learner)
+                        .build();
         MemberAddResponse added =
                 repeat(
                         "member add",

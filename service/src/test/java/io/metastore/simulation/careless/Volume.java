@@ -36,6 +36,10 @@ final class Volume implements AutoCloseable {
             @Nullable Identity owner,
             @Nullable Snapshot state) {}
 
+    /** Each term repeats this text, so it is as long as a real one. */
+    private static final String ORIGIN =
+            ", from the continuous backup 0123456789abcdef0123456789abcdef";
+
     final Path directory;
     final SimulatedFiles files;
     @Nullable Identity owner;
@@ -90,8 +94,15 @@ final class Volume implements AutoCloseable {
         List<Peer> voters = member.bootstrapMembers().stream().map(Peer::of).toList();
         RestoredSegments.create(
                 directory, voters, target -> SnapshotFileFormat.writer(engine).begin(target).run());
-        RestoredLog.beginHistory(directory, history);
+        RestoredLog.beginHistory(
+                directory,
+                history.toBuilder().setSource(history.getSource() + ORIGIN).build(),
+                RestoredHistory.figures(engine));
         owner = member;
+    }
+
+    void deleteHistory() throws IOException {
+        Files.deleteIfExists(directory.resolve("history"));
     }
 
     MemoryEngine openEngine() {

@@ -11,7 +11,8 @@ import org.objectweb.asm.tree.MethodNode;
 
 /**
  * A workaround of docs/developing/upstream.md, or another safeguard, that can be taken out, to see
- * that the simulation then fails. In its class, the calls of one method then return true or 1.
+ * that the simulation then fails. In its class, the calls of one method then return true or 1, or
+ * false if its name follows a "!".
  */
 public enum Workaround {
     VOTE_CHECKSUM("storage/Vote", "checksum"),
@@ -29,6 +30,12 @@ public enum Workaround {
                     "fits",
                     "node/state/Replica",
                     "mayContain")),
+    RECOVERY_CHECKS(Map.of("app/RecoveryStart", "flag")),
+    RESTORE_EVENTS(Map.of("raft/Lineage", "!isRestoredAgainAfter")),
+    OLDER_PROGRAMS("network/PeerNetwork", "admitsOlderProgramAt"),
+    SHORT_QUESTION(Map.of("node/history/Standings", "!hasLineage")),
+
+    SURVIVOR_SNAPSHOT("SurvivorSnapshot", "!isAfter"),
     /** This one is a setting. */
     READ_MODE_INDEX("", "");
 
@@ -62,8 +69,12 @@ public enum Workaround {
         }
         for (MethodNode method : loaded.methods) {
             for (AbstractInsnNode instruction : method.instructions.toArray()) {
-                if (instruction instanceof MethodInsnNode found && found.name.equals(call)) {
-                    method.instructions.insert(found, new InsnNode(Opcodes.ICONST_1));
+                if (instruction instanceof MethodInsnNode found
+                        && found.name.equals(call.replace("!", ""))) {
+                    method.instructions.insert(
+                            found,
+                            new InsnNode(
+                                    call.startsWith("!") ? Opcodes.ICONST_0 : Opcodes.ICONST_1));
                     method.instructions.insert(found, new InsnNode(Opcodes.POP));
                 }
             }

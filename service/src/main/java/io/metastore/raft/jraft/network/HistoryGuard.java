@@ -58,6 +58,6 @@ public record HistoryGuard(LineageStore store, Supplier<EntryId> lastEntry, Long
 
     private boolean fits(Lineage sender) {
         Lineage own = store.current();
-        return !sender.hasDivergedFrom(own) && !sender.wouldOverwrite(own);
+        return !own.hasDivergedFrom(sender) && !sender.wouldOverwrite(own);
     }
 }

@@ -7,6 +7,7 @@ import io.metastore.address.PeerAddress;
 import io.metastore.level.Level;
 import io.metastore.peer.OriginCheck;
 import io.metastore.peer.PeerIdentity;
+import io.metastore.peer.PeerLevels;
 import io.metastore.peer.PeerListener;
 import io.metastore.peer.PeerSettings;
 import io.metastore.peer.PeerTraffic;
@@ -15,6 +16,8 @@ import io.metastore.peer.RequestHandlers;
 import io.metastore.raft.ConsensusConfig;
 import io.metastore.raft.ConsensusObserver;
 import io.metastore.raft.Peer;
+import io.metastore.raft.RefusedMembers;
+import io.metastore.raft.jraft.storage.LineageStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -49,11 +52,12 @@ public final class PeerNetwork implements AutoCloseable {
     private final PeerTransport transport;
     private final PeerListener listener;
     private final PeerCalls calls;
+    private final RefusedMemberClient refused;
 
     /**
      * @param file remembers the addresses of members
      * @param silenceMillis see {@link PeerSettings}
-     * @param olderProgramMet told of each connection with a member that knows no histories
+     * @param lineage decides on members that know no histories, and is told of each that connects
      */
     public PeerNetwork(
             ConsensusConfig config,
@@ -62,7 +66,7 @@ public final class PeerNetwork implements AutoCloseable {
             int silenceMillis,
             NodeImpl node,
             ConsensusObserver observer,
-            Runnable olderProgramMet) {
+            LineageStore lineage) {
         this.config = config;
         this.access = access;
         this.file =
@@ -75,14 +79,22 @@ public final class PeerNetwork implements AutoCloseable {
             this.file.remove(others(members));
         }
         addresses.put(notRemoved(members));
-        var settings =
-                new PeerSettings(
-                        new PeerIdentity(config.group(), config.self().id()),
-                        access.levels(),
-                        access.certificates(),
-                        config.electionTimeoutMillis(),
-                        silenceMillis,
-                        traffic(observer, olderProgramMet));
+        var levels =
+                new PeerLevels(
+                        access.levels().highest(),
+                        access.levels().required(),
+                        id ->
+                                lineage.current().admitsOlderProgramAt(id)
+                                        ? 0
+                                        : Level.HISTORIES.number());
+        PeerSettings settings =
+                settings(levels, silenceMillis, traffic(observer, lineage::metOlderProgram));
+        PeerSettings unguarded = settings(access.levels(), silenceMillis, PeerTraffic.NONE);
+        refused =
+                new RefusedMemberClient(
+                        config,
+                        lineage,
+                        () -> new PeerTransport(unguarded, addresses::of, slowThreads));
         transport = new PeerTransport(settings, addresses::of, slowThreads);
         calls = new PeerCalls(transport, observer::sendFailed);
         var lookup =
@@ -102,6 +114,16 @@ public final class PeerNetwork implements AutoCloseable {
                         access.originChecked()
                                 ? new OriginCheck(slowThreads, settings.traffic())
                                 : OriginCheck.OFF);
+    }
+
+    private PeerSettings settings(PeerLevels levels, int silenceMillis, PeerTraffic traffic) {
+        return new PeerSettings(
+                new PeerIdentity(config.group(), config.self().id()),
+                levels,
+                access.certificates(),
+                config.electionTimeoutMillis(),
+                silenceMillis,
+                traffic);
     }
 
     private Set<Long> others(Collection<Peer> members) {
@@ -155,6 +177,10 @@ public final class PeerNetwork implements AutoCloseable {
 
     public PeerTransport transport() {
         return transport;
+    }
+
+    public RefusedMembers refusedMembers() {
+        return refused;
     }
 
     public PeerCalls calls() {
@@ -222,6 +248,7 @@ public final class PeerNetwork implements AutoCloseable {
     @Override
     public void close() {
         transport.close();
+        refused.close();
         threads.close();
         slowThreads.close();
         fileThreads.close();

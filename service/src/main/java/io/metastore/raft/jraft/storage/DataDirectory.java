@@ -5,10 +5,13 @@ import io.metastore.disk.PrivateFiles;
 import io.metastore.raft.ConsensusConfig;
 import io.metastore.raft.ConsensusObserver;
 import io.metastore.raft.CorruptLogException;
+import io.metastore.raft.EntryId;
+import io.metastore.raft.Lineage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -21,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class DataDirectory {
     private final Path root;
     private LogInspection.@Nullable Segments segments;
+    private EntryId lastInLog = EntryId.NONE;
 
     public DataDirectory(Path root) {
         this.root = root;
@@ -73,6 +77,7 @@ public final class DataDirectory {
                 var inspection = new LogInspection(log(), SnapshotFiles.newestIndex(snapshots()));
                 inspection.run();
                 segments = inspection.segments();
+                lastInLog = inspection.last();
             }
             // The root may be a volume that is open to others.
             PrivateFiles.createDirectory(log());
@@ -87,6 +92,47 @@ public final class DataDirectory {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot open " + root, e);
         }
+    }
+
+    /** The snapshot that a start loads. */
+    public Optional<DirectoryInspection.SnapshotPosition> newestSnapshot() {
+        var inspection = new DirectoryInspection(root);
+        return inspection.newestSnapshot().map(inspection::snapshot);
+    }
+
+    /**
+     * The last entry of the log that {@link #open} has checked, or of the snapshot if that is
+     * later.
+     */
+    public EntryId end() {
+        return newestSnapshot()
+                .map(at -> lastInLog.max(new EntryId(at.term(), at.index())))
+                .orElse(lastInLog);
+    }
+
+    /**
+     * Reads the whole log of a member that has not started, and returns its lineage. Changes no
+     * data.
+     *
+     * @param applied the last entry in the state of a durable engine
+     */
+    public Lineage inspect(ConsensusConfig config, EntryId applied) {
+        try (DirectoryLock lock = DirectoryLock.acquire(root)) {
+            if (!isBlank()) {
+                var unused = open();
+            }
+            LineageStore unsaved = openLineage(config, task -> {});
+            unsaved.endsAt(end().max(applied));
+            return unsaved.current();
+        }
+    }
+
+    /**
+     * Whether a restore has written this directory, and its member has taken part in no election.
+     */
+    public boolean isUnusedRestore(ConsensusConfig config) {
+        return openLineage(config, task -> {}).current().isFreshlyRestored()
+                && new DirectoryInspection(root).term() == 1;
     }
 
     /** Gives a blank directory an empty log in segments, so that it needs no RocksDB. */

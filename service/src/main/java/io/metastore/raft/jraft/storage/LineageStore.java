@@ -3,6 +3,7 @@ package io.metastore.raft.jraft.storage;
 import io.metastore.api.admin.HistoryInfo;
 import io.metastore.api.admin.HistoryInfo.Cause;
 import io.metastore.jdk.Digests;
+import io.metastore.peer.DataFigures;
 import io.metastore.peer.LineageRecord;
 import io.metastore.peer.TermRecord;
 import io.metastore.raft.ConsensusConfig;
@@ -16,11 +17,14 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
@@ -33,6 +37,9 @@ public final class LineageStore {
     /** Terms that are remembered. For older ones, only the root of the history is compared. */
     static final int TERMS_MAX = 512;
 
+    /** Members in each list of the record. Those of the restore come first, and matter most. */
+    private static final int MEMBERS_MAX = 128;
+
     private static final long SAVE_SECONDS = 10;
     private static final Logger LOG = Logger.getLogger(LineageStore.class);
 
@@ -43,6 +50,10 @@ public final class LineageStore {
     private final Operations operations = new Operations();
     private final AtomicBoolean saveDue = new AtomicBoolean();
 
+    private final Set<Long> served = new CopyOnWriteArraySet<>();
+    private final Set<Long> admitted = new CopyOnWriteArraySet<>();
+
+    private volatile Supplier<DataFigures> figures = DataFigures::getDefaultInstance;
     private volatile Lineage saved;
     private volatile EntryId committed;
     private volatile EntryId last = EntryId.NONE;
@@ -80,10 +91,24 @@ public final class LineageStore {
                         .getLong();
         upgraded =
                 HistoryInfo.newBuilder().setId(id).setRootId(id).setCause(Cause.UPGRADED).build();
-        saved = new Lineage(stored.toBuilder().setUpgradedRootId(id).clearLeftBehind().build());
+        saved =
+                new Lineage(
+                        stored.toBuilder()
+                                .setUpgradedRootId(id)
+                                .setMemberId(config.self().id())
+                                .clearLeftBehind()
+                                .build());
         committed = saved.committed();
+        served.addAll(stored.getServedIdsList());
+        admitted.addAll(stored.getAdmittedIdsList());
+        noteOwnService();
         metOlderProgram = stored.getMetOlderProgram();
         forcedId = config.forceNewCluster() ? newId() : 0;
+    }
+
+    /** Sets where the figures of the state come from. They are saved with the progress. */
+    public void describeWith(Supplier<DataFigures> ofState) {
+        figures = ofState;
     }
 
     /** The lineage at this moment. Its end of the log is the one last told. */
@@ -97,8 +122,16 @@ public final class LineageStore {
                         .setCommittedIndex(known.index())
                         .setLastTerm(end.term())
                         .setLastIndex(end.index())
-                        .setMetOlderProgram(metOlderProgram);
+                        .setMetOlderProgram(metOlderProgram)
+                        .clearServedIds()
+                        .addAllServedIds(served)
+                        .clearAdmittedIds()
+                        .addAllAdmittedIds(admitted);
         terms.term(known.term()).ifPresent(term -> now.setHistory(term.getHistory()));
+        if (!now.hasHistory() && isForgotten(known, terms)) {
+            // A new member replays entries from before the terms that its leader remembers.
+            now.setHistory(terms.record().getTerms(0).getHistory());
+        }
         if (!now.hasHistory() && (known.term() > 0 || isOfOlderProgram(end))) {
             now.setHistory(upgraded);
         }
@@ -106,7 +139,14 @@ public final class LineageStore {
     }
 
     private boolean isOfOlderProgram(EntryId entry) {
-        return entry.term() > 0 && saved.term(entry.term()).isEmpty();
+        return entry.term() > 0 && saved.term(entry.term()).isEmpty() && !isForgotten(entry, saved);
+    }
+
+    /** A lost election takes the place of a term for a while, so a full list may lack a few. */
+    private static boolean isForgotten(EntryId entry, Lineage terms) {
+        return entry.term() > 0
+                && terms.record().getTermsCount() > TERMS_MAX / 2
+                && entry.term() < terms.record().getTerms(0).getTerm();
     }
 
     public TermRecord followed() {
@@ -129,14 +169,20 @@ public final class LineageStore {
         }
     }
 
-    /** Notes that an entry is committed. Called by one thread at a time; cheap. */
+    /**
+     * Notes that an entry is committed. Called by one thread at a time. Cheap, except once after a
+     * restore.
+     */
     public void committed(EntryId entry) {
         EntryId before = committed;
         if (!entry.isAfter(before)) {
             return;
         }
         committed = entry;
-        if (entry.term() > before.term()) {
+        if (before.term() == 1 && entry.term() > 1 && saved.isFreshlyRestored()) {
+            // The others must be able to learn that this member has joined before it serves.
+            saveProgress();
+        } else if (entry.term() > before.term()) {
             // Histories part between two terms, so this is what tells them apart after a crash.
             saveIn(0);
         } else if (!saveDue.get() && saveDue.compareAndSet(false, true)) {
@@ -149,6 +195,39 @@ public final class LineageStore {
         if (!metOlderProgram) {
             metOlderProgram = true;
             saveIn(0);
+        }
+    }
+
+    /** See {@link io.metastore.raft.Consensus#learnFrom}. */
+    public void learnFrom(Lineage other) {
+        Lineage now = current();
+        if (now.history().getRootId() != other.history().getRootId()) {
+            return;
+        }
+        note(admitted, other.record().getAdmittedIdsList());
+        // A fresh member may yet become part of another restore than the other one.
+        if (!now.isFreshlyRestored()) {
+            note(served, other.record().getServedIdsList());
+        }
+    }
+
+    /** See {@link io.metastore.raft.RefusedMembers#admit}. */
+    public void admit(long memberId) {
+        note(admitted, List.of(memberId));
+    }
+
+    private void note(Set<Long> known, List<Long> ids) {
+        int before = known.size();
+        ids.stream().takeWhile(id -> known.size() < MEMBERS_MAX).forEach(known::add);
+        if (known.size() > before) {
+            saveIn(0);
+        }
+    }
+
+    /** Only what is on the disk counts: no crash may make a listed member look freshly restored. */
+    private void noteOwnService() {
+        if (saved.history().getCause() == Cause.RESTORED && !saved.isFreshlyRestored()) {
+            served.add(saved.record().getMemberId());
         }
     }
 
@@ -183,6 +262,10 @@ public final class LineageStore {
         if (before.getId() == forcedId) {
             forcedId = 0;
         }
+        if (forcedId == 0 && end.term() == 1 && before.getCause() == Cause.RESTORED) {
+            // The first leader tells this restore from all others of the same backup.
+            return before.toBuilder().setId(newId()).build();
+        }
         return forcedId == 0
                 ? before
                 : begun.setId(forcedId)
@@ -201,6 +284,7 @@ public final class LineageStore {
             return;
         }
         metOlderProgram |= leader.record().getMetOlderProgram();
+        note(admitted, leader.record().getAdmittedIdsList());
         saveWith(leader.termsUpTo(term));
         followed = leader.term(term).orElse(TermRecord.newBuilder().setTerm(term).build());
     }
@@ -239,9 +323,17 @@ public final class LineageStore {
 
     private synchronized void saveProgress() {
         saveDue.set(false);
+        if (closed) {
+            return;
+        }
+        LineageRecord stored = saved.record();
+        DataFigures now = figures.get();
         if (committed.isAfter(saved.committed())
-                || metOlderProgram != saved.record().getMetOlderProgram()) {
-            trySave(current().record());
+                || metOlderProgram != stored.getMetOlderProgram()
+                || served.size() > stored.getServedIdsCount()
+                || admitted.size() > stored.getAdmittedIdsCount()
+                || now.getIndex() > stored.getFigures().getIndex()) {
+            trySave(current().with(now).record());
         }
     }
 
@@ -262,6 +354,7 @@ public final class LineageStore {
         try {
             file.write(next);
             saved = new Lineage(next);
+            noteOwnService();
         } finally {
             operations.end();
         }

@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.codec.LogEntryDecoder;
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import io.metastore.raft.CorruptLogException;
+import io.metastore.raft.EntryId;
 import io.metastore.raft.jraft.storage.DirectoryInspection.LogRange;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -49,6 +50,7 @@ final class LogInspection {
     private final LongConsumer progress;
     private final LogEntryDecoder decoder = CheckedEntryCodec.INSTANCE.decoder();
     private @Nullable Segments segments;
+    private EntryId last = EntryId.NONE;
 
     /**
      * @param snapshotIndex last index in the newest snapshot, 0 when there is none
@@ -74,6 +76,15 @@ final class LogInspection {
         return segments;
     }
 
+    /** The last entry that {@link #run} has found. */
+    EntryId last() {
+        return last;
+    }
+
+    private void found(LogEntry entry) {
+        last = new EntryId(entry.getId().getTerm(), entry.getId().getIndex());
+    }
+
     private LogRange checkSegments() throws IOException {
         List<LogEntry> configurations = new ArrayList<>();
         var entries = new AtomicLong();
@@ -81,6 +92,7 @@ final class LogInspection {
                 SegmentLog.scan(
                         directory,
                         entry -> {
+                            found(entry);
                             if (entry.getType() == EntryType.ENTRY_TYPE_CONFIGURATION) {
                                 configurations.add(entry);
                             }
@@ -208,5 +220,6 @@ final class LogInspection {
         if (entry == null || entry.getId().getIndex() != index) {
             throw new CorruptLogException("the checksum of entry " + index + " is wrong");
         }
+        found(entry);
     }
 }

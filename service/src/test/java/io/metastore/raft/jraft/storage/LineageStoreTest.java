@@ -3,12 +3,15 @@ package io.metastore.raft.jraft.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.metastore.api.admin.HistoryInfo;
 import io.metastore.api.admin.HistoryInfo.Cause;
+import io.metastore.peer.DataFigures;
 import io.metastore.raft.CorruptLogException;
 import io.metastore.raft.EntryId;
 import io.metastore.raft.Lineage;
 import io.metastore.raft.Lineage.Presence;
 import io.metastore.raft.OtherHistoryException;
+import io.metastore.raft.jraft.RestoredLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +36,22 @@ final class LineageStoreTest {
             follower.follow(term, leader.current());
             follower.committed(new EntryId(term, lastIndex));
         }
+    }
+
+    /** Each term has one entry, whose index is the term. */
+    private static void passManyTerms(LineageStore a, int first) throws IOException {
+        var many = a.current().record().toBuilder();
+        int last = LineageStore.TERMS_MAX + 10;
+        for (int term = first; term <= last; term++) {
+            many.addTermsBuilder()
+                    .setTerm(term)
+                    .setId(term)
+                    .setPreviousTerm(term - 1)
+                    .setPreviousIndex(term - 1)
+                    .setHistory(many.getHistory());
+        }
+        a.follow(last, new Lineage(many.build()));
+        a.committed(new EntryId(last, last));
     }
 
     private static boolean diverged(LineageStore one, LineageStore other) {
@@ -113,18 +132,7 @@ final class LineageStoreTest {
         LineageStore other = open("other");
         lead(1, 1, a, away);
         lead(1, 1, other);
-        var many = a.current().record().toBuilder();
-        int last = LineageStore.TERMS_MAX + 10;
-        for (int term = 2; term <= last; term++) {
-            many.addTermsBuilder()
-                    .setTerm(term)
-                    .setId(term)
-                    .setPreviousTerm(term - 1)
-                    .setPreviousIndex(term - 1)
-                    .setHistory(many.getHistory());
-        }
-        a.follow(last, new Lineage(many.build()));
-        a.committed(new EntryId(last, last));
+        passManyTerms(a, 2);
         assertThat(a.current().record().getTermsList()).hasSize(LineageStore.TERMS_MAX);
         assertThat(diverged(a, away)).isFalse();
         assertThat(diverged(a, other)).isTrue();
@@ -160,5 +168,76 @@ final class LineageStoreTest {
             Files.write(file, Arrays.copyOf(whole, length));
             assertThatThrownBy(() -> open("a")).isInstanceOf(CorruptLogException.class);
         }
+    }
+
+    private LineageStore restored(String name, long memberId) throws IOException {
+        Path directory = Files.createDirectories(root.resolve(name));
+        var history = HistoryInfo.newBuilder().setId(7).setRootId(7).setCause(Cause.RESTORED);
+        RestoredLog.beginHistory(directory, history.build(), DataFigures.getDefaultInstance());
+        return Lineages.open(directory, memberId, false);
+    }
+
+    @Test
+    void a_fresh_member_joins_a_restore_unless_it_has_served_in_it() throws IOException {
+        LineageStore a = restored("a", 1);
+        LineageStore b = restored("b", 2);
+        Lineage oldMessage = b.current();
+        lead(2, 10, a, b);
+        a.learnFrom(b.current());
+        a.close();
+        Lineage cluster = open("a").current();
+
+        assertThat(restored("late", 3).current().hasDivergedFrom(cluster)).isFalse();
+        assertThat(restored("again", 2).current().hasDivergedFrom(cluster)).isTrue();
+        assertThat(cluster.hasDivergedFrom(oldMessage)).isFalse();
+        assertThat(Lineages.open(root.resolve("b"), 2, false).current().hasDivergedFrom(cluster))
+                .as("after a crash")
+                .isFalse();
+    }
+
+    @Test
+    void two_restores_of_one_backup_differ_after_any_number_of_terms() throws IOException {
+        LineageStore first = restored("first", 1);
+        LineageStore second = restored("second", 2);
+        lead(2, 2, first);
+        lead(2, 2, second);
+        passManyTerms(first, 3);
+
+        assertThat(first.current().history().getRootId()).isEqualTo(7);
+        assertThat(diverged(first, second)).isTrue();
+    }
+
+    @Test
+    void a_restored_cluster_admits_only_the_older_programs_that_it_has_checked()
+            throws IOException {
+        LineageStore a = restored("a", 1);
+        LineageStore b = restored("b", 2);
+        assertThat(a.current().admitsOlderProgramAt(3)).isFalse();
+        a.admit(3);
+        a.metOlderProgram();
+        lead(2, 10, a, b);
+
+        assertThat(b.current().admitsOlderProgramAt(3)).isTrue();
+        assertThat(b.current().admitsOlderProgramAt(4)).isFalse();
+    }
+
+    @Test
+    void a_restored_cluster_that_older_programs_have_run_can_be_upgraded() throws IOException {
+        LineageStore a = restored("a", 1);
+        a.endsAt(new EntryId(4, 100));
+
+        assertThat(a.current().admitsOlderProgramAt(2)).isTrue();
+    }
+
+    @Test
+    void a_new_member_keeps_the_root_while_it_replays_forgotten_terms() throws IOException {
+        LineageStore a = open("a");
+        LineageStore added = open("added");
+        lead(1, 1, a);
+        passManyTerms(a, 2);
+        added.follow(a.current().last().term(), a.current());
+        added.committed(new EntryId(3, 3));
+
+        assertThat(diverged(a, added)).isFalse();
     }
 }

@@ -17,7 +17,11 @@ public final class Lineages {
 
     /** Its progress is written only when it is closed. */
     public static LineageStore open(Path directory, boolean forceNewCluster) {
-        Peer self = Peer.at(1, "http://127.0.0.1:1");
+        return open(directory, 1, forceNewCluster);
+    }
+
+    static LineageStore open(Path directory, long memberId, boolean forceNewCluster) {
+        Peer self = Peer.at(memberId, "http://127.0.0.1:1");
         var config =
                 new ConsensusConfig(
                         "test",

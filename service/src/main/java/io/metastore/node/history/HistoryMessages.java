@@ -1,0 +1,134 @@
+package io.metastore.node.history;
+
+import io.metastore.api.HistoryText;
+import io.metastore.api.etcdserverpb.Member;
+import io.metastore.peer.Standing;
+import io.metastore.raft.Lineage;
+import io.metastore.text.ShellWord;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Tells a person how the data of members differs, and what to do. Pure. */
+final class HistoryMessages {
+    /** The operator recognizes these messages by the name of the page. */
+    static final String ENDING =
+            "A member with a configuration file takes its settings only from there. See docs/running/histories.md";
+
+    private HistoryMessages() {}
+
+    /** Two lines for each member: what it has, and where that comes from. */
+    static String sides(Lineage own, List<Standing> others) {
+        return Stream.concat(
+                        Stream.of(side("This member", own)),
+                        others.stream()
+                                .map(other -> side(nameOf(other), new Lineage(other.getLineage()))))
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static String side(String name, Lineage lineage) {
+        return "%s: %s\n    %s"
+                .formatted(name, lineage.contents(), HistoryText.of(lineage.history()));
+    }
+
+    private static String nameOf(Standing member) {
+        String name = Encounter.entryIn(member, member).map(Member::getName).orElse("");
+        return "Member "
+                + (name.isEmpty() ? Long.toHexString(member.getMemberId()) : name)
+                + (member.getHasMajority() ? ", with a majority" : "");
+    }
+
+    private static String difference(Encounter encounter) {
+        var here = new Lineage(encounter.own().getLineage());
+        var there = new Lineage(encounter.other().getLineage());
+        String sides = sides(here, List.of(encounter.other()));
+        if (here.isRestoredAgainAfter(there)) {
+            return sides
+                    + "\nThis member was restored again after it had served, but the other one was not.";
+        }
+        return here.history().getId() == there.history().getId()
+                ? sides
+                        + "\nTheir entries differ, because disks were emptied, restored or put back."
+                : sides;
+    }
+
+    /** For two members that both go on. */
+    static String refusal(Encounter encounter) {
+        return
+"""
+two members have different data, and refuse each other.
+%s
+If no majority has the right data, stop the members with the wrong data,
+and start one with the right data with --force-new-cluster. See docs/running/histories.md"""
+                .formatted(difference(encounter));
+    }
+
+    /**
+     * Why this member stops, and the two ways back.
+     *
+     * @param name that of this member
+     * @param peerUrls where the others reach it
+     */
+    static String stop(Encounter encounter, String name, List<String> peerUrls) {
+        String why =
+                Encounter.entryIn(encounter.other(), encounter.own()).isPresent()
+                        ? "a majority has other data"
+                        : "its cluster has gone on without it";
+        String choice =
+                encounter.own().getLineage().hasHistory()
+                        ?
+"""
+Its data is kept. First decide which side is right: a majority can be the empty or the older one.
+If the data here is right, stop the others, and start this member with --force-new-cluster.
+If the data of the others is right"""
+                        : "To join";
+        return
+"""
+this member stops, because %s.
+%s
+%s, move this data directory aside, and run:
+%s
+Then start it with the settings that are printed.
+%s"""
+                .formatted(
+                        why,
+                        difference(encounter),
+                        choice,
+                        commands(encounter, name, peerUrls),
+                        ENDING);
+    }
+
+    private static String commands(Encounter encounter, String name, List<String> peerUrls) {
+        Standing other = encounter.other();
+        String endpoints =
+                other.getCluster().getMembersList().stream()
+                        .filter(
+                                member ->
+                                        !member.getIsLearner()
+                                                && Collections.disjoint(
+                                                        member.getPeerURLsList(), peerUrls))
+                        .flatMap(member -> member.getClientURLsList().stream())
+                        .collect(Collectors.joining(","));
+        String at =
+                " --endpoints "
+                        + (endpoints.isEmpty()
+                                ? "CLIENT_URL_OF_ANOTHER_MEMBER"
+                                : ShellWord.quote(endpoints));
+        // The list of a member that has joined lacks it until its log is replayed.
+        String removal =
+                Encounter.entryIn(other, encounter.own())
+                        .or(() -> Encounter.entryAt(other, peerUrls))
+                        .map(
+                                place ->
+                                        "    metastore member remove %x%s\n"
+                                                .formatted(place.getID(), at))
+                        .orElse("");
+        return removal
+                + "    metastore member add %s --peer-urls %s%s"
+                        .formatted(
+                                ShellWord.quote(name),
+                                ShellWord.quote(String.join(",", peerUrls)),
+                                at);
+    }
+}

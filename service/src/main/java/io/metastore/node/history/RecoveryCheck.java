@@ -1,0 +1,190 @@
+package io.metastore.node.history;
+
+import com.google.common.base.Throwables;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.metastore.log.LogLine;
+import io.metastore.member.Identity;
+import io.metastore.peer.PeerRequest;
+import io.metastore.peer.Standing;
+import io.metastore.raft.Lineage;
+import io.metastore.raft.OtherHistoryException;
+import io.metastore.raft.Peer;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Refuses a mistaken recovery before the member starts, while nothing is lost. ADR 0099 has the
+ * table of cases. Blocks the starting thread.
+ */
+public final class RecoveryCheck {
+    /** The setting that turns each refusal into a warning. */
+    private static final String OVERRIDE = "skip-recovery-checks";
+
+    /** How long a peer may be silent before it counts as gone. All are asked at once. */
+    public static final int ANSWER_MILLIS = 4000;
+
+    private final Identity identity;
+    private final Lineage own;
+    private final List<Peer> named;
+    private final boolean overridden;
+    private final Consumer<LogLine> log;
+
+    /**
+     * Prepares the check of one start.
+     *
+     * @param own the lineage in the data directory
+     * @param named the other members in the settings
+     * @param overridden whether {@link #OVERRIDE} is set
+     */
+    public RecoveryCheck(
+            Identity identity,
+            Lineage own,
+            List<Peer> named,
+            boolean overridden,
+            Consumer<LogLine> log) {
+        this.identity = identity;
+        this.own = own;
+        this.named = List.copyOf(named);
+        this.overridden = overridden;
+        this.log = log;
+    }
+
+    /**
+     * Checks the first start after a restore, and throws {@link OtherHistoryException} to refuse
+     * it.
+     */
+    public void beforeRestoredStart() {
+        if (identity.bootstrapMembers().size() == 1 && !named.isEmpty()) {
+            refuse(
+                    "this member was restored as a cluster of its own, but its settings name other members",
+                    List.of(),
+"""
+Restore each member again with --set-aside, and with its --config-file,
+or with its --name, --initial-cluster and --initial-advertise-peer-urls.
+To begin with this member alone, name only itself in initial-cluster.""");
+        }
+    }
+
+    /**
+     * Checks a start with {@code --force-new-cluster}, and throws {@link OtherHistoryException} to
+     * refuse it.
+     *
+     * @param stored the members that the data directory knows
+     * @param call sends a request as a stranger, and fails after {@link #ANSWER_MILLIS}
+     * @param election waits for as long as an election may take
+     */
+    public void beforeForcing(
+            List<Peer> stored,
+            BiFunction<Peer, byte[], CompletionStage<byte[]>> call,
+            Runnable election) {
+        List<Peer> peers =
+                Stream.concat(
+                                stored.stream().filter(peer -> peer.id() != identity.memberId()),
+                                named.stream())
+                        .map(peer -> new Peer(0, peer.host(), peer.port(), peer.secure()))
+                        .distinct()
+                        .toList();
+        List<Standing> answers = ask(peers, call);
+        if (answers.size() > 1 && answers.stream().noneMatch(Standing::getHasMajority)) {
+            // This member may have been their leader until a moment ago.
+            election.run();
+            answers = ask(peers, call);
+        }
+        judge(answers);
+    }
+
+    private void judge(List<Standing> answers) {
+        if (own.last().index() == 0 && !named.isEmpty()) {
+            refuse(
+                    "--force-new-cluster would begin an empty cluster without users: this member has never had an entry",
+                    answers,
+                    "Check --data-dir. Otherwise, force a member that has data, or restore a backup.");
+        } else if (answers.stream().anyMatch(other -> other.getHasMajority() && isRelated(other))) {
+            refuse(
+                    "--force-new-cluster would stop a majority that works",
+                    answers,
+                    "Start this member without that setting. If only the data here is right, stop the others first.");
+        } else if (answers.stream().anyMatch(this::isAhead)) {
+            refuse(
+                    "--force-new-cluster would lose entries that another member has",
+                    answers,
+                    "Force the member with the highest term and entry instead, or start a majority without that setting.");
+        } else if (!answers.isEmpty()) {
+            log.accept(
+                    LogLine.warn(
+                            "forcing a new cluster, although other members run\n"
+                                    + HistoryMessages.sides(own, answers)));
+        }
+    }
+
+    /**
+     * The cluster ID follows from flags, and the root from the data. An empty member has no root.
+     */
+    private boolean isRelated(Standing other) {
+        return other.getCluster().getClusterId() == identity.clusterId()
+                && !own.hasOtherRootThan(new Lineage(other.getLineage()));
+    }
+
+    private boolean isAhead(Standing other) {
+        var its = new Lineage(other.getLineage());
+        return isRelated(other) && !own.hasDivergedFrom(its) && its.last().isAfter(own.last());
+    }
+
+    private List<Standing> ask(
+            List<Peer> peers, BiFunction<Peer, byte[], CompletionStage<byte[]>> call) {
+        // The question has no lineage, so no member draws conclusions from it.
+        byte[] question =
+                PeerRequest.newBuilder()
+                        .setStanding(Standing.newBuilder().setMemberId(identity.memberId()))
+                        .build()
+                        .toByteArray();
+        var calls =
+                peers.stream()
+                        .map(peer -> call.apply(peer, question).toCompletableFuture())
+                        .toList();
+        Map<Long, Standing> answers = new LinkedHashMap<>();
+        for (int i = 0; i < peers.size(); i++) {
+            answerOf(peers.get(i), calls.get(i))
+                    .ifPresent(answer -> answers.put(answer.getMemberId(), answer));
+        }
+        return List.copyOf(answers.values());
+    }
+
+    private Optional<Standing> answerOf(Peer peer, CompletableFuture<byte[]> call) {
+        String reason;
+        try {
+            Standing answer = Standing.parseFrom(call.join());
+            if (answer.hasLineage()) {
+                return Optional.of(answer);
+            }
+            reason = "it is still reading its log";
+        } catch (CompletionException | InvalidProtocolBufferException e) {
+            reason = Throwables.getRootCause(e).getMessage();
+        }
+        log.accept(
+                LogLine.warn(
+                        "--force-new-cluster cannot compare this member with the one at %s:%d: %s"
+                                .formatted(peer.host(), peer.port(), reason)));
+        return Optional.empty();
+    }
+
+    private void refuse(String mistake, List<Standing> others, String advice) {
+        String facts = mistake + ".\n" + HistoryMessages.sides(own, others);
+        if (!overridden) {
+            throw new OtherHistoryException(
+                    "%s\nNothing was changed.\n%s\nTo go on all the same, set --%s for one start.\n%s"
+                            .formatted(facts, advice, OVERRIDE, HistoryMessages.ENDING),
+                    false);
+        }
+        log.accept(
+                LogLine.warn("going on because of --%s, although %s".formatted(OVERRIDE, facts)));
+    }
+}
