@@ -15,6 +15,8 @@ from members import Failure
 UPLOAD_SECONDS = 12
 CRASH = "systemctl kill metastore"
 START = "systemctl start metastore"
+# The example is installed from a working directory that all machines have. The page must do without it.
+OWN_DIRECTORIES = f"mount -t tmpfs tmpfs {machines.HOME}/prod; cd {machines.HOME}/prod\n"
 
 
 def expect(pattern: str, output: str) -> str:
@@ -38,7 +40,7 @@ class Drill:
         self.part_start = time.monotonic()
 
     def on(self, names: Sequence[str], script: str, codes: Collection[int] = (0,)) -> str:
-        return machines.run_together(names, self.variables + script, codes)
+        return machines.run_together(names, OWN_DIRECTORIES + self.variables + script, codes)
 
     def enter(self, block: Block, codes: Collection[int] = (0,), **chosen: str) -> str:
         """Runs a block where it says, with the variables that the page lets its reader choose."""
@@ -57,7 +59,7 @@ class Drill:
 
     def afterwards(self, former_timeline: str = "") -> None:
         """The former timeline is given if the agent must need a decision."""
-        checks, accept = self.page.below("Afterwards")
+        checks, accept, tidy = self.page.below("Afterwards")
         expect(r"(?s)Authentication Status: true.*acme", self.enter(checks))
         self.cluster.write(f"after-{len(self.cluster.keys)}")
         self.cluster.check()
@@ -67,6 +69,8 @@ class Drill:
             alerts.await_firing("BackupHistoryUndecided")
             self.enter(accept, TIMELINE=self.newest_timeline())
         alerts.wait_until("the agent is ready", lambda: agent_readiness() == "ok")
+        self.enter(tidy)
+        self.on(MEMBERS, '[[ -z $(find /etc/metastore/{root,backup}.key /var/lib/metastore-backup -type f 2>/dev/null) ]]')
         alerts.await_quiet()
 
     def without_backup(self) -> None:
@@ -86,7 +90,7 @@ class Drill:
         self.on(["backup"], "systemctl kill metastore-backup")
         self.on(["m2", "m3"], CRASH)
         alerts.await_firing("MemberDown", "NoLeader")
-        self.follow("With one survivor")
+        expect(r"revision \d+ of \S+, keys: [1-9]", self.follow("With one survivor"))
         self.on(["m2", "m3"], START, codes=[1])
         self.follow("Add a member again")
         alerts.await_firing("BackupMissing")
@@ -166,6 +170,7 @@ def main(wanted: Collection[str]) -> None:
         if name in wanted:
             print(f"{name}, from {time.monotonic() - start:.0f} s on")
             drill.part_start = time.monotonic()
+            drill.cluster.hand_out_keys()
             part(drill)
     if PARTS.keys() == set(wanted) and drill.unused:
         raise Failure(f"these commands of the page have not run: {drill.unused}")

@@ -74,9 +74,12 @@ class Example:
     def start_prometheus(self) -> None:
         self.prometheus = alerts.Prometheus(self.prometheus_start.text)
 
-    def prepare_loss(self) -> None:
-        """Adds data, and gives the members the files that lost.md asks for."""
+    def hand_out_keys(self) -> None:
+        """Gives the members the files that lost.md asks for."""
         machines.run_together(MEMBERS, "install -m 600 prod/admin/{root.crt,root.key,backup.key} /etc/metastore")
+
+    def prepare_loss(self) -> None:
+        """Adds data."""
         machines.run(DESK, TENANT)
         self.write("first")
 

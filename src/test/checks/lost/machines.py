@@ -1,6 +1,6 @@
 """Machines with the Debian package, inside the namespaces that lost.sh has made.
 
-They share a bridge and /var/lib/metastore-backup. Each has its own name, network namespace, /etc/metastore and /var/lib/metastore.
+They share a bridge. Each has its own name, network namespace, /etc/metastore, /var/lib/metastore and /var/lib/metastore-backup.
 """
 
 import os
@@ -50,6 +50,7 @@ def create() -> None:
         cp deploy/debian/*.service /usr/lib/systemd/system
         ln -s "$PWD/metastore" {HOME}/bin/metastore
         ln -s "{SYSTEMCTL}" {HOME}/bin/systemctl
+        ln -s "$PWD/src/test/checks/lost/scp.sh" {HOME}/bin/scp
         echo 127.0.0.1 localhost >/etc/hosts""")
     for name, address in ADDRESSES.items():
         shell(f"""
@@ -62,6 +63,7 @@ def create() -> None:
             echo {address} {name} >>/etc/hosts
             mkdir -p {settings(name)} {DISKS}/{name}/lib
             cp deploy/debian/metastore.yaml deploy/debian/{{backup,standby}}.env {settings(name)}
+            install -d -o metastore -g metastore -m 700 {DISKS}/{name}/backup
             chown --reference /var/lib/metastore {DISKS}/{name}/lib""")
     os.environ.update(PATH=f"{HOME}/bin:{os.environ['PATH']}", LOGS=str(LOGS), AWS_EC2_METADATA_DISABLED="true")
 
@@ -82,6 +84,7 @@ def run(machine: str, script: str, codes: Collection[int] = (0,)) -> str:
         hostname {machine}
         mount --bind {settings(machine)} /etc/metastore
         mount --bind {DISKS}/{machine}/lib /var/lib/metastore
+        mount --bind {DISKS}/{machine}/backup /var/lib/metastore-backup
         """
     namespaces = ["nsenter", f"--net=/run/netns/{machine}", "unshare", "--mount", "--uts"]
     ended = subprocess.run([*namespaces, "bash", "-euo", "pipefail", "-c", entering + script], cwd=HOME, text=True,
