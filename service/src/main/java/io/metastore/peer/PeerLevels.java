@@ -9,15 +9,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param highest the highest level that this program can run at
  * @param required the level of the cluster, as far as this member knows
- * @param toBeCompared the level that the program of a member needs so that its data can be
- *     compared; 0 if it need not be
+ * @param admission is asked about each member whose program can run at that level
  */
-public record PeerLevels(int highest, IntSupplier required, LongToIntFunction toBeCompared) {
+public record PeerLevels(int highest, IntSupplier required, Admission admission) {
+/** Decides whether a restored cluster lets a member with a certain program connect. */
+@FunctionalInterface
+public interface Admission { boolean admits(long memberId, int highestLevel); }
+
+
     /** For a process that is no member. */
     public static final PeerLevels NONE = new PeerLevels(0, () -> 0);
 
     public PeerLevels(int highest, IntSupplier required) {
-        this(highest, required, memberId -> 0);
+        this(highest, required, (memberId, level) -> true);
     }
 
     /** Why there must be no connection with the sender of a handshake; null if there may be one. */
@@ -25,7 +29,7 @@ public record PeerLevels(int highest, IntSupplier required, LongToIntFunction to
         int level = required.getAsInt();
         if (other.highestLevel() >= level) {
             long id = other.sender().memberId();
-            return other.highestLevel() >= toBeCompared.applyAsInt(id)
+            return admission.admits(id, other.highestLevel())
                     ? null
                     : "the cluster was restored, and the program of member %x cannot show that it has the same data; install a newer version of MetaStore there"
                             .formatted(id);

@@ -1,5 +1,6 @@
 package io.metastore.node.history;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import io.metastore.api.HistoryText;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.jdk.Background;
@@ -80,7 +81,8 @@ public final class HistorySurvey {
     private final Map<Long, Long> foreign = new ConcurrentHashMap<>();
 
     private final CompletableFuture<Void> passed = new CompletableFuture<>();
-    private volatile boolean stopped;
+    private final AtomicBoolean readsFigures = new AtomicBoolean();
+private volatile DataFigures lastFigures = DataFigures.getDefaultInstance(); private volatile boolean stopped;
     private int leaderlessTicks;
 
     /** How many served and admitted members this one knew of when it last told the others. */
@@ -314,11 +316,17 @@ public final class HistorySurvey {
         own.getClusterBuilder().setClusterId(cluster.clusterId()).addAllMembers(cluster.members());
         consensus
                 .lineage()
-                .ifPresent(lineage -> own.setLineage(lineage.with(figures.get()).record()));
+                .ifPresent(lineage -> own.setLineage(lineage.with(recentFigures()).record()));
         return Standings.fitted(own.build());
     }
 
-    private void judge(Standing own, Standing other) {
+    /** The timer must not wait for the disk, so each use has the figures read for the next one. */
+private DataFigures recentFigures() {
+if (readsFigures.compareAndSet(false, true)) { environment.background().execute(() -> { lastFigures = figures.get(); readsFigures.set(false); }); }
+return lastFigures;
+}
+
+private void judge(Standing own, Standing other) {
         if (stopped || !own.hasLineage() || !other.hasLineage() || (forced && !passed.isDone())) {
             return;
         }
