@@ -1,7 +1,6 @@
 package io.metastore.peer;
 
 import java.util.function.IntSupplier;
-import java.util.function.LongToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,10 +11,11 @@ import org.jspecify.annotations.Nullable;
  * @param admission is asked about each member whose program can run at that level
  */
 public record PeerLevels(int highest, IntSupplier required, Admission admission) {
-/** Decides whether a restored cluster lets a member with a certain program connect. */
-@FunctionalInterface
-public interface Admission { boolean admits(long memberId, int highestLevel); }
-
+    /** Decides whether a restored cluster lets a member with a certain program connect. */
+    @FunctionalInterface
+    public interface Admission {
+        boolean admits(long memberId, int highestLevel);
+    }
 
     /** For a process that is no member. */
     public static final PeerLevels NONE = new PeerLevels(0, () -> 0);

@@ -55,7 +55,7 @@ final class RecoveriesIT {
         start(List.of(b));
         assertThat(forgotten.awaitExit()).isEqualTo(3);
         assertThat(has(a, "later")).isFalse();
-        assertThat(history(a, b)).contains("restored at");
+        assertThat(history(a, b, false)).contains("restored at");
 
         erase(forgotten);
         Tool.METASTORE.run(
@@ -74,17 +74,17 @@ final class RecoveriesIT {
                 "--skip-recovery-checks");
         forgotten.start("--skip-recovery-checks");
         forgotten.awaitReady();
-        assertThatThrownBy(() -> history(a, forgotten))
+        assertThatThrownBy(() -> history(forgotten, a, true))
                 .hasMessageContainingAll("ended with 1", "not one cluster");
         cluster.close();
     }
 
-    private static String history(Member one, Member other) {
+    private static String history(Member one, Member other, boolean byList) {
         return Tool.METASTORE.run(
                 List.of(
                         "endpoint",
                         "history",
-                        "--cluster",
+                        "--cluster=" + byList,
                         "--endpoints",
                         one.clientUrl() + "," + other.clientUrl()));
     }

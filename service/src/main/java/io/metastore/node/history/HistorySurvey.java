@@ -1,6 +1,5 @@
 package io.metastore.node.history;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import io.metastore.api.HistoryText;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.jdk.Background;
@@ -30,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -82,7 +82,8 @@ public final class HistorySurvey {
 
     private final CompletableFuture<Void> passed = new CompletableFuture<>();
     private final AtomicBoolean readsFigures = new AtomicBoolean();
-private volatile DataFigures lastFigures = DataFigures.getDefaultInstance(); private volatile boolean stopped;
+    private volatile DataFigures lastFigures = DataFigures.getDefaultInstance();
+    private volatile boolean stopped;
     private int leaderlessTicks;
 
     /** How many served and admitted members this one knew of when it last told the others. */
@@ -321,12 +322,20 @@ private volatile DataFigures lastFigures = DataFigures.getDefaultInstance(); pri
     }
 
     /** The timer must not wait for the disk, so each use has the figures read for the next one. */
-private DataFigures recentFigures() {
-if (readsFigures.compareAndSet(false, true)) { environment.background().execute(() -> { lastFigures = figures.get(); readsFigures.set(false); }); }
-return lastFigures;
-}
+    private DataFigures recentFigures() {
+        if (readsFigures.compareAndSet(false, true)) {
+            environment
+                    .background()
+                    .execute(
+                            () -> {
+                                lastFigures = figures.get();
+                                readsFigures.set(false);
+                            });
+        }
+        return lastFigures;
+    }
 
-private void judge(Standing own, Standing other) {
+    private void judge(Standing own, Standing other) {
         if (stopped || !own.hasLineage() || !other.hasLineage() || (forced && !passed.isDone())) {
             return;
         }

@@ -9,7 +9,6 @@ import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.cluster.EndpointAnswer.Layout;
 import io.metastore.cli.etcdctl.cluster.EndpointCommands.Report;
 import io.metastore.cli.flags.ExitCodes;
-import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ToolFailure;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -77,12 +76,10 @@ metastore check shows the history of its data directory. The command fails if th
                         tool,
                         all -> LAYOUT,
                         (endpoint, channel) -> new Report<>(endpoint, ask.apply(channel)));
-        if (code == ExitCode.OK) {
-            tool.askGivenToo(
-                    channel -> {
-                        var unused = ask.apply(channel);
-                    });
-        }
+        tool.askGivenToo(
+                channel -> {
+                    var unused = ask.apply(channel);
+                });
         if (!members.areOneCluster()) {
             throw new ToolFailure(SPLIT);
         }

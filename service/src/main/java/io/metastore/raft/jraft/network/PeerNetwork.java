@@ -83,7 +83,10 @@ public final class PeerNetwork implements AutoCloseable {
                 new PeerLevels(
                         access.levels().highest(),
                         access.levels().required(),
-                        (id, level) -> { lineage.noteProgram(id, level >= Level.HISTORIES.number()); return !lineage.refuses(id); });
+                        (id, level) -> {
+                            lineage.noteProgram(id, level >= Level.HISTORIES.number());
+                            return !lineage.refuses(id);
+                        });
         PeerSettings settings =
                 settings(levels, silenceMillis, traffic(observer, lineage::metOlderProgram));
         PeerSettings unguarded = settings(access.levels(), silenceMillis, PeerTraffic.NONE);

@@ -50,7 +50,8 @@ public final class LineageStore {
     private final Operations operations = new Operations();
     private final AtomicBoolean saveDue = new AtomicBoolean();
 
-    private final Set<Long> withOlderProgram = new CopyOnWriteArraySet<>(); private final Set<Long> served = new CopyOnWriteArraySet<>();
+    private final Set<Long> withOlderProgram = new CopyOnWriteArraySet<>();
+    private final Set<Long> served = new CopyOnWriteArraySet<>();
     private final Set<Long> admitted = new CopyOnWriteArraySet<>();
 
     private volatile Supplier<DataFigures> figures = DataFigures::getDefaultInstance;
@@ -212,12 +213,22 @@ public final class LineageStore {
     }
 
     /** Notes what the latest handshake says about the program of a member. */
-public void noteProgram(long memberId, boolean showsHistory) { if (showsHistory) { withOlderProgram.remove(memberId); } else { withOlderProgram.add(memberId); } }
+    public void noteProgram(long memberId, boolean showsHistory) {
+        if (showsHistory) {
+            withOlderProgram.remove(memberId);
+        } else {
+            withOlderProgram.add(memberId);
+        }
+    }
 
-/** Whether a member has an older program, and {@link Lineage#admitsOlderProgramAt} keeps it out. */
-public boolean refuses(long memberId) { return withOlderProgram.contains(memberId) && !current().admitsOlderProgramAt(memberId); }
+    /**
+     * Whether a member has an older program, and {@link Lineage#admitsOlderProgramAt} keeps it out.
+     */
+    public boolean refuses(long memberId) {
+        return withOlderProgram.contains(memberId) && !current().admitsOlderProgramAt(memberId);
+    }
 
-/** See {@link io.metastore.raft.RefusedMembers#admit}. */
+    /** See {@link io.metastore.raft.RefusedMembers#admit}. */
     public void admit(long memberId) {
         note(admitted, List.of(memberId));
     }

@@ -241,17 +241,17 @@ final class LineageStoreTest {
         assertThat(diverged(a, added)).isFalse();
     }
 
+    @Test
+    void a_new_member_refuses_an_older_program_as_soon_as_it_knows_of_the_restore()
+            throws IOException {
+        LineageStore added = open("added");
+        added.noteProgram(3, false);
+        assertThat(added.refuses(3)).isFalse();
 
-@Test
-void a_new_member_refuses_an_older_program_as_soon_as_it_knows_of_the_restore() throws IOException {
-LineageStore added = open("added");
-added.noteProgram(3, false);
-assertThat(added.refuses(3)).isFalse();
+        lead(2, 10, restored("a", 2), added);
 
-lead(2, 10, restored("a", 2), added);
-
-assertThat(added.refuses(3)).isTrue();
-added.noteProgram(3, true);
-assertThat(added.refuses(3)).isFalse();
-}
+        assertThat(added.refuses(3)).isTrue();
+        added.noteProgram(3, true);
+        assertThat(added.refuses(3)).isFalse();
+    }
 }
