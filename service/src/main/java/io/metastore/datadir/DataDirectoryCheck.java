@@ -251,7 +251,7 @@ public final class DataDirectoryCheck {
 
     private LogRange checkLog() {
         var findings = new Findings("log", raft.log());
-        LogRange range = new LogRange(0, 0);
+        LogRange range = new LogRange(0, 0, 0);
         try {
             if (term < 0 || raft.hasLog(term)) {
                 range = raft.readLog(snapshotIndex, read -> progress.at("log read:", read, 0));
@@ -259,12 +259,15 @@ public final class DataDirectoryCheck {
             findings.facts(
                     range.entries() == 0
                             ? "no entries"
-                            : "entries %d to %d"
-                                    .formatted(range.last() - range.entries() + 1, range.last()));
+                            : "entries %d to %d, the last of term %d"
+                                    .formatted(
+                                            range.last() - range.entries() + 1,
+                                            range.last(),
+                                            range.lastTerm()));
         } catch (CorruptLogException e) {
             findings.problem(String.valueOf(e.getMessage()));
             // Its range is unknown.
-            range = new LogRange(Long.MAX_VALUE, 0);
+            range = new LogRange(Long.MAX_VALUE, 0, 0);
         }
         parts.add(findings.part());
         return range;

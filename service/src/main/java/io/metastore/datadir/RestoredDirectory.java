@@ -19,6 +19,7 @@ import io.metastore.member.Identity;
 import io.metastore.mvcc.HistoryEncoder;
 import io.metastore.raft.Peer;
 import io.metastore.raft.jraft.RestoredLog;
+import io.metastore.tenant.TenantStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -312,7 +313,8 @@ public final class RestoredDirectory {
             RestoredLog.beginHistory(
                     member,
                     history.toBuilder().setSource(history.getSource() + origin).build(),
-                    RestoredHistory.figures(engine));
+                    RestoredHistory.figures(engine),
+                    TenantStore.read(engine).isUsed());
             restored = RestoredState.of(engine, encoder::savedBytes);
             level = Math.max(new LevelStore(engine).current(), needed.number());
         }

@@ -22,9 +22,14 @@ final class HistoryMessages {
     static String sides(Lineage own, List<Standing> others) {
         return Stream.concat(
                         Stream.of(side("This member", own)),
-                        others.stream()
-                                .map(other -> side(nameOf(other), new Lineage(other.getLineage()))))
+                        others.stream().map(HistoryMessages::side))
                 .collect(Collectors.joining("\n"));
+    }
+
+    private static String side(Standing other) {
+        return other.hasLineage()
+                ? side(nameOf(other), new Lineage(other.getLineage()))
+                : nameOf(other) + ": still reads its log";
     }
 
     private static String side(String name, Lineage lineage) {
@@ -89,7 +94,7 @@ this member stops, because %s.
 %s
 %s, move this data directory aside, and run:
 %s
-Then start it with the settings that are printed.
+Then start it with the settings that are printed. First compare both sides in this member's log.
 %s"""
                 .formatted(
                         why,

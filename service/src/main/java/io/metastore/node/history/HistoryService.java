@@ -48,11 +48,19 @@ public final class HistoryService {
         meters.gauge(
                 "metastore_history_id",
                 "The last 48 bits of the ID of the history; 0 until the member has one.",
-                () -> history(lineage()).getId() & METRIC_MASK);
+                this::measuredId);
         meters.gauge(
                 "metastore_history_start_seconds",
                 "When the history began, in seconds since 1970; 0 if that is not known.",
                 () -> history(lineage()).getUnixSeconds());
+    }
+
+    /**
+     * A member that has only the restored state does not know the ID yet, and must raise no alert.
+     */
+    private long measuredId() {
+        Lineage now = lineage();
+        return now.isFreshlyRestored() ? 0 : history(now).getId() & METRIC_MASK;
     }
 
     public CompletionStage<HistoryResponse> history(HistoryRequest request, Caller caller) {

@@ -93,8 +93,9 @@ To begin with this member alone, name only itself in initial-cluster.""");
                         .distinct()
                         .toList();
         List<Standing> answers = ask(peers, call);
-        if (answers.size() > 1 && answers.stream().noneMatch(Standing::getHasMajority)) {
-            // This member may have been their leader until a moment ago.
+        boolean unsettled = answers.size() > 1 || answers.stream().anyMatch(this::isStarting);
+        if (unsettled && answers.stream().noneMatch(Standing::getHasMajority)) {
+            // They may be starting, or this member may have been their leader until a moment ago.
             election.run();
             answers = ask(peers, call);
         }
@@ -117,6 +118,11 @@ To begin with this member alone, name only itself in initial-cluster.""");
                     "--force-new-cluster would lose entries that another member has",
                     answers,
                     "Force the member with the highest term and entry instead, or start a majority without that setting.");
+        } else if (answers.stream().anyMatch(this::isStarting)) {
+            refuse(
+                    "--force-new-cluster cannot compare this member with one that is still starting",
+                    answers,
+                    "Wait until that member has read its log, or stop it.");
         } else if (!answers.isEmpty()) {
             log.accept(
                     LogLine.warn(
@@ -125,12 +131,13 @@ To begin with this member alone, name only itself in initial-cluster.""");
         }
     }
 
-    /**
-     * The cluster ID follows from flags, and the root from the data. An empty member has no root.
-     */
+    /** A forced member stops all that have its cluster ID, whatever their data is. */
     private boolean isRelated(Standing other) {
-        return other.getCluster().getClusterId() == identity.clusterId()
-                && !own.hasOtherRootThan(new Lineage(other.getLineage()));
+        return other.getCluster().getClusterId() == identity.clusterId();
+    }
+
+    private boolean isStarting(Standing other) {
+        return isRelated(other) && !other.hasLineage();
     }
 
     private boolean isAhead(Standing other) {
@@ -159,21 +166,16 @@ To begin with this member alone, name only itself in initial-cluster.""");
     }
 
     private Optional<Standing> answerOf(Peer peer, CompletableFuture<byte[]> call) {
-        String reason;
         try {
-            Standing answer = Standing.parseFrom(call.join());
-            if (answer.hasLineage()) {
-                return Optional.of(answer);
-            }
-            reason = "it is still reading its log";
+            return Optional.of(Standing.parseFrom(call.join()));
         } catch (CompletionException | InvalidProtocolBufferException e) {
-            reason = Throwables.getRootCause(e).getMessage();
+            String reason = Throwables.getRootCause(e).getMessage();
+            log.accept(
+                    LogLine.warn(
+                            "--force-new-cluster cannot compare this member with the one at %s:%d: %s"
+                                    .formatted(peer.host(), peer.port(), reason)));
+            return Optional.empty();
         }
-        log.accept(
-                LogLine.warn(
-                        "--force-new-cluster cannot compare this member with the one at %s:%d: %s"
-                                .formatted(peer.host(), peer.port(), reason)));
-        return Optional.empty();
     }
 
     private void refuse(String mistake, List<Standing> others, String advice) {

@@ -296,7 +296,7 @@ public final class JRaftConsensus implements Consensus {
     public Optional<Lineage> lineage() {
         return Optional.ofNullable(running)
                 .filter(RunningNode::isOpen)
-                .map(node -> node.lineage().current());
+                .map(node -> node.lineage().withAppended());
     }
 
     @Override

@@ -81,14 +81,17 @@ public final class RestoredLog {
      * refuse each other.
      *
      * @param history its ID must follow from the state alone
+     * @param hasTenants if so, the keys of "default" cannot show that an older program was restored
+     *     alike
      */
-    public static void beginHistory(Path directory, HistoryInfo history, DataFigures figures)
+    public static void beginHistory(
+            Path directory, HistoryInfo history, DataFigures figures, boolean hasTenants)
             throws IOException {
         var lineage =
                 LineageRecord.newBuilder()
                         .setCommittedTerm(TERM)
                         .setCommittedIndex(INDEX)
-                        .setRestoredRevision(figures.getRevision())
+                        .setRestoredRevision(hasTenants ? 0 : figures.getRevision())
                         .setFigures(figures)
                         .setHistory(history);
         lineage.addTermsBuilder().setTerm(TERM).setId(history.getId()).setHistory(history);

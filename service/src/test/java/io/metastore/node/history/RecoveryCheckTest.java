@@ -118,7 +118,7 @@ final class RecoveryCheckTest {
     @Test
     void peers_that_are_equal_or_of_another_root_cause_only_a_warning() {
         run(2, log(1, 10), false);
-        run(3, log(5, 99), true);
+        run(3, log(5, 99), false);
 
         force(10, OTHERS, OTHERS);
 
@@ -131,5 +131,21 @@ final class RecoveryCheckTest {
 
         assertThatThrownBy(check(1, OTHERS)::beforeRestoredStart)
                 .hasMessageContaining("a cluster of its own");
+    }
+
+    @Test
+    void a_majority_with_another_root_is_not_stopped_either() {
+        run(2, log(5, 3), true);
+
+        assertThatThrownBy(() -> force(10, OTHERS, OTHERS))
+                .hasMessageContaining("a majority that works");
+    }
+
+    @Test
+    void a_peer_that_still_reads_its_log_is_not_taken_for_gone() {
+        run(2, log(1, 11), false);
+        running.get(2).clearLineage();
+
+        assertThatThrownBy(() -> force(10, OTHERS, OTHERS)).hasMessageContaining("still starting");
     }
 }

@@ -15,6 +15,7 @@ import io.metastore.raft.jraft.RestoredSegments;
 import io.metastore.raft.jraft.storage.EmptySegments;
 import io.metastore.simulation.jvm.SimulatedFiles;
 import io.metastore.simulation.raft.Disk;
+import io.metastore.tenant.TenantStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,7 +98,8 @@ final class Volume implements AutoCloseable {
         RestoredLog.beginHistory(
                 directory,
                 history.toBuilder().setSource(history.getSource() + ORIGIN).build(),
-                RestoredHistory.figures(engine));
+                RestoredHistory.figures(engine),
+                TenantStore.read(engine).isUsed());
         owner = member;
     }
 

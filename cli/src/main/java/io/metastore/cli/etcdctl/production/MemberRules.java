@@ -179,8 +179,10 @@ record MemberRules(MemberFacts facts, Findings findings, KubernetesUse kubernete
                     "The last reload has rejected the configuration file.",
                     "Correct what \"metastore settings reload --cluster\" reports.");
         }
-        if (facts.isOn("force-new-cluster")) {
-            add(SETTINGS, "force-new-cluster is still set.", "Remove it, and restart the member.");
+        for (String once : List.of("force-new-cluster", "skip-recovery-checks")) {
+            if (facts.isOn(once)) {
+                add(SETTINGS, once + " is still set.", "Remove it, and restart the member.");
+            }
         }
     }
 

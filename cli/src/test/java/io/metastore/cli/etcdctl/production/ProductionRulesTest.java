@@ -113,6 +113,7 @@ metastore_certificate_days_left{use="tenants-ca"} -1 | certificates | A CA for t
 metastore_certificate_problem{use="peers"} 1 | certificates | cannot be used
 metastore_settings_last_reload_successful 0 | settings | rejected
 "force-new-cluster": "true" | settings | force-new-cluster
+"skip-recovery-checks": "true" | settings | skip-recovery-checks
 """)
     void missing_safeguard_is_one_line_for_all_members(
             String change, String safeguard, String words) throws IOException {

@@ -41,8 +41,9 @@ public final class DirectoryInspection {
      *
      * @param last index of the last entry, 0 when there is none
      * @param entries number of entries
+     * @param lastTerm term of the last entry
      */
-    public record LogRange(long last, long entries) {}
+    public record LogRange(long last, long entries, long lastTerm) {}
 
     public Path voteFile() {
         return files.voteFile();

@@ -58,6 +58,7 @@ public final class LineageStore {
     private volatile Lineage saved;
     private volatile EntryId committed;
     private volatile EntryId last = EntryId.NONE;
+    private volatile EntryId appended = EntryId.NONE;
     private volatile boolean metOlderProgram;
 
     /** The term of the leader that this process has last agreed to follow. */
@@ -160,6 +161,24 @@ public final class LineageStore {
 
     public Operations operations() {
         return operations;
+    }
+
+    /** Notes an entry that is being written to the log. Cheap. */
+    public void appended(EntryId entry) {
+        appended = entry;
+    }
+
+    /**
+     * Like {@link #current}, up to the last entry written. A leader may have acknowledged that one
+     * already.
+     */
+    public Lineage withAppended() {
+        EntryId end = last.max(appended);
+        return new Lineage(
+                current().record().toBuilder()
+                        .setLastTerm(end.term())
+                        .setLastIndex(end.index())
+                        .build());
     }
 
     /** Notes where the log ends. */

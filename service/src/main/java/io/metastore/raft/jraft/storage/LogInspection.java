@@ -104,7 +104,8 @@ final class LogInspection {
             throw new CorruptLogException("entry " + (snapshotIndex + 1) + " is missing");
         }
         segments = new Segments(list, configurations);
-        return new LogRange(entries.get() == 0 ? 0 : list.endIndex() - 1, entries.get());
+        return new LogRange(
+                entries.get() == 0 ? 0 : list.endIndex() - 1, entries.get(), last.term());
     }
 
     LogRange run() throws IOException {
@@ -211,7 +212,7 @@ final class LogInspection {
                 }
             }
             rows.status();
-            return new LogRange(entries == 0 ? 0 : expected - 1, entries);
+            return new LogRange(entries == 0 ? 0 : expected - 1, entries, last.term());
         }
     }
 

@@ -173,7 +173,8 @@ final class LineageStoreTest {
     private LineageStore restored(String name, long memberId) throws IOException {
         Path directory = Files.createDirectories(root.resolve(name));
         var history = HistoryInfo.newBuilder().setId(7).setRootId(7).setCause(Cause.RESTORED);
-        RestoredLog.beginHistory(directory, history.build(), DataFigures.getDefaultInstance());
+        RestoredLog.beginHistory(
+                directory, history.build(), DataFigures.getDefaultInstance(), false);
         return Lineages.open(directory, memberId, false);
     }
 
@@ -253,5 +254,14 @@ final class LineageStoreTest {
         assertThat(added.refuses(3)).isTrue();
         added.noteProgram(3, true);
         assertThat(added.refuses(3)).isFalse();
+    }
+
+    @Test
+    void a_follower_shows_the_entries_that_it_does_not_know_to_be_committed() throws IOException {
+        LineageStore b = open("b");
+        lead(1, 100, open("a"), b);
+        b.appended(new EntryId(1, 101));
+
+        assertThat(b.withAppended().last()).isEqualTo(new EntryId(1, 101));
     }
 }

@@ -111,7 +111,7 @@ final class RaftLogTest implements ConsensusObserver {
         assertThat(image(directory)).containsOnlyKeys("1.segment", "segments");
         assertWhole();
         assertThat(new DirectoryInspection(root).readLog(0, read -> {}))
-                .isEqualTo(new DirectoryInspection.LogRange(4, 4));
+                .isEqualTo(new DirectoryInspection.LogRange(4, 4, 1));
         assertThat(reportedBytes.subList(1, 4)).allMatch(bytes -> bytes > 1000 && bytes < 1050);
     }
 
