@@ -18,6 +18,7 @@ DESK = "desk"
 ADDRESSES = {"m1": "10.0.0.1", "m2": "10.0.0.2", "m3": "10.0.0.3", "backup": "10.0.0.4", "s1": "10.0.1.1", DESK: "10.0.2.1"}
 LOGS = Path(os.environ["LOGS"]).resolve()
 SYSTEMCTL = REPOSITORY / "src/test/checks/lost/systemctl.sh"
+SCP = REPOSITORY / "src/test/checks/lost/scp.sh"
 # The working directory of all commands.
 HOME = Path("/run/lost")
 DISKS = Path("/run/disks")
@@ -50,7 +51,7 @@ def create() -> None:
         cp deploy/debian/*.service /usr/lib/systemd/system
         ln -s "$PWD/metastore" {HOME}/bin/metastore
         ln -s "{SYSTEMCTL}" {HOME}/bin/systemctl
-        ln -s "$PWD/src/test/checks/lost/scp.sh" {HOME}/bin/scp
+        ln -s "{SCP}" {HOME}/bin/scp
         echo 127.0.0.1 localhost >/etc/hosts""")
     for name, address in ADDRESSES.items():
         shell(f"""
