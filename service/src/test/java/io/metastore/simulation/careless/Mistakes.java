@@ -129,6 +129,10 @@ final class Mistakes {
         requireRestored();
         chores.write(two.get(0));
         assertThat(site.await(4000, third::serves)).as("the old release serves").isFalse();
+        // The stand-in still guards its own log, which the real release does not.
+        var peers = two.get(0).node().membership().peerHealth();
+        boolean connected = peers.isActive(third.volume.owner.memberId());
+        assertThat(connected).as("the old release is admitted").isFalse();
         if (third.isRunning()) {
             assertThat(third.status().lastLogIndex()).as("the end of the old log").isEqualTo(end);
         }
