@@ -15,6 +15,7 @@ import io.metastore.raft.jraft.RestoredSegments;
 import io.metastore.raft.jraft.storage.EmptySegments;
 import io.metastore.simulation.jvm.SimulatedFiles;
 import io.metastore.simulation.raft.Disk;
+import io.metastore.tenant.TenantStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +36,10 @@ final class Volume implements AutoCloseable {
             SortedMap<Path, Optional<ByteString>> files,
             @Nullable Identity owner,
             @Nullable Snapshot state) {}
+
+    /** Each term repeats this text, so it is as long as a real one. */
+    private static final String ORIGIN =
+            ", from the continuous backup 0123456789abcdef0123456789abcdef";
 
     final Path directory;
     final SimulatedFiles files;
@@ -90,8 +95,16 @@ final class Volume implements AutoCloseable {
         List<Peer> voters = member.bootstrapMembers().stream().map(Peer::of).toList();
         RestoredSegments.create(
                 directory, voters, target -> SnapshotFileFormat.writer(engine).begin(target).run());
-        RestoredLog.beginHistory(directory, history);
+        RestoredLog.beginHistory(
+                directory,
+                history.toBuilder().setSource(history.getSource() + ORIGIN).build(),
+                RestoredHistory.figures(engine),
+                TenantStore.read(engine).isUsed());
         owner = member;
+    }
+
+    void deleteHistory() throws IOException {
+        Files.deleteIfExists(directory.resolve("history"));
     }
 
     MemoryEngine openEngine() {
