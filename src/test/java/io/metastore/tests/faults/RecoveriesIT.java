@@ -53,7 +53,7 @@ final class RecoveriesIT {
         a.start();
         awaitLine(a, "was restored again after it had served");
         start(List.of(b));
-        assertThat(forgotten.awaitExit()).isEqualTo(3);
+        assertThat(forgotten.awaitExit()).isEqualTo(MemberExitCodes.OTHER_HISTORY);
         assertThat(has(a, "later")).isFalse();
         assertThat(history(a, b, false)).contains("restored at");
 

@@ -89,7 +89,8 @@ To begin with this member alone, name only itself in initial-cluster.""");
                 Stream.concat(
                                 stored.stream().filter(peer -> peer.id() != identity.memberId()),
                                 named.stream())
-                        .map(peer -> new Peer(0, peer.host(), peer.port(), peer.secure()))
+                        .flatMap(peer -> peer.addresses().stream())
+                        .map(url -> new Peer(0, url.host(), url.port(), url.secure()))
                         .distinct()
                         .toList();
         List<Standing> answers = ask(peers, call);
