@@ -38,7 +38,9 @@ def metastore(words: str, code: int = 0) -> subprocess.CompletedProcess[str]:
 
 
 def history(words: str) -> list[dict[str, Any]]:
-    return [json.loads(line) for line in metastore(f"history {words} -w json").stdout.splitlines()]
+    """The agent may start after the first writes, and the last line then names that gap."""
+    lines = map(json.loads, metastore(f"history {words} -w json").stdout.splitlines())
+    return [line for line in lines if "incomplete" not in line]
 
 
 def wait(what: str, condition: Callable[[], object]) -> None:
