@@ -11,6 +11,7 @@ import static io.metastore.tests.faults.Recoveries.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.metastore.api.MemberExitCodes;
 import io.metastore.tests.cluster.Cluster;
 import io.metastore.tests.cluster.Folders;
 import io.metastore.tests.cluster.Launcher;
