@@ -59,7 +59,11 @@ final class NodeProducer {
         var identity = MemberIdentity.of(config, certificates.peers());
         new LogPlace(config.member().dataDirectory()).remember(config.member().walDirectory());
         keepEtcdOut(config.member().dataDirectory());
-        NodeSettingsMapping.quotaReduction(config).ifPresent(LOG::info);
+        // Most machines are too small for the default quota, which is no reason for a warning.
+        boolean expected =
+                config.values().whole("quota-backend-bytes") == 0
+                        && NodeSettingsMapping.quotaBytes(config) >= 1 << 20;
+        NodeSettingsMapping.quotaReduction(config).ifPresent(expected ? LOG::info : LOG::warn);
         return NodeSettingsMapping.from(current, identity, forceNewCluster);
     }
 
@@ -85,10 +89,21 @@ final class NodeProducer {
             AuditLog auditLog,
             ExpandedSizeRecorder sizes) {
         var level = new DirectoryLevel(new ClusterFile(config.member().walDirectory()));
+        StateStorage storage = storage(config);
+        try {
+            RecoveryStart.check(
+                    settings,
+                    storage.engine(),
+                    () -> RecoveryStart.othersIn(config, settings),
+                    certificates.peers());
+        } catch (RuntimeException e) {
+            storage.engine().close();
+            throw e;
+        }
         Node node =
                 new Node(
                         settings,
-                        storage(config),
+                        storage,
                         new JRaftConsensus(
                                 settings.consensus(),
                                 peerAccess(config, certificates, level),
