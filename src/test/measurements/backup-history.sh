@@ -13,12 +13,12 @@ service=$here/../../../service
 store_open
 store_start "$("$here/../builders/build.sh" etcd)/etcd" 1
 export ETCDCTL_ENDPOINTS=$store_endpoints ETCDCTL_COMMAND_TIMEOUT=60s ETCDCTL_DIAL_TIMEOUT=60s
-work=$store_directory program=$service/target/quarkus-app
+work=$store_directory app=$service/target/quarkus-app
 openssl rand -base64 32 >"$work/key"
 "$store_launcher" version >/dev/null
 
 for scale in 1 10; do
-    java -cp "$program/app/*:$program/lib/main/*:$program/lib/boot/*" "$service/src/jmh/java/io/metastore/benchmarks/DayOfBackup.java" \
+    java -cp "$app/app/*:$app/lib/main/*:$app/lib/boot/*" "$service/src/jmh/java/io/metastore/benchmarks/DayOfBackup.java" \
         "$work" "$here/../go/kubeload/pod-versions.bin.gz" "$scale"
     echo "$(find "$work/backup/segments" -type f | wc -l) segments, $(du -sm "$work/backup" | cut -f 1) MiB stored"
     for _ in 1 2 3; do
