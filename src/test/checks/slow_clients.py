@@ -21,7 +21,7 @@ from pathlib import Path
 
 TESTS = Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(TESTS / "tools"))
-from members import Failure, Member, free_address, kill  # noqa: E402
+from members import Failure, Member, free_address, kill
 
 MEMORY_BYTES = 512 << 20
 FOLLOWER_BYTES_PER_SECOND = 4_000_000

@@ -71,7 +71,11 @@ final class FatalFailure {
     private static void haltLater() {
         Uninterruptibles.sleepUninterruptibly(ORDERLY_STOP_MILLIS_MAX, TimeUnit.MILLISECONDS);
         if (!stopped) {
-            Runtime.getRuntime().halt(MemberExitCodes.FAILURE);
+            Runtime.getRuntime()
+                    .halt(
+                            CAUSE.get() instanceof OtherHistoryException
+                                    ? MemberExitCodes.OTHER_HISTORY
+                                    : MemberExitCodes.FAILURE);
         }
     }
 }

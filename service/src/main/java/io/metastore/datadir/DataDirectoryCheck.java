@@ -173,7 +173,7 @@ public final class DataDirectoryCheck {
             findings.facts(
                     HistoryText.of(lineage.getHistory())
                             + (lineage.hasFigures()
-                                    ? "; last noted: " + new Lineage(lineage).contents()
+                                    ? "; last noted: " + new Lineage(lineage).figures()
                                     : "")
                             + (lineage.getLeftBehind().isEmpty()
                                     ? ""

@@ -194,9 +194,11 @@ public final class Lineage {
             return "no entries";
         }
         String end = "log up to term %d, entry %d".formatted(last().term(), last().index());
-        if (!record.hasFigures()) {
-            return end;
-        }
+        return record.hasFigures() ? figures() + "; " + end : end;
+    }
+
+    /** The revision, keys and time that were last noted, for people. */
+    public String figures() {
         DataFigures figures = record.getFigures();
         String time =
                 figures.getUnixSeconds() == 0
@@ -204,10 +206,11 @@ public final class Lineage {
                         : " of " + Instant.ofEpochSecond(figures.getUnixSeconds());
         String age =
                 figures.getIndex() < last().index()
-                        ? " (as of entry %d)".formatted(figures.getIndex())
+                        ? " (as of entry %d; there may be newer writes)"
+                                .formatted(figures.getIndex())
                         : "";
-        return "revision %d%s, keys: %d%s; %s"
-                .formatted(figures.getRevision(), time, figures.getKeys(), age, end);
+        return "revision %d%s, keys: %d%s"
+                .formatted(figures.getRevision(), time, figures.getKeys(), age);
     }
 
     /** A founder with an older program notes no root, and later takes its data for upgraded. */

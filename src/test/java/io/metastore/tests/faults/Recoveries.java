@@ -4,6 +4,7 @@ import static io.metastore.tests.client.Requests.get;
 import static io.metastore.tests.client.Requests.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.api.MemberExitCodes;
 import io.metastore.tests.client.Await;
 import io.metastore.tests.cluster.Folders;
 import io.metastore.tests.cluster.Launcher;
@@ -55,7 +56,8 @@ final class Recoveries {
     }
 
     static void assertRefuses(Member member, String... words) {
-        assertThat(member.awaitExit(Duration.ofSeconds(90))).isEqualTo(3);
+        assertThat(member.awaitExit(Duration.ofSeconds(90)))
+                .isEqualTo(MemberExitCodes.OTHER_HISTORY);
         assertThat(member.log().sinceMark())
                 .contains(words)
                 .doesNotContain("the data belongs to", "\tat ");

@@ -94,7 +94,7 @@ this member stops, because %s.
 %s
 %s, move this data directory aside, and run:
 %s
-Then start it with the settings that are printed. First compare both sides in this member's log.
+Then start it with the settings that are printed. Do none of this before you have compared both sides.
 %s"""
                 .formatted(
                         why,

@@ -48,8 +48,13 @@ record StartAdvice(
             return "The member needs its certificates, which a restore only knows with --config-file.%nStart MetaStore with all its settings as before, and these values:%n  %s%n"
                     .formatted(memberFlags());
         }
-        return "Add the member's settings for clients, the engine, the quota and compaction, if it had any.%nNext:%n  %s server %s%s%n"
-                .formatted(ShellWord.program(), memberFlags(), clientFlags());
+        String alone =
+                member.peerUrls().size() > 1
+                        ? ""
+                        : "This is a cluster of one. For several members, restore each with --config-file or --initial-cluster.\n";
+        return alone
+                + "Add the member's settings for clients, the engine, the quota and compaction, if it had any.%nNext:%n  %s server %s%s%n"
+                        .formatted(ShellWord.program(), memberFlags(), clientFlags());
     }
 
     /** A member with a configuration file ignores flags, so the command cannot raise its quota. */

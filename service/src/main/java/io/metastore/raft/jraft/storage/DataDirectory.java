@@ -117,6 +117,7 @@ public final class DataDirectory {
      * @param applied the last entry in the state of a durable engine
      */
     public Lineage inspect(ConsensusConfig config, EntryId applied) {
+        LibrarySettings.apply();
         try (DirectoryLock lock = DirectoryLock.acquire(root)) {
             if (!isBlank()) {
                 var unused = open();
