@@ -49,8 +49,7 @@ final class Http1Requests extends ChannelDuplexHandler {
             account.hold(size);
             ChannelProgressivePromise written = context.newProgressivePromise();
             written.addListener(new Progress(account, size));
-            PromiseNotifier.cascade(written, promise.unvoid());
-            var unused = context.write(message, written);
+            var unused = context.write(message, PromiseNotifier.cascade(written, promise.unvoid()));
         }
     }
 

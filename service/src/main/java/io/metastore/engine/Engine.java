@@ -34,7 +34,7 @@ public interface Engine extends View, AutoCloseable {
     long oldStatesBytes();
 
     /** Lowers what such snapshots may hold, from the next commit on. Any thread. */
-    default void limitOldStates(long bytes) {}
+    void limitOldStates(long bytes);
 
     /** The part of {@link #sizeInUseBytes} that belongs to "default". */
     long defaultBytes();

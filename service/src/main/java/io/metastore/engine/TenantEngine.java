@@ -153,6 +153,11 @@ public final class TenantEngine extends TenantView implements Engine {
     }
 
     @Override
+    public void limitOldStates(long bytes) {
+        // The whole engine has that limit.
+    }
+
+    @Override
     public long oldStatesBytes() {
         return 0;
     }

@@ -75,8 +75,8 @@ final class ClientPipelineTest {
 
     @ParameterizedTest
     @CsvSource({
-        "HTTP_2, false, ReadGate Http2Guard LateWindowProbe VertxHttp2ConnectionHandler DeferredFlush",
-        "HTTP_2, true, ReadGate Http2Guard LateWindowProbe VertxHttp2ConnectionHandler DeferredFlush",
+        "HTTP_2, false, ReadGate Http2Guard LateWindowProbe FullChannel VertxHttp2ConnectionHandler DeferredFlush",
+        "HTTP_2, true, ReadGate Http2Guard LateWindowProbe FullChannel VertxHttp2ConnectionHandler DeferredFlush",
         "HTTP_1_1, false, CountedWrites VertxHttpRequestDecoder VertxHttpResponseEncoder Http1Requests VertxHandler"
     })
     void the_handlers_stand_as_the_diagram_says(

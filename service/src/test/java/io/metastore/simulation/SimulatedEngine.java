@@ -194,6 +194,11 @@ final class SimulatedEngine implements Engine {
     }
 
     @Override
+    public void limitOldStates(long bytes) {
+        engine.limitOldStates(bytes);
+    }
+
+    @Override
     public long oldStatesBytes() {
         return engine.oldStatesBytes();
     }

@@ -207,6 +207,11 @@ public final class RocksDbEngine implements Engine {
     }
 
     @Override
+    public void limitOldStates(long bytes) {
+        // Its earlier states are on the disk.
+    }
+
+    @Override
     public long oldStatesBytes() {
         return 0;
     }

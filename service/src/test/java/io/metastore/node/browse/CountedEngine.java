@@ -99,6 +99,11 @@ final class CountedEngine implements Engine {
     }
 
     @Override
+    public void limitOldStates(long bytes) {
+        engine.limitOldStates(bytes);
+    }
+
+    @Override
     public long oldStatesBytes() {
         return engine.oldStatesBytes();
     }
