@@ -93,7 +93,8 @@ final class EveryAddressIT {
         Member first = all.get(0);
         Member last = all.get(2);
         // Some containers have no IPv6.
-        boolean ipv6 = NetworkInterface.getByInetAddress(InetAddress.getByName("::1")) != null;
+        boolean ipv6 =
+                NetworkInterface.getByInetAddress(InetAddress.getAllByName("::1")[0]) != null;
         start(
                 first,
                 all,

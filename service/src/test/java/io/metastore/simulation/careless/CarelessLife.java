@@ -87,7 +87,7 @@ public final class CarelessLife implements AutoCloseable {
         } else if (number == 3) {
             firstMemberLosesItsDisk();
         } else if (number >= FIRST_MISTAKE && number < CAREFUL) {
-            make(Mistakes.Kind.values()[(int) number - FIRST_MISTAKE]);
+            make(List.of(Mistakes.Kind.values()).get((int) number - FIRST_MISTAKE));
         } else if (number == CAREFUL) {
             liveCarefully(List.of(CarefulLife.Event.values()), false);
         } else if (number > CAREFUL && number % 4 == 0) {
