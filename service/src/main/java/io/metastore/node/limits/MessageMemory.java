@@ -426,7 +426,6 @@ public final class MessageMemory {
 
     /** Closes those with the most memory first, until half of the memory is free. */
     private void dropStandstill() {
-
         // Copied, since the numbers change while they are sorted.
         List<Still> still =
                 holders.stream()
@@ -453,11 +452,23 @@ public final class MessageMemory {
         }
     }
 
+    /**
+     * A connection frees nothing while it takes the beginnings of many responses, and its stall
+     * shows only after that. So behind one that holds much, the queue may stand still for twice as
+     * long.
+     */
+    private long standstillNanosMax() {
+        boolean hoarded =
+                queued && holders.stream().anyMatch(holder -> holder.heldBytes() > shareBytes / 8);
+        return hoarded ? 2 * waitNanosMax : waitNanosMax;
+    }
+
     private void refuseLate() {
+        long standstillNanosMax = standstillNanosMax();
         List<Waiting> late = new ArrayList<>();
         synchronized (queue) {
             long now = nanoTime.getAsLong();
-            boolean stuck = now - movedNanos >= waitNanosMax;
+            boolean stuck = now - movedNanos >= standstillNanosMax;
             while (!queue.isEmpty()
                     && (stuck || queue.size() > PATIENT_MAX)
                     && queue.peekFirst().deadlineNanos() - now <= 0) {

@@ -140,6 +140,23 @@ final class MessageMemoryTest {
     }
 
     @Test
+    void a_response_waits_until_a_late_stall_of_a_large_holder_has_shown() {
+        MessageMemory.Reservation building = memory.open();
+        building.resize(800);
+        CompletableFuture<?> waiting = await(600);
+        timer.passMillis(6_000);
+        new Client("stops now", 800);
+        building.close();
+
+        for (int second = 0; second < 3; second++) {
+            timer.passMillis(1_000);
+            memory.tick();
+        }
+
+        assertThat(waiting).isCompleted();
+    }
+
+    @Test
     void clients_that_stand_still_give_way_the_largest_first() {
         new Client("small", 200);
         new Client("large", 700);
