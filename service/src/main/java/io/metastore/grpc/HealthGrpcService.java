@@ -56,7 +56,7 @@ public final class HealthGrpcService extends HealthGrpc.HealthImplBase {
     }
 
     private boolean serves() {
-        return gate.admitsAll() && health.troubles().isEmpty();
+        return gate.admitsAll() && (health.troubles().isEmpty() || health.runsAhead());
     }
 
     private static HealthCheckResponse status(ServingStatus status) {

@@ -8,8 +8,10 @@ import io.metastore.grpc.Calls.CallClient;
 import io.metastore.node.lease.LeaseService;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A keepalive stream. Renewals run concurrently, but responses are sent in the order of the
@@ -22,10 +24,18 @@ final class KeepAliveCall implements StreamObserver<LeaseKeepAliveRequest> {
      */
     static final int IN_FLIGHT_MAX = 128;
 
+    /**
+     * Responses overtake one that is this late. While the disks stall, a lease with less than a
+     * second left gets none, and must not cost the client its other leases.
+     */
+    static final long OVERDUE_NANOS = 1_000_000_000;
+
+    private record Renewal(CompletableFuture<LeaseKeepAliveResponse> answer, long sinceNanos) {}
+
     private final CallClient client;
     private final LeaseService leases;
     private final ServerCallStreamObserver<LeaseKeepAliveResponse> observer;
-    private final Deque<CompletableFuture<LeaseKeepAliveResponse>> answers = new ArrayDeque<>();
+    private final Deque<Renewal> answers = new ArrayDeque<>();
     private int unrequested;
     private boolean halfClosed;
     private boolean ended;
@@ -47,7 +57,7 @@ final class KeepAliveCall implements StreamObserver<LeaseKeepAliveRequest> {
     public void onNext(LeaseKeepAliveRequest request) {
         CompletionStage<LeaseKeepAliveResponse> answer =
                 client.call(caller -> leases.keepAlive(request, caller));
-        answers.addLast(answer.toCompletableFuture());
+        answers.addLast(new Renewal(answer.toCompletableFuture(), System.nanoTime()));
         answer.whenComplete((response, failure) -> drain());
     }
 
@@ -67,8 +77,8 @@ final class KeepAliveCall implements StreamObserver<LeaseKeepAliveRequest> {
      * leave room. Their number is limited by reading further requests only when there is room.
      */
     private void drain() {
-        while (!ended && !answers.isEmpty() && answers.peek().isDone()) {
-            send(answers.remove());
+        for (Renewal next = takeNext(); !ended && next != null; next = takeNext()) {
+            send(next.answer());
         }
         if (!ended && unrequested > 0 && observer.isReady()) {
             int more = unrequested;
@@ -79,6 +89,25 @@ final class KeepAliveCall implements StreamObserver<LeaseKeepAliveRequest> {
             ended = true;
             observer.onCompleted();
         }
+    }
+
+    private @Nullable Renewal takeNext() {
+        Renewal first = answers.peek();
+        if (first == null || first.answer().isDone()) {
+            return answers.poll();
+        }
+        if (System.nanoTime() - first.sinceNanos() < OVERDUE_NANOS) {
+            return null;
+        }
+        Optional<Renewal> done =
+                answers.stream()
+                        .filter(
+                                renewal ->
+                                        renewal.answer().isDone()
+                                                && !renewal.answer().isCompletedExceptionally())
+                        .findFirst();
+        done.ifPresent(answers::remove);
+        return done.orElse(null);
     }
 
     private void send(CompletableFuture<LeaseKeepAliveResponse> answer) {

@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -21,7 +22,13 @@ import org.jspecify.annotations.Nullable;
  * under the lock of the handler, which flushes after each line.
  */
 final class ImpatientOutput extends OutputStream {
+    /**
+     * How long a caller waits until the thread begins to write. That takes long on a busy machine.
+     */
     static final long PATIENCE_MILLIS = 500;
+
+    /** How long it then waits for the write. Clients notice this once when a disk stalls. */
+    static final long WRITE_MILLIS_MAX = 20;
 
     /** Lines that may wait for the output. Further ones are dropped. */
     static final int WAITING_MAX = 1000;
@@ -67,9 +74,15 @@ final class ImpatientOutput extends OutputStream {
         line.reset();
         boolean keepsUp = last == null || last.isDone();
         long gap = dropped;
+        var begun = new CountDownLatch(1);
         Future<?> written;
         try {
-            written = writer.submit(() -> emit(gap, bytes));
+            written =
+                    writer.submit(
+                            () -> {
+                                begun.countDown();
+                                return emit(gap, bytes);
+                            });
         } catch (RejectedExecutionException full) {
             dropped++;
             return;
@@ -77,7 +90,7 @@ final class ImpatientOutput extends OutputStream {
         last = written;
         dropped = 0;
         if (keepsUp) {
-            await(written);
+            await(begun, written);
         }
     }
 
@@ -90,9 +103,11 @@ final class ImpatientOutput extends OutputStream {
         return true;
     }
 
-    private static void await(Future<?> written) throws IOException {
+    private static void await(CountDownLatch begun, Future<?> written) throws IOException {
         try {
-            written.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+            if (begun.await(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)) {
+                written.get(WRITE_MILLIS_MAX, TimeUnit.MILLISECONDS);
+            }
         } catch (TimeoutException e) {
             // The line is written when the output works again.
         } catch (InterruptedException e) {

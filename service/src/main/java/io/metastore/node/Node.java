@@ -189,6 +189,7 @@ public final class Node implements AutoCloseable {
         TaskScheduler timer = shared.environment.timer();
         timer.every(REQUEST_TICK_MILLIS, shared.replication.proposals()::tick);
         timer.every(REQUEST_TICK_MILLIS, messages()::tick);
+        timer.every(REQUEST_TICK_MILLIS, shared.replication.keepAlives()::tick);
         lifecycle.start();
         ticks.start();
         limits().start(shared.environment.background());

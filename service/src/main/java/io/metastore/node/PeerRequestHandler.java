@@ -94,6 +94,7 @@ final class PeerRequestHandler implements PeerHandler {
                 yield CompletableFuture.completedStage(RequestOutcome.getDefaultInstance());
             }
             case STANDING -> histories.answer(request.getStanding());
+            case LEASE_CLOCK -> log.standingClock();
             case REPAIR -> repair.answer(request.getRepair());
             case TOP ->
                     inTenant(request, tenant -> tenant.member().top().measure(request.getTop()));

@@ -1,11 +1,14 @@
 package io.metastore.node;
 
+import io.metastore.api.EtcdError;
 import io.metastore.level.CommandFields;
 import io.metastore.level.Level;
 import io.metastore.node.disk.DataDisks;
 import io.metastore.node.disk.DiskSpace;
 import io.metastore.node.disk.LeaderDiskStatus;
+import io.metastore.node.lease.WaitingKeepAlives;
 import io.metastore.node.limits.MemberLimits;
+import io.metastore.node.membership.PeerRequestSender;
 import io.metastore.node.replication.EntryRouter;
 import io.metastore.node.replication.LeaderLog;
 import io.metastore.node.replication.Leadership;
@@ -17,6 +20,7 @@ import io.metastore.node.runtime.NodeStats;
 import io.metastore.node.state.Stores;
 import io.metastore.raft.Consensus;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /**
@@ -32,6 +36,7 @@ record Replication(
         LeaderDiskStatus leaderDisk,
         LeaderLog log,
         Proposals proposals,
+        WaitingKeepAlives keepAlives,
         LinearizableReads reads) {
 
     static Replication of(
@@ -44,7 +49,11 @@ record Replication(
         Leadership leadership =
                 new Leadership(
                         environment.nanoTime(), settings.consensus().electionTimeoutMillis());
-        LeaseClock clock = new LeaseClock(environment.nanoTime(), stores.clockMillis());
+        LeaseClock clock =
+                new LeaseClock(
+                        environment.nanoTime(),
+                        stores.clockMillis(),
+                        leadership.electionTimeoutMillis() / 2);
         DiskSpace disk =
                 DataDisks.spaceFor(
                         List.of(settings.consensus().directory(), settings.stateDirectory()),
@@ -64,6 +73,7 @@ record Replication(
                         new EntryRouter(log, consensus, leadership, leaderDisk, timeoutMillis),
                         command -> CommandFields.KNOWN.encode(command, stores.level().current()),
                         environment.nanoTime());
+        var peers = new PeerRequestSender(consensus);
         return new Replication(
                 leadership,
                 clock,
@@ -71,6 +81,12 @@ record Replication(
                 leaderDisk,
                 log,
                 proposals,
+                new WaitingKeepAlives(
+                        () ->
+                                leadership.isKnown()
+                                        ? peers.leaseClock(leadership.leader().memberId())
+                                        : CompletableFuture.failedStage(
+                                                EtcdError.NO_LEADER.exception())),
                 new LinearizableReads(
                         consensus,
                         leadership,

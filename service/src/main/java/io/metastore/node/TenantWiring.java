@@ -239,7 +239,9 @@ final class TenantWiring {
                 reads,
                 share.admission(),
                 share.messages(),
-                share::leasesMax);
+                share::leasesMax,
+                shared.replication.keepAlives(),
+                this::isPrimary);
     }
 
     LeasePages leasePages() {
@@ -253,8 +255,11 @@ final class TenantWiring {
 
     /** In a standby, the primary decides when leases end and what is compacted. */
     private boolean isLedFromHere() {
-        return shared.replication.leadership().isSelf()
-                && stores.standby().committed().getMode() == Mode.PRIMARY
+        return shared.replication.leadership().isSelf() && isPrimary();
+    }
+
+    private boolean isPrimary() {
+        return stores.standby().committed().getMode() == Mode.PRIMARY
                 && profile.phase() != TenantPhase.LEAVING;
     }
 

@@ -152,5 +152,6 @@ final class OutgoingConnection extends ChannelInboundHandlerAdapter {
         unanswered.clear();
         lost.forEach(call -> fail(call, "the connection was lost"));
         link.disconnected(this);
+        traffic.disconnected(memberId);
     }
 }

@@ -11,6 +11,9 @@ public interface PeerTraffic {
     /** A frame was received. The member id is 0 if the other end is no member. */
     default void received(long memberId, long bytes) {}
 
+    /** A connection that this member had opened to another one has ended. */
+    default void disconnected(long memberId) {}
+
     /** A connection to the peer port was closed because there were too many. */
     default void connectionDropped() {}
 

@@ -1,5 +1,7 @@
 package io.metastore.peer;
 
+import io.netty.channel.ConnectTimeoutException;
+import java.net.ConnectException;
 import org.jspecify.annotations.Nullable;
 
 /** Says why a request was not answered, and whether it can have had an effect. */
@@ -50,6 +52,12 @@ public final class RequestFailure extends Exception {
 
     public int code() {
         return code;
+    }
+
+    /** Whether the other machine has refused the connection, as when nobody listens there. */
+    public boolean isRefusedConnection() {
+        return getCause() instanceof ConnectException
+                && !(getCause() instanceof ConnectTimeoutException);
     }
 
     /** Whether no handler has seen the request. */

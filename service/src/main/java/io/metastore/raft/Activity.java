@@ -8,4 +8,15 @@ package io.metastore.raft;
  * @param applyOperation the call of the state machine that is in progress; 0 if there is none.
  *     Loading a snapshot does not count, because it may take minutes
  */
-public record Activity(boolean leads, long appliedIndex, long diskOperation, long applyOperation) {}
+public record Activity(
+        boolean leads, long appliedIndex, long diskOperation, long applyOperation, LogSync sync) {
+    /** For a log that has synced all that it has applied. */
+    public Activity(boolean leads, long appliedIndex, long diskOperation, long applyOperation) {
+        this(
+                leads,
+                appliedIndex,
+                diskOperation,
+                applyOperation,
+                new LogSync(appliedIndex, 0, false));
+    }
+}

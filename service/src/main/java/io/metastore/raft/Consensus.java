@@ -38,6 +38,11 @@ public interface Consensus extends AutoCloseable {
      */
     CompletionStage<Long> readBarrier();
 
+    /** Like {@link #readBarrier}, but a majority confirms the leader in every {@link ReadMode}. */
+    default CompletionStage<Long> confirmedBarrier() {
+        return readBarrier();
+    }
+
     /**
      * Whether this member leads and is the only one that can have acknowledged anything, so that
      * what it has applied can be read without asking. Cheap.
@@ -58,7 +63,7 @@ public interface Consensus extends AutoCloseable {
 
     /**
      * Sets the addresses of members, which also apply after a restart; what was said of others
-     * before stays. Called by the apply thread; may write a small file.
+     * before stays. Called by the apply thread; never waits for the disk.
      */
     void reachAt(Collection<Peer> members);
 

@@ -68,7 +68,7 @@ public final class ReplicaFixture {
     public final FakeConsensus consensus = new FakeConsensus();
     public final TestEnvironment environment = new TestEnvironment(timer);
     public final Leadership leadership = new Leadership(timer::nanoTime, 1_000);
-    public final LeaseClock clock = new LeaseClock(timer::nanoTime, 0);
+    public final LeaseClock clock = new LeaseClock(timer::nanoTime, 0, 500);
     public final NodeStats stats = new NodeStats(timer::nanoTime);
     public final List<byte[]> sent = new ArrayList<>();
     public final List<String> told = new ArrayList<>();

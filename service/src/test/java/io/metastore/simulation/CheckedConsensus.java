@@ -82,6 +82,11 @@ record CheckedConsensus(Consensus real, long self, Promises promises) implements
     }
 
     @Override
+    public CompletionStage<Long> confirmedBarrier() {
+        return real.confirmedBarrier();
+    }
+
+    @Override
     public boolean answersAlone() {
         return real.answersAlone();
     }

@@ -2,6 +2,7 @@ package io.metastore.simulation;
 
 import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.node.Tenant;
+import io.metastore.raft.ReadMode;
 import io.metastore.simulation.process.Network;
 import io.metastore.simulation.process.Process;
 import io.metastore.simulation.process.Scheduler;
@@ -32,6 +33,7 @@ final class Cluster {
     private final long id;
     private long wallJumpMillis;
     private boolean autoRepair;
+    private ReadMode readMode = ReadMode.INDEX;
     private long quotaBytes = -1;
     private @Nullable List<Inconsistency> findings;
 
@@ -126,6 +128,17 @@ final class Cluster {
     /** Takes effect at the next start of each member. */
     void setQuotaBytes(long bytes) {
         quotaBytes = bytes;
+    }
+
+    ReadMode readMode() {
+        return readMode;
+    }
+
+    /** Restarts all members with {@code --read-mode lease}. */
+    void readByLease() {
+        readMode = ReadMode.LEASE;
+        running().forEach(SimulatedMember::crash);
+        members().forEach(SimulatedMember::start);
     }
 
     boolean hasAutoRepair() {

@@ -10,6 +10,8 @@ final class MachineFaults implements Script {
         CRASH_AT_THE_DISK,
         CRASH_AT_THE_DISK_WHILE_STARTING,
         HANGING_DISK,
+        HANGING_LOG,
+        REFUSED_CONNECTIONS,
         FLIPPED_BIT,
         CONNECTION_RESET
     }
@@ -63,6 +65,8 @@ final class MachineFaults implements Script {
                 crashAtTheDisk(victim, host);
             }
             case HANGING_DISK -> host.files().hang(lane.upTo(HANG_NANOS_MAX));
+            case HANGING_LOG -> host.files().hangLog(lane.upTo(HANG_NANOS_MAX));
+            case REFUSED_CONNECTIONS -> host.reject(cluster.members(), lane.upTo(DOWN_NANOS_MAX));
             case FLIPPED_BIT -> host.damageNextRun();
             case CONNECTION_RESET -> host.jvm().resetConnection();
         }

@@ -16,6 +16,7 @@ import io.metastore.simulation.jvm.SimulatedThread;
 import io.metastore.simulation.process.Lane;
 import io.metastore.simulation.process.Process;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -35,6 +36,7 @@ final class RealHost implements Host {
     private Node node;
     private CompletableFuture<Void> started;
     private boolean damageDue;
+    private @Nullable Boolean losesPower;
     private @Nullable FlippedBit damage;
 
     RealHost(Cluster cluster, Path directory, Jvm.Machine machine, Promises promises) {
@@ -64,6 +66,19 @@ final class RealHost implements Host {
     /** The next run finds a wrong bit in its vote or its snapshot's position. Later ones do not. */
     void damageNextRun() {
         damageDue = true;
+    }
+
+    /** Decides whether the next end is a power failure, which is otherwise drawn. */
+    void nextEnd(boolean powerFailure) {
+        losesPower = powerFailure;
+    }
+
+    /** Ends its connections, and refuses new ones with some other members. */
+    void reject(List<SimulatedMember> others, long nanos) {
+        others.stream()
+                .filter(other -> other.id() != machine.id())
+                .forEach(other -> machine.ports().reject(machine.id(), other.id(), nanos));
+        jvm.resetConnections();
     }
 
     /** Takes back all that was to happen. */
@@ -144,7 +159,8 @@ final class RealHost implements Host {
         if (damage != null) {
             damage.undo();
         }
-        jvm.ended(lane.random().nextInt(3) > 0);
+        jvm.ended(losesPower == null ? lane.random().nextInt(3) > 0 : losesPower);
+        losesPower = null;
         SimulatedThread.stopIfDead();
     }
 }

@@ -52,6 +52,23 @@ public final class RealLives {
                     5L,
                     plan(0, 5, 150, LogDrops::new, 0));
 
+    /** From here up to the careless lives, the last digit chooses among {@link #SICK_PLANS}. */
+    private static final long FIRST_SICK_SEED = 1_000_000_000;
+
+    private static final Plan SICK = new Plan(3, 5, 100, 14_000, SickMachines::new);
+    private static final List<Plan> SICK_PLANS =
+            List.of(
+                    unnoticed(UnnoticedFault.Kind.FOLLOWER_STALLS),
+                    unnoticed(UnnoticedFault.Kind.LEADER_STALLS),
+                    unnoticed(UnnoticedFault.Kind.LEADER_IS_KILLED),
+                    unnoticed(UnnoticedFault.Kind.ONE_FOLLOWER_IS_REFUSED),
+                    unnoticed(UnnoticedFault.Kind.ALL_STALL),
+                    new Plan(3, 8, 100, 12_000, SickMachines::withReadsByLease),
+                    SICK,
+                    SICK,
+                    SICK.withFeatures(),
+                    new Plan(5, 5, 150, 14_000, SickMachines::new));
+
     /** The seeds of the gate. Those with a comment have found a fault. */
     private static final long[] FIXED = {
         3,
@@ -69,6 +86,13 @@ public final class RealLives {
         518127891, // Only the voter that is being removed has its removal in the log.
         1042, // A new leader confirms a read while two voters become one.
         1054,
+        1_000_000_000,
+        1_000_000_001,
+        1_000_000_002,
+        1_000_000_003,
+        1_000_000_004,
+        1_000_000_005,
+        1_000_000_006,
         2_000_000_000, // Disks are put back to two different moments.
         2_000_000_001, // Members are restored from unequal backups.
         2_000_000_002, // Lost members return after --force-new-cluster.
@@ -168,7 +192,7 @@ public final class RealLives {
         Acknowledged.require(
                 Workaround.out() == null, "no seed fails without %s", Workaround.out());
         Acknowledged.require(failures == 0, "%d of %d seeds fail", failures, seeds.length);
-        for (String what : isCareless(seeds[0]) ? CarelessLife.EXERCISED : EXERCISED) {
+        for (String what : exercisedFrom(seeds[0])) {
             Acknowledged.require(!enough || totals.containsKey(what), "no life had: %s", what);
         }
     }
@@ -185,7 +209,28 @@ public final class RealLives {
         }
     }
 
+    private static Plan unnoticed(UnnoticedFault.Kind kind) {
+        return new Plan(
+                3,
+                3,
+                300,
+                UnnoticedFault.ACTIVE_MILLIS,
+                cluster -> new UnnoticedFault(cluster, kind));
+    }
+
+    private static List<String> exercisedFrom(long seed) {
+        if (isCareless(seed)) {
+            return CarelessLife.EXERCISED;
+        }
+        return seed < FIRST_SICK_SEED
+                ? EXERCISED
+                : List.of("times left promised", "POWER_CUT_AHEAD_OF_THE_LOG", "locks");
+    }
+
     private static Plan planOf(long seed) {
+        if (seed >= FIRST_SICK_SEED) {
+            return SICK_PLANS.get((int) (seed % SICK_PLANS.size()));
+        }
         return seed < 1000
                 ? PLANS.get((int) (seed % FIRST_PLANS))
                 : PLANS_BY_TENS.getOrDefault(

@@ -261,7 +261,7 @@ final class SimulatedMember {
                         (int) RaftCore.HEARTBEAT_MILLIS,
                         Workaround.out() == Workaround.READ_MODE_INDEX
                                 ? ReadMode.LEASE
-                                : ReadMode.INDEX,
+                                : cluster.readMode(),
                         forced,
                         0),
                 host.directory(),

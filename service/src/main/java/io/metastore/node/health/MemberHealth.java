@@ -1,12 +1,16 @@
 package io.metastore.node.health;
 
+import io.metastore.api.EtcdException;
 import io.metastore.log.LogLine;
+import io.metastore.log.Occasional;
 import io.metastore.metrics.Meters;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.raft.Activity;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -19,6 +23,9 @@ import java.util.stream.Stream;
  * <p>A member is <em>stuck</em> while a single operation does not end. That is always a trouble. It
  * is <em>slow</em> while it loses much of its time. That is a trouble only if a healthy majority is
  * there without it: when all members are busy, clients have no better place to go.
+ *
+ * <p>A member whose only trouble is its disk <em>runs ahead</em> of it for as long as that works.
+ * It keeps its clients and its lead then (ADR 0098).
  *
  * <p>The limits are those for the default election timeout. {@link Patience} lengthens them.
  */
@@ -33,6 +40,12 @@ public final class MemberHealth {
      * time without a commit means that no member can write.
      */
     static final long STANDSTILL_MILLIS = 3000;
+
+    /** A disk stalls while a write takes this long. */
+    static final long STALL_MILLIS = 500;
+
+    /** A member no longer runs ahead of its disk when something else has waited this long. */
+    static final long HINDERED_MILLIS = 1500;
 
     /** What such an operation takes beyond this is lost time. */
     static final long OPERATION_MILLIS_MAX = 200;
@@ -53,6 +66,7 @@ public final class MemberHealth {
      * @param troubles what makes the member unfit for requests
      * @param slowness what would, if the others were better off
      * @param heldUp whether it should not take over from a slow leader
+     * @param runsAhead whether it serves in spite of a trouble with its disk
      * @param refusal why it takes no requests that need the log; empty if it does
      */
     private record Verdict(
@@ -62,6 +76,7 @@ public final class MemberHealth {
             boolean heldUp,
             boolean othersSuffice,
             String leaderProblem,
+            boolean runsAhead,
             String refusal) {
         boolean atFault() {
             return troubles.keySet().stream()
@@ -79,6 +94,8 @@ public final class MemberHealth {
     private final Wait unreached = new Wait();
     private final Wait leaderless = new Wait();
     private final Wait indispensable = new Wait();
+    private final Wait diskNeeded = new Wait();
+    private final Wait workers = new Wait();
     private final LostTime lostToDisk;
     private final LostTime lostToApply;
     private final LostTime lostToPauses;
@@ -88,17 +105,20 @@ public final class MemberHealth {
     private long tickedNanos;
     private long awaitedIndex;
     private boolean toldOfTrouble;
+    private final Occasional stallWarnings;
+    private volatile long workerProbe;
     private volatile String shortage = "";
     private boolean othersHaveRoom;
     private String wrongAddress = "";
     private volatile Consumer<String> refusals = reason -> {};
     private volatile long timerProbe;
     private volatile Verdict verdict =
-            new Verdict(Map.of(), List.of(), false, false, false, "", "");
+            new Verdict(Map.of(), List.of(), false, false, false, "", false, "");
 
     public MemberHealth(NodeEnvironment environment, Patience patience) {
         this.environment = environment;
         this.patience = patience;
+        stallWarnings = new Occasional(Duration.ofSeconds(10), environment.nanoTime());
         lostToDisk = new LostTime(patience);
         lostToApply = new LostTime(patience);
         lostToPauses = new LostTime(patience);
@@ -139,7 +159,21 @@ public final class MemberHealth {
             lostBehind.tick(behind, BEHIND_MILLIS_MAX);
         }
         Verdict before = verdict;
-        verdict = judge(around, before);
+        verdict = judge(around, before, activity.sync().mayRunAhead() && !isHindered());
+        if (diskStalls()
+                && activity.sync().mayRunAhead()
+                && verdict.troubles().isEmpty()
+                && stallWarnings.takeTurn()) {
+            log(
+                    LogLine.warn(
+                            "the disk of this member stalls: a write has taken "
+                                    + time(disk.millis())));
+        }
+        if (before.runsAhead() && !verdict.runsAhead() && diskStalls()) {
+            log(
+                    LogLine.warn("this member can no longer serve without its disk")
+                            .detail("held-bytes", activity.sync().heldBytes()));
+        }
         report(before.troubles(), verdict.troubles(), around);
         if (!verdict.refusal().equals(before.refusal())) {
             refusals.accept(verdict.refusal());
@@ -182,6 +216,8 @@ public final class MemberHealth {
         unreached.look(around.unreachable());
         leaderless.look(!around.leaderProblem().isEmpty());
         indispensable.look(!around.othersSuffice());
+        diskNeeded.look(around.diskNeeded());
+        lookAtWorkers();
         timer.look(timerProbe);
         if (timerProbe == 0 && ticks % TIMER_PROBE_TICKS == 0) {
             timerProbe = ticks;
@@ -193,7 +229,27 @@ public final class MemberHealth {
         }
     }
 
-    private Verdict judge(Surroundings around, Verdict before) {
+    /** On a stalled disk, each read that misses the caches takes a worker away. */
+    private void lookAtWorkers() {
+        workers.look(workerProbe);
+        if (!diskStalls()) {
+            workerProbe = 0;
+        } else if (workerProbe == 0) {
+            workerProbe = ticks;
+            try {
+                environment.executors().workers().execute(() -> workerProbe = 0);
+            } catch (EtcdException | RejectedExecutionException full) {
+                // The probe stays pending, because no worker is free.
+            }
+        }
+    }
+
+    private boolean isHindered() {
+        return Stream.of(apply, behind, uncommitted, leaderless, diskNeeded, workers)
+                .anyMatch(wait -> hasLasted(wait, HINDERED_MILLIS));
+    }
+
+    private Verdict judge(Surroundings around, Verdict before, boolean mayRunAhead) {
         Map<Cause, String> troubles = stuck();
         Map<Cause, String> slow = slow();
         boolean stuck = !troubles.isEmpty();
@@ -220,6 +276,11 @@ public final class MemberHealth {
                         || !slow.isEmpty()
                         || Stream.of(lostToDisk, lostToApply, lostToPauses, lostBehind)
                                 .anyMatch(LostTime::isNoticeable);
+        boolean runsAhead = mayRunAhead && troubles.keySet().equals(Set.of(Cause.DISK));
+        if (runsAhead) {
+            troubles.merge(Cause.DISK, ", but it still serves its clients", String::concat);
+        }
+        boolean mayRefuse = !runsAhead && (around.othersSuffice() || !before.refusal().isEmpty());
         if (isShortOfSpace()) {
             (othersHaveRoom ? troubles : slow).put(Cause.SPACE, shortage);
         }
@@ -230,7 +291,8 @@ public final class MemberHealth {
                 heldUp,
                 othersSuffice,
                 hasLasted(leaderless, UNREACHED_MILLIS_MAX) ? around.leaderProblem() : "",
-                around.othersSuffice() || !before.refusal().isEmpty() ? standstill(troubles) : "");
+                runsAhead,
+                mayRefuse ? standstill(troubles) : "");
     }
 
     private String standstill(Map<Cause, String> troubles) {
@@ -339,6 +401,16 @@ public final class MemberHealth {
         return verdict.slowness();
     }
 
+    /** Whether its only fault is that of its disk, and it serves its clients all the same. */
+    public boolean runsAhead() {
+        return verdict.runsAhead();
+    }
+
+    /** Whether a write to its disk is overdue, so that it adds nothing to a majority. */
+    public boolean diskStalls() {
+        return hasLasted(disk, STALL_MILLIS);
+    }
+
     public boolean isStuck() {
         return verdict.stuck();
     }
@@ -346,7 +418,7 @@ public final class MemberHealth {
     /** Whether this member stands still while the cluster goes on, so that its data grows stale. */
     public boolean isLeftBehind() {
         Verdict now = verdict;
-        return now.stuck() && now.othersSuffice();
+        return now.stuck() && now.othersSuffice() && !now.runsAhead();
     }
 
     /** Whether this member has lost enough time lately to be no replacement for a slow leader. */

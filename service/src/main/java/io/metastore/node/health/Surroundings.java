@@ -9,6 +9,8 @@ package io.metastore.node.health;
  * @param unreachable whether the members that can connect to this one are too few for a majority
  * @param leaderProblem why this member cannot ask a leader; empty if it can
  * @param uncommittedIndex the first entry of its log that is not committed; 0 if there is none
+ * @param diskNeeded whether the others cannot do without the disk of this member: they are no
+ *     majority that syncs, or one waits for its log
  */
 public record Surroundings(
         boolean started,
@@ -16,4 +18,5 @@ public record Surroundings(
         boolean othersSuffice,
         boolean unreachable,
         String leaderProblem,
-        long uncommittedIndex) {}
+        long uncommittedIndex,
+        boolean diskNeeded) {}

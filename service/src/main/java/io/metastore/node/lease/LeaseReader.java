@@ -1,6 +1,7 @@
 package io.metastore.node.lease;
 
 import com.google.protobuf.UnsafeByteOperations;
+import io.metastore.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.metastore.api.etcdserverpb.LeaseLeasesResponse;
 import io.metastore.api.etcdserverpb.LeaseStatus;
 import io.metastore.api.etcdserverpb.LeaseTimeToLiveRequest;
@@ -12,6 +13,7 @@ import io.metastore.lease.LeaseRows;
 import io.metastore.lease.LeaseStore;
 import io.metastore.node.replication.Headers;
 import io.metastore.node.replication.LeaseClock;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.stream.LongStream;
 import java.util.stream.StreamSupport;
@@ -63,6 +65,20 @@ public final class LeaseReader {
     /** The ids of all leases. */
     LongStream ids() {
         return StreamSupport.stream(leases.leases().spliterator(), false).mapToLong(Lease::id);
+    }
+
+    /**
+     * The response to a keepalive that has not renewed its lease. Empty if less than a second is
+     * left, because a TTL of 0 means that the lease is gone.
+     */
+    Optional<LeaseKeepAliveResponse> timeLeft(long id, long clockMillis) {
+        Lease lease = LeaseRows.find(engine, id);
+        var response = LeaseKeepAliveResponse.newBuilder().setHeader(headers.current()).setID(id);
+        if (lease == null || lease.isEnding()) {
+            return Optional.of(response.build());
+        }
+        long seconds = Math.min(lease.ttlSeconds(), lease.remainingMillis(clockMillis) / 1000);
+        return seconds > 0 ? Optional.of(response.setTTL(seconds).build()) : Optional.empty();
     }
 
     /** The remaining time of a lease; -1 if there is no such lease. */

@@ -17,6 +17,7 @@ import io.metastore.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.metastore.apply.RequestCosts;
 import io.metastore.auth.PermissionCheck;
 import io.metastore.command.Command;
+import io.metastore.jdk.Background;
 import io.metastore.log.LimitWarning;
 import io.metastore.metrics.Meters;
 import io.metastore.mvcc.AnswerRoom;
@@ -29,7 +30,9 @@ import io.metastore.node.runtime.Failures;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -43,6 +46,8 @@ public final class LeaseService {
     private final LeaseGrants grants;
     private final Proposer proposals;
     private final LinearizableReads reads;
+    private final WaitingKeepAlives waiting;
+    private final BooleanSupplier primary;
     private final Admission admission;
     private final MessageMemory memory;
     private final LongAdder refusals = new LongAdder();
@@ -50,6 +55,9 @@ public final class LeaseService {
     /** The most leases that there may be; 0 for no limit. */
     private final IntSupplier max;
 
+    /**
+     * @param primary whether this cluster decides when the leases end
+     */
     public LeaseService(
             LeaseReader reader,
             LeaseGrants grants,
@@ -57,7 +65,11 @@ public final class LeaseService {
             LinearizableReads reads,
             Admission admission,
             MessageMemory memory,
-            IntSupplier max) {
+            IntSupplier max,
+            WaitingKeepAlives waiting,
+            BooleanSupplier primary) {
+        this.waiting = waiting;
+        this.primary = primary;
         this.memory = memory;
         this.reader = reader;
         this.grants = grants;
@@ -138,11 +150,38 @@ public final class LeaseService {
         if (!proposals.isLeaderExpected()) {
             return CompletableFuture.failedFuture(EtcdError.NO_LEADER.exception());
         }
-        var command = Command.newBuilder().setLeaseKeepAlive(request);
+
         return caller.permitted(
                 request,
                 check -> check.writeLease(request.getID()),
-                caller.unlessStuck(() -> propose(command, LeaseKeepAliveResponse.class, caller)));
+                caller.unlessStuck(() -> renew(request, caller)));
+    }
+
+    private CompletionStage<LeaseKeepAliveResponse> renew(
+            LeaseKeepAliveRequest request, Caller caller) {
+        var command = Command.newBuilder().setLeaseKeepAlive(request);
+        var answer = propose(command, LeaseKeepAliveResponse.class, caller).toCompletableFuture();
+        waiting.add(
+                answer,
+                clockMillis -> promise(request.getID(), clockMillis, answer, caller.executor()));
+        return answer;
+    }
+
+    /** Answers with the time that is left. The renewal stays on its way to the log. */
+    private void promise(
+            long id,
+            long clockMillis,
+            CompletableFuture<LeaseKeepAliveResponse> answer,
+            Executor executor) {
+        reads.linearizable(executor)
+                .thenRunAsync(
+                        () -> {
+                            if (primary.getAsBoolean()) {
+                                reader.timeLeft(id, clockMillis).ifPresent(answer::complete);
+                            }
+                        },
+                        executor)
+                .whenComplete(Background::reportError);
     }
 
     public CompletionStage<LeaseTimeToLiveResponse> timeToLive(

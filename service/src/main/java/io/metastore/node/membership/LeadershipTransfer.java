@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /** Moves leadership from this member to another voter. Any thread. */
@@ -23,6 +24,7 @@ public final class LeadershipTransfer {
     private final ClusterView cluster;
     private final Leadership leadership;
     private final Consensus consensus;
+    private final LongPredicate diskStalls;
     private final TaskScheduler timer;
     private final long timeoutMillis;
 
@@ -30,11 +32,13 @@ public final class LeadershipTransfer {
             ClusterView cluster,
             Leadership leadership,
             Consensus consensus,
+            LongPredicate diskStalls,
             TaskScheduler timer,
             long timeoutMillis) {
         this.cluster = cluster;
         this.leadership = leadership;
         this.consensus = consensus;
+        this.diskStalls = diskStalls;
         this.timer = timer;
         this.timeoutMillis = timeoutMillis;
     }
@@ -53,6 +57,9 @@ public final class LeadershipTransfer {
         }
         if (cluster.soundVoters().stream().noneMatch(voter -> voter.getID() == target)) {
             throw EtcdError.BAD_LEADER_TRANSFEREE.exception();
+        }
+        if (target != cluster.self() && diskStalls.test(target)) {
+            throw EtcdError.UNHEALTHY.exception();
         }
         return move(target, timeoutMillis)
                 .thenCompose(moved -> hold(target))

@@ -5,6 +5,7 @@ import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.Member;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 
 /**
  * Rejects, by etcd's rules, changes of the member list that could cost the cluster its majority.
@@ -13,9 +14,15 @@ import java.util.Optional;
 final class MemberChecks {
     private final ClusterView cluster;
     private final PeerHealth health;
+    private final LongPredicate diskStalls;
     private final ReconfigurationRules rules;
 
-    MemberChecks(ClusterView cluster, PeerHealth health, ReconfigurationRules rules) {
+    MemberChecks(
+            ClusterView cluster,
+            PeerHealth health,
+            LongPredicate diskStalls,
+            ReconfigurationRules rules) {
+        this.diskStalls = diskStalls;
         this.cluster = cluster;
         this.health = health;
         this.rules = rules;
@@ -59,7 +66,9 @@ final class MemberChecks {
             throw EtcdError.MEMBER_NOT_ENOUGH_STARTED.exception();
         }
         boolean down = id != cluster.self() && !health.isActive(id);
-        if (!down && !StartedMembers.isMajority(healthy(voters) - 1, voters.size() - 1)) {
+        // A member whose disk stalls is not among the healthy ones.
+        long remaining = healthy(voters) - (diskStalls.test(id) ? 0 : 1);
+        if (!down && !StartedMembers.isMajority(remaining, voters.size() - 1)) {
             throw EtcdError.UNHEALTHY.exception();
         }
     }
@@ -82,6 +91,7 @@ final class MemberChecks {
     private long healthy(List<Member> voters) {
         return voters.stream()
                 .filter(voter -> voter.getID() == cluster.self() || health.isHealthy(voter.getID()))
+                .filter(voter -> !diskStalls.test(voter.getID()))
                 .count();
     }
 }

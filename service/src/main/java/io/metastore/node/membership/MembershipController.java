@@ -76,7 +76,12 @@ public final class MembershipController {
                         cluster, leadership, membership, timer, environment.events()::failed);
         transfer =
                 new LeadershipTransfer(
-                        cluster, leadership, consensus, timer, rules.timeoutMillis());
+                        cluster,
+                        leadership,
+                        consensus,
+                        this::diskStalls,
+                        timer,
+                        rules.timeoutMillis());
         placement = new LeaderPlacement(cluster, health, leadership, this::moveTo, environment);
         ownHealth = new MemberHealth(environment, new Patience(leadership.electionTimeoutMillis()));
         stepAside = new StepAside(cluster, health, ownHealth, leadership, consensus, environment);
@@ -87,6 +92,14 @@ public final class MembershipController {
         placement.measure(meters);
         ownHealth.measure(meters);
         stepAside.measure(meters);
+        meters.gauge(
+                "metastore_log_unsynced_bytes",
+                "Memory of the entries that this member has applied, and its disk has yet to sync.",
+                () -> consensus.activity().sync().heldBytes());
+    }
+
+    private boolean diskStalls(long memberId) {
+        return memberId == cluster.self() ? ownHealth.diskStalls() : health.diskStalls(memberId);
     }
 
     private CompletionStage<Void> moveTo(long successor) {
@@ -177,7 +190,7 @@ public final class MembershipController {
                 reads,
                 headers,
                 new MemberListChanges(
-                        new MemberChecks(cluster, health, rules),
+                        new MemberChecks(cluster, health, this::diskStalls, rules),
                         proposals,
                         configuration,
                         this::unixSeconds),
@@ -207,6 +220,8 @@ public final class MembershipController {
                 .setLeaderPriority(cluster.leaderPriority())
                 .setLeaderFitness(stopping ? LeaderFitness.STOPPING : running)
                 .setDiskRoom(room)
+                .setSyncedIndex(consensus.activity().sync().syncedIndex())
+                .setDiskStalls(ownHealth.diskStalls())
                 .setLacksPeerCertificates(consensus.lacksPeerCertificates())
                 .addAllUnreachedMemberIds(health.unreached())
                 .addAllTroubles(ownHealth.troubles())

@@ -40,18 +40,30 @@ public final class PeerHealth {
      * @param ownIndex what this member had applied when it asked
      * @param keepsUp whether the other one has applied what this member had when it asked before. A
      *     number of entries would mean too much in an idle cluster and too little in a busy one
+     * @param waits whether it does not keep up, and has applied nothing since it was asked before
      */
     private record Contact(
-            long roundTripNanos, ProgressResponse progress, long ownIndex, boolean keepsUp) {
+            long roundTripNanos,
+            ProgressResponse progress,
+            long ownIndex,
+            boolean keepsUp,
+            boolean waits) {
         static final Contact NONE =
-                new Contact(0, ProgressResponse.newBuilder().setAppliedIndex(-1).build(), 0, false);
+                new Contact(
+                        0,
+                        ProgressResponse.newBuilder().setAppliedIndex(-1).build(),
+                        0,
+                        false,
+                        false);
 
         long appliedIndex() {
             return progress.getAppliedIndex();
         }
 
         boolean isFit() {
-            return keepsUp && progress.getLeaderFitness() == LeaderFitness.FIT;
+            return keepsUp
+                    && !progress.getDiskStalls()
+                    && progress.getLeaderFitness() == LeaderFitness.FIT;
         }
 
         int preference() {
@@ -145,7 +157,9 @@ public final class PeerHealth {
         Contact before = contacts.get(id);
         long due = before == null ? ownIndex : before.ownIndex();
         boolean keepsUp = progress.getAppliedIndex() >= due;
-        contacts.put(id, new Contact(roundTripNanos, progress, ownIndex, keepsUp));
+        boolean waits =
+                !keepsUp && before != null && before.appliedIndex() == progress.getAppliedIndex();
+        contacts.put(id, new Contact(roundTripNanos, progress, ownIndex, keepsUp, waits));
     }
 
     /** The members that have not answered the last request. */
@@ -181,10 +195,27 @@ public final class PeerHealth {
         return contacts.containsKey(id);
     }
 
-    /** Whether the member has responded for {@link #HEALTHY_MILLIS}. */
+    /** Whether the member has said that a write to its disk is overdue. */
+    boolean diskStalls(long id) {
+        return contacts.getOrDefault(id, Contact.NONE).progress().getDiskStalls();
+    }
+
+    /** Whether the member responds, lacks entries, and applies none. */
+    boolean isWaiting(long id) {
+        return contacts.getOrDefault(id, Contact.NONE).waits();
+    }
+
+    boolean isAnyWaiting() {
+        return contacts.values().stream().anyMatch(Contact::waits);
+    }
+
+    /**
+     * Whether the member has responded for {@link #HEALTHY_MILLIS}, and its disk does not stall.
+     */
     boolean isHealthy(long id) {
         Long sinceNanos = respondsSinceNanos.get(id);
         return isActive(id)
+                && !diskStalls(id)
                 && sinceNanos != null
                 && nanoTime.getAsLong() - sinceNanos >= HEALTHY_MILLIS * 1_000_000;
     }
@@ -197,10 +228,16 @@ public final class PeerHealth {
         return healthy;
     }
 
-    /** The index that the member had applied when it responded last; -1 if it does not respond. */
-    long appliedIndex(long id) {
-        Contact contact = contacts.get(id);
-        return contact == null ? -1 : contact.appliedIndex();
+    /** The {@link #storedIndexOf} the member's last response; -1 if it does not respond. */
+    long storedIndex(long id) {
+        return storedIndexOf(contacts.getOrDefault(id, Contact.NONE).progress());
+    }
+
+    /** The last entry that a member has both applied and synced. */
+    static long storedIndexOf(ProgressResponse progress) {
+        return progress.hasSyncedIndex()
+                ? Math.min(progress.getAppliedIndex(), progress.getSyncedIndex())
+                : progress.getAppliedIndex();
     }
 
     /** How many committed entries the member has yet to apply; empty if it does not respond. */
@@ -274,7 +311,7 @@ public final class PeerHealth {
         Comparator<Long> bestLast =
                 Comparator.<Long>comparingInt(id -> contact.apply(id).preference())
                         .thenComparingLong(warmth)
-                        .thenComparingLong(id -> contact.apply(id).appliedIndex());
+                        .thenComparingLong(id -> storedIndexOf(contact.apply(id).progress()));
         return cluster.soundVoters().stream()
                 .map(Member::getID)
                 .filter(id -> id != cluster.self() && !isStopping(contact.apply(id).progress()))

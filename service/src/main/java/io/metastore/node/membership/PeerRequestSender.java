@@ -14,6 +14,8 @@ import io.metastore.peer.HistoryHashRequest;
 import io.metastore.peer.HistoryHashResponse;
 import io.metastore.peer.LeaderHoldRequest;
 import io.metastore.peer.LeadershipTransferRequest;
+import io.metastore.peer.LeaseClockRequest;
+import io.metastore.peer.LeaseClockResponse;
 import io.metastore.peer.PeerRequest;
 import io.metastore.peer.ProgressRequest;
 import io.metastore.peer.ProgressResponse;
@@ -153,6 +155,13 @@ public final class PeerRequestSender {
         var hold = LeaderHoldRequest.newBuilder().setTerm(term);
         var request = PeerRequest.newBuilder().setLeaderHold(hold);
         return send(leaderId, request, RequestOutcome.parser(), RESPONSE_MILLIS_MAX);
+    }
+
+    /** Asks the leader where its lease clock stands. */
+    public CompletionStage<LeaseClockResponse> leaseClock(long leaderId) {
+        var request =
+                PeerRequest.newBuilder().setLeaseClock(LeaseClockRequest.getDefaultInstance());
+        return send(leaderId, request, LeaseClockResponse.parser(), RESPONSE_MILLIS_MAX);
     }
 
     /** Asks the leader to replace this member. */

@@ -10,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The leader's decision whether a learner may become a voter: it must have applied nine tenths of
- * the leader's log. {@link PromotionInquiry} asks for it. Any thread.
+ * The leader's decision whether a learner may become a voter: it must have applied and synced nine
+ * tenths of the leader's log. {@link PromotionInquiry} asks for it. Any thread.
  */
 final class PromotionCheck {
     /** In tenths of the leader's log. */
@@ -55,7 +55,8 @@ final class PromotionCheck {
 
     private Verdict decide(ProgressResponse learner) {
         long last = consensus.status().lastLogIndex();
-        if (10 * learner.getAppliedIndex() < READY_TENTHS * last) {
+        if (learner.getDiskStalls()
+                || 10 * PeerHealth.storedIndexOf(learner) < READY_TENTHS * last) {
             return Verdict.LEARNER_NOT_READY;
         }
         return rules.strict() && !StartedMembers.allowPromotion(cluster.voters())

@@ -104,7 +104,7 @@ public final class Reconfiguration {
         Set<Long> caughtUp = new HashSet<>();
         for (Member member : members) {
             long id = member.getID();
-            if (health.isActive(id) && health.appliedIndex(id) >= enough) {
+            if (health.isActive(id) && !health.diskStalls(id) && health.storedIndex(id) >= enough) {
                 caughtUp.add(id);
             }
         }

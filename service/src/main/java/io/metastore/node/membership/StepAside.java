@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Keeps a member that has a trouble out of the lead, as long as a healthy majority is there without
@@ -77,7 +78,7 @@ public final class StepAside {
     void tick() {
         long nowNanos = environment.nanoTime().getAsLong();
         Activity activity = consensus.activity();
-        Optional<Member> successor = successor();
+        Optional<Member> successor = successor(activity.leads());
         health.tick(
                 nowNanos,
                 activity,
@@ -87,9 +88,14 @@ public final class StepAside {
                         successor.isPresent(),
                         isUnreachable(),
                         leaderProblem(),
-                        uncommittedIndex()));
+                        uncommittedIndex(activity),
+                        !isMajority(syncingVoters().size())
+                                || (activity.leads() && peers.isAnyWaiting())));
         boolean troubled = health.isAtFault();
-        if (!troubled || !activity.leads()) {
+        if (activity.leads() && health.runsAhead() && !leaving) {
+            // It could not store the next term, so it would lose its clients with its lead.
+            consensus.standAside(false);
+        } else if (!troubled || !activity.leads()) {
             leaving = false;
             consensus.standAside(troubled && successor.isPresent());
         } else if (successor.isPresent() && (leaving || beginToLeave(successor.get(), nowNanos))) {
@@ -137,9 +143,17 @@ public final class StepAside {
     }
 
     /** The best voter that is connected with a healthy majority of which this member is no part. */
-    private Optional<Member> successor() {
+    private Optional<Member> successor(boolean leads) {
         List<Long> fit = peers.successors().stream().filter(peers::isFit).toList();
-        Predicate<Long> canLead = id -> reachesMajority(fit, id);
+        // A follower that is behind may only be waiting for the disk of this leader.
+        List<Long> able =
+                leads && health.diskStalls()
+                        ? Stream.concat(
+                                        fit.stream(),
+                                        syncingVoters().stream().filter(peers::isWaiting))
+                                .toList()
+                        : fit;
+        Predicate<Long> canLead = id -> reachesMajority(able, id);
         return fit.stream().filter(canLead).findFirst().flatMap(cluster::member);
     }
 
@@ -160,8 +174,8 @@ public final class StepAside {
     }
 
     /** The log of a member that is stuck is not asked, because it might not answer. */
-    private long uncommittedIndex() {
-        if (health.isStuck()) {
+    private long uncommittedIndex(Activity activity) {
+        if (health.isStuck() && !activity.sync().mayRunAhead()) {
             return 0;
         }
         ConsensusStatus log = consensus.status();
@@ -177,6 +191,10 @@ public final class StepAside {
         return peers.unreached().contains(leaderId)
                 ? "it gets no response at the peer URL of the leader"
                 : "";
+    }
+
+    private List<Long> syncingVoters() {
+        return respondingVoters().stream().filter(id -> !peers.diskStalls(id)).toList();
     }
 
     private List<Long> respondingVoters() {

@@ -4,6 +4,7 @@ import io.metastore.apply.ClientWrites;
 import io.metastore.apply.Entry;
 import io.metastore.node.disk.DiskSpace;
 import io.metastore.peer.EntryResponse;
+import io.metastore.peer.LeaseClockResponse;
 import io.metastore.raft.Consensus;
 import io.metastore.raft.NotLeaderException;
 import java.util.concurrent.CompletableFuture;
@@ -47,9 +48,26 @@ public final class LeaderLog {
             return CompletableFuture.failedFuture(
                     new NotLeaderException("the leader is short of space, and hands over"));
         }
-        Entry.stamp(entry, clock.nowMillis());
+        Entry.stamp(entry, clock.stamp());
         disk.appended(entry.length);
-        return consensus.propose(Entry.timed(entry, unixSeconds.getAsLong()));
+        return consensus
+                .propose(Entry.timed(entry, unixSeconds.getAsLong()))
+                .whenComplete((committed, failure) -> clock.settled(failure == null));
+    }
+
+    /** Tells where the lease clock stands, unless it runs or another member may lead. */
+    public CompletionStage<LeaseClockResponse> standingClock() {
+        if (clock.standingMillis().isEmpty()) {
+            return CompletableFuture.completedStage(LeaseClockResponse.getDefaultInstance());
+        }
+        return consensus
+                .confirmedBarrier()
+                .thenApply(
+                        confirmed -> {
+                            var response = LeaseClockResponse.newBuilder();
+                            clock.standingMillis().ifPresent(response::setStandingMillis);
+                            return response.build();
+                        });
     }
 
     /**

@@ -127,7 +127,10 @@ public final class Proposals implements Proposer {
                 LimitWarning.WAITING_WRITES.reached();
                 return refused(EtcdError.TOO_MANY_REQUESTS);
             }
-            if (gathering || inFlight.isFull()) {
+            // Keepalives are in no hurry. They share the entry after the next commit or tick.
+            if (gathering
+                    || inFlight.isFull()
+                    || (command.hasLeaseKeepAlive() && inFlight.commands() > 0)) {
                 return pending.answer();
             }
             gathering = true;

@@ -30,7 +30,7 @@ public final class RoleTracker {
 
     /** This member leads now, and has applied every entry of former terms. */
     void leadershipStarted(long term) {
-        clock.leadershipStarted(applied.getAsLong());
+        clock.leadershipStarted(term, applied.getAsLong());
         leadership.set(new Leader(leadership.leader().memberId(), term, true));
     }
 

@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosure;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
+import io.metastore.raft.jraft.network.ExtraFields;
 import io.metastore.raft.jraft.network.Replicators;
 import java.util.Collection;
 import java.util.Map;
@@ -12,16 +13,19 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Sends the commit index to followers in a heartbeat when the leader has no entries to send that
- * would carry it. A heartbeat lets a follower commit only what the leader already knew the follower
- * to have when it sent the heartbeat. A follower that was not needed for the majority is therefore
- * notified after its own answer has arrived. Each follower has at most one of these heartbeats in
- * flight; the next one covers everything committed meanwhile. Any thread.
+ * would carry it. A follower that has yet to confirm the entries takes the index only with {@link
+ * EarlyCommits}. Unless it says so, it is notified again after its confirmation. Each follower has
+ * at most one of these heartbeats in flight; the next one covers everything committed meanwhile.
+ * Any thread.
  */
 final class CommitIndexNotifier {
     /** See {@link Replicators#sendHeartbeat}. */
     interface Heartbeats {
         void send(PeerId follower, RpcResponseClosure<AppendEntriesResponse> done);
     }
+
+    /** A follower that lacks more entries is away, or learns the index from the next ones. */
+    static final int UNCONFIRMED_MAX = 64;
 
     private final Heartbeats heartbeats;
     private final Map<PeerId, Follower> followers = new ConcurrentHashMap<>();
@@ -55,6 +59,7 @@ final class CommitIndexNotifier {
         private final PeerId member;
         private long committed;
         private long matched;
+        private long sent;
         private long notified;
         private boolean inFlight;
 
@@ -73,17 +78,22 @@ final class CommitIndexNotifier {
         }
 
         private void notifyIfDue() {
-            if (inFlight || committed <= notified || matched < committed) {
+            boolean confirmed = matched >= committed;
+            boolean worthTrying = sent < committed && committed - matched <= UNCONFIRMED_MAX;
+            if (inFlight || committed <= notified || !(confirmed || worthTrying)) {
                 return;
             }
             inFlight = true;
-            long index = committed;
+            sent = committed;
+            long certain = Math.min(committed, matched);
             heartbeats.send(
                     member,
                     new RpcResponseClosureAdapter<AppendEntriesResponse>() {
                         @Override
                         public void run(Status status) {
-                            answered(index, status.isOk());
+                            long told =
+                                    status.isOk() ? ExtraFields.committedIndexIn(getResponse()) : 0;
+                            answered(Math.max(certain, told), status.isOk());
                         }
                     });
         }

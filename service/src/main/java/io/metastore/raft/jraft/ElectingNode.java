@@ -2,6 +2,7 @@ package io.metastore.raft.jraft;
 
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.core.State;
 import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
@@ -9,9 +10,13 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import com.alipay.sofa.jraft.storage.LogManager;
 import com.alipay.sofa.jraft.util.Utils;
 import com.google.protobuf.Message;
+import org.jspecify.annotations.Nullable;
 
 /** The library's node, mended where it would not notice or replace a lost leader. Any thread. */
 class ElectingNode extends NodeImpl {
+    /** The request for a vote that a thread is passing to the library. */
+    private static final ThreadLocal<@Nullable RequestVoteRequest> ASKED = new ThreadLocal<>();
+
     final NodeFields fields = new NodeFields(this);
 
     ElectingNode(String group, PeerId self) {
@@ -51,7 +56,45 @@ class ElectingNode extends NodeImpl {
 
     @Override
     public Message handleRequestVoteRequest(RequestVoteRequest request) {
-        return super.handleRequestVoteRequest(forLeavingVoter(request));
+        ASKED.set(request);
+        try {
+            return super.handleRequestVoteRequest(forLeavingVoter(request));
+        } finally {
+            ASKED.remove();
+        }
+    }
+
+    /**
+     * The candidate that the library is about to vote for, while it stores the new term of its
+     * request. Otherwise the empty peer. Under the node's lock.
+     */
+    PeerId comingVote(long term) {
+        RequestVoteRequest request = ASKED.get();
+        if (request == null || request.getTerm() != term) {
+            return PeerId.emptyPeer();
+        }
+        var candidate = new LogId(request.getLastLogIndex(), request.getLastLogTerm());
+        return candidate.compareTo(fields.log().getLastLogId(false)) >= 0
+                ? PeerId.parsePeer(request.getServerId())
+                : PeerId.emptyPeer();
+    }
+
+    /**
+     * Treats the leader of a term as if it had been silent for an election timeout. Returns false
+     * if this member is no follower in that term.
+     */
+    boolean endLease(long term) {
+        writeLock.lock();
+        try {
+            boolean follows = getNodeState() == State.STATE_FOLLOWER && fields.term() == term;
+            if (follows) {
+                fields.setLeaseStartMillis(
+                        Utils.monotonicMs() - getOptions().getElectionTimeoutMs());
+            }
+            return follows;
+        } finally {
+            writeLock.unlock();
+        }
     }
 
     /**

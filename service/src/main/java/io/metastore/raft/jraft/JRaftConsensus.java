@@ -161,6 +161,9 @@ public final class JRaftConsensus implements Consensus {
         if (proposals.size() >= PROPOSALS_IN_FLIGHT_MAX) {
             return refused("too many proposals in flight");
         }
+        if (node.unsynced().isFull()) {
+            return refused("too many entries wait for the disk");
+        }
         var proposal = new Proposal();
         proposals.add(proposal);
         try {
@@ -188,6 +191,12 @@ public final class JRaftConsensus implements Consensus {
         return node.answersAlone()
                 ? CompletableFuture.completedStage(node.driver().appliedIndex().get())
                 : node.readIndexes().next();
+    }
+
+    @Override
+    public CompletionStage<Long> confirmedBarrier() {
+        RunningNode node = running;
+        return node == null ? refused("not started") : node.readIndexes().confirmed();
     }
 
     @Override

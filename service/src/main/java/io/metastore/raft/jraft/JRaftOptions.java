@@ -24,11 +24,8 @@ final class JRaftOptions {
 
     private static final int RPC_THREADS = 6;
 
-    /**
-     * Far more than can wait in the library's queues while commands are applied in time. The
-     * default is four times as many, and takes 2 MB more in each member.
-     */
-    private static final int QUEUE_ENTRIES = 4096;
+    /** The queue for the disk holds each append of a stall ({@link UnsyncedEntries}). */
+    static final int QUEUE_ENTRIES = 16_384;
 
     private JRaftOptions() {}
 

@@ -41,7 +41,7 @@ final class LogTruncation {
 
     /**
      * @param followers the other members; none unless this one leads
-     * @param threads run what waits for the library's lock
+     * @param threads run what waits for the library's lock or for the disk
      */
     LogTruncation(
             GuardedNode node,
@@ -64,7 +64,8 @@ final class LogTruncation {
      */
     void snapshot() {
         if (snapshotDue.compareAndSet(false, true)) {
-            snapshotUnlessDelayed();
+            // The library creates a directory, for which the apply thread must not wait.
+            threads.execute(this::snapshotUnlessDelayed);
         }
     }
 
@@ -159,8 +160,7 @@ final class LogTruncation {
         if (attempts > 0 && !shrunk.isDone() && node.getNodeState().isActive()) {
             // A follower must not lose the entry to which it is just appending others.
             node.exclusively(node.fields.log()::clearBufferedLogs);
-            CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS, threads)
-                    .execute(() -> clearUntil(shrunk, attempts - 1));
+            after(RETRY_MILLIS).execute(() -> clearUntil(shrunk, attempts - 1));
         }
     }
 
@@ -183,11 +183,11 @@ final class LogTruncation {
         return term == 0 ? null : new LogId(snapshotIndex, term);
     }
 
-    private static CompletionStage<Void> pause() {
+    private CompletionStage<Void> pause() {
         return CompletableFuture.runAsync(() -> {}, after(POLL_MILLIS));
     }
 
-    private static Executor after(long millis) {
-        return CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS);
+    private Executor after(long millis) {
+        return CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, threads);
     }
 }

@@ -7,6 +7,7 @@ import com.alipay.sofa.jraft.storage.LogManager;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotExecutorImpl;
 import com.alipay.sofa.jraft.util.RepeatedTimer;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 
 /**
  * The private fields of the library's node that the workarounds need. A version of the library that
@@ -22,6 +23,7 @@ final class NodeFields {
     private static final Field SNAPSHOTS = field(NodeImpl.class, "snapshotExecutor");
     private static final Field CHANGE = field(NodeImpl.class, "confCtx");
     private static final Field CHANGE_STAGE = field(CHANGE.getType(), "stage");
+    private static final Method LEADER_CHECK = method("handleElectionTimeout");
 
     private final NodeImpl node;
 
@@ -53,7 +55,23 @@ final class NodeFields {
 
     /** The index that reads get. The node's own getter tells what its apply thread has heard. */
     long committedIndex() {
-        return ((BallotBox) read(BALLOT_BOX, node)).getLastCommittedIndex();
+        return ballotBox().getLastCommittedIndex();
+    }
+
+    BallotBox ballotBox() {
+        return (BallotBox) read(BALLOT_BOX, node);
+    }
+
+    /** Does what the election timer does: asks for pre-votes unless the leader's lease holds. */
+    void checkLeader() {
+        try {
+            LEADER_CHECK.invoke(node);
+        } catch (ReflectiveOperationException e) {
+            // The library throws if it is closed meanwhile.
+            if (node.getNodeState().isActive()) {
+                throw new IllegalStateException(e);
+            }
+        }
     }
 
     /** The last entry in the newest snapshot; 0 if there is none. */
@@ -78,6 +96,16 @@ final class NodeFields {
             return field.get(owner);
         } catch (IllegalAccessException e) {
             throw new IllegalStateException(e);
+        }
+    }
+
+    private static Method method(String name) {
+        try {
+            Method method = NodeImpl.class.getDeclaredMethod(name);
+            method.setAccessible(true);
+            return method;
+        } catch (NoSuchMethodException e) {
+            throw new IllegalStateException("the node of the Raft library has no " + name, e);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.metastore.raft.jraft;
 
 import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.option.ReadOnlyOption;
 import io.metastore.raft.Consensus;
 import io.metastore.raft.ConsensusConfig;
 import io.metastore.raft.NotLeaderException;
@@ -95,10 +96,19 @@ final class ReadIndexes {
         return entry == 0 ? requestFromLibrary() : applied.await(entry);
     }
 
+    /** See {@link Consensus#confirmedBarrier()}. */
+    CompletionStage<Long> confirmed() {
+        return requestFromLibrary(ReadOnlyOption.ReadOnlySafe);
+    }
+
     private CompletionStage<Long> requestFromLibrary() {
+        return requestFromLibrary(node.getRaftOptions().getReadOnlyOptions());
+    }
+
+    private CompletionStage<Long> requestFromLibrary(ReadOnlyOption how) {
         var call = new ReadIndexCall();
         try {
-            node.readIndex(NO_CONTEXT, call);
+            node.readIndex(how, NO_CONTEXT, call);
         } catch (IllegalStateException e) {
             call.refused(e);
         }

@@ -2,8 +2,10 @@ package io.metastore.raft.jraft;
 
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.Configuration;
+import com.alipay.sofa.jraft.entity.EnumOutter.ReadOnlyType;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
+import com.alipay.sofa.jraft.option.ReadOnlyOption;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosure;
@@ -29,11 +31,21 @@ class ReadingNode extends ElectingNode {
             if (isLeader(false) && !mayConfirmReads()) {
                 done.run(new Status(RaftError.EAGAIN, "the leader is new, or is being removed"));
             } else {
-                super.handleReadIndexRequest(request, done);
+                super.handleReadIndexRequest(inOwnMode(request), done);
             }
         } finally {
             readLock.unlock();
         }
+    }
+
+    /**
+     * The library lets a follower choose a lease, although this leader has announced to use none.
+     */
+    private ReadIndexRequest inOwnMode(ReadIndexRequest request) {
+        return request.getReadOnlyOptions() != ReadOnlyType.READ_ONLY_SAFE
+                        && getRaftOptions().getReadOnlyOptions() == ReadOnlyOption.ReadOnlySafe
+                ? request.toBuilder().setReadOnlyOptions(ReadOnlyType.READ_ONLY_SAFE).build()
+                : request;
     }
 
     private boolean mayConfirmReads() {

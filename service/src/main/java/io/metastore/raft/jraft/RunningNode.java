@@ -16,6 +16,7 @@ import io.metastore.raft.ConsensusObserver;
 import io.metastore.raft.ConsensusStatus;
 import io.metastore.raft.EntryId;
 import io.metastore.raft.GroupChange;
+import io.metastore.raft.LogSync;
 import io.metastore.raft.Peer;
 import io.metastore.raft.PeerHandler;
 import io.metastore.raft.RefusedMembers;
@@ -69,6 +70,7 @@ final class RunningNode implements AutoCloseable {
     private final DataDirectory directory;
     private final StateMachine machine;
     private final RaftLog log;
+    private final UnsyncedEntries unsynced;
     private final StateMachineDriver driver;
     private final SoleVoter soleVoter;
     private final NodeStatus status;
@@ -102,9 +104,19 @@ final class RunningNode implements AutoCloseable {
         voteFile.beforeOwnVote(term -> lineage.campaign(term, lastEntry()));
         this.handler = handler;
         this.node = new GuardedNode(config.group(), self);
+        voteFile.anticipate(node::comingVote);
+        this.log = directory.raftLog(allowsSegments, observer);
+        long logBytes = HeapShares.logBytes(Runtime.getRuntime().maxMemory());
+        this.unsynced = new UnsyncedEntries(logBytes, log::syncedIndex);
         this.driver =
                 new StateMachineDriver(
-                        machine, self, this::halt, this::notifyFollowers, this::deposed, lineage);
+                        machine,
+                        self,
+                        this::halt,
+                        this::notifyFollowers,
+                        this::deposed,
+                        lineage,
+                        unsynced);
         this.soleVoter = new SoleVoter(self, node, driver);
         this.status = new NodeStatus(node, driver, voteFile);
         this.network =
@@ -126,11 +138,11 @@ final class RunningNode implements AutoCloseable {
                         network.transport(),
                         new PeerMetrics(observer, lateHeartbeats),
                         voteFile::getTerm,
-                        new HistoryStamps(lineage));
+                        new HistoryStamps(lineage, config.readMode()));
         JRaftOptions.apply(config, directory, options);
         this.others = othersThan(self, config.peers());
         this.transfers = new Transfers(observer, line -> line.to(LOG), System::nanoTime);
-        this.log = directory.raftLog(allowsSegments, observer);
+
         log.onAppend(driver::appended);
         this.snapshotDelay =
                 new SnapshotDelay(
@@ -142,7 +154,7 @@ final class RunningNode implements AutoCloseable {
         this.truncation =
                 new LogTruncation(
                         node, driver, log, snapshotDelay, this::followers, network.slowThreads());
-        long logBytes = HeapShares.logBytes(Runtime.getRuntime().maxMemory());
+
         // Equal parts, so that a follower that stands still takes nothing from the others.
         options.replicators()
                 .limitWindows(() -> logBytes / Math.max(1, others.size()), observer::sending);
@@ -158,8 +170,20 @@ final class RunningNode implements AutoCloseable {
                         : () -> {};
         this.readIndexes =
                 new ReadIndexes(config, node, driver, status::leaderId, network.calls(), lineage);
+        handleRequests(logBytes);
+    }
+
+    private void handleRequests(long logBytes) {
+        var commits = new EarlyCommits(node, log, unsynced);
+        var election = new EarlyElection(node, network.transport(), network.slowThreads());
+        network.onDisconnect(election::disconnected);
         new RaftHandlers(
                         node,
+                        (request, done) -> {
+                            election.heard(request);
+                            return commits.append(request, done);
+                        },
+                        election::preVote,
                         driver.appliedIndex()::await,
                         new Backlog(logBytes / 2, driver.appliedIndex()::get),
                         truncation::snapshotAfter,
@@ -169,7 +193,11 @@ final class RunningNode implements AutoCloseable {
                         network.threads(),
                         network.slowThreads())
                 .addTo(network.handlers());
-        new CallHandlers(handler, readIndexes::nextForPeer, () -> node.isLeader(false))
+        new CallHandlers(
+                        handler,
+                        readIndexes::nextForPeer,
+                        () -> node.isLeader(false),
+                        driver::whenLeading)
                 .addTo(network.handlers());
     }
 
@@ -255,7 +283,18 @@ final class RunningNode implements AutoCloseable {
                 status.role() == Role.LEADER,
                 status.appliedIndex(),
                 write != 0 ? write : -smallFile,
-                driver.operations().current());
+                driver.operations().current(),
+                new LogSync(
+                        Math.max(log.syncedIndex(), opened ? node.fields.snapshotIndex() : 0),
+                        unsynced.bytes(),
+                        vote == 0
+                                && !node.isBlocked()
+                                && log.hasSyncedIn(voteFile.getTerm())
+                                && !unsynced.isNearlyFull()));
+    }
+
+    UnsyncedEntries unsynced() {
+        return unsynced;
     }
 
     void standAside(boolean aside) {

@@ -40,6 +40,7 @@ final class StateMachineDriver extends StateMachineAdapter {
     private final StateMachine machine;
     private final PeerId self;
     private final LineageStore lineage;
+    private final UnsyncedEntries unsynced;
     private final Consumer<Throwable> halt;
     private final Runnable applied;
     private final Runnable deposed;
@@ -47,6 +48,7 @@ final class StateMachineDriver extends StateMachineAdapter {
     private final AppliedIndex appliedIndex = new AppliedIndex();
     private final Operations operations = new Operations();
     private volatile long leadingTerm;
+    private volatile CompletableFuture<Void> nextLead = new CompletableFuture<>();
     private volatile boolean opened;
     private volatile LogId received = new LogId();
 
@@ -62,7 +64,9 @@ final class StateMachineDriver extends StateMachineAdapter {
             Consumer<Throwable> halt,
             Runnable applied,
             Runnable deposed,
-            LineageStore lineage) {
+            LineageStore lineage,
+            UnsyncedEntries unsynced) {
+        this.unsynced = unsynced;
         this.lineage = lineage;
         this.machine = machine;
         this.self = self;
@@ -94,6 +98,11 @@ final class StateMachineDriver extends StateMachineAdapter {
     /** Whether this member leads and has applied an entry of its own term. */
     boolean leads() {
         return leadingTerm != 0;
+    }
+
+    /** Completes when this member {@link #leads}, or has lost its election or its lead again. */
+    CompletionStage<Void> whenLeading() {
+        return nextLead;
     }
 
     @Nullable Throwable failure() {
@@ -137,6 +146,7 @@ final class StateMachineDriver extends StateMachineAdapter {
             operations.begin();
             last = entries.getIndex();
             lineage.committed(new EntryId(entries.getTerm(), last));
+            unsynced.applied(last, entries.getData().remaining());
             if (entries.getData().hasRemaining()) {
                 machine.apply(last, entries.getTerm(), bytes(entries.getData()));
             }
@@ -227,6 +237,7 @@ final class StateMachineDriver extends StateMachineAdapter {
                     machine.leadershipStarted(term);
                     leadingTerm = term;
                 });
+        nextLead.complete(null);
     }
 
     @Override
@@ -234,6 +245,8 @@ final class StateMachineDriver extends StateMachineAdapter {
         deposed.run();
         long term = leadingTerm;
         leadingTerm = 0;
+        nextLead.complete(null);
+        nextLead = new CompletableFuture<>();
         if (term != 0) {
             guarded(
                     () -> {

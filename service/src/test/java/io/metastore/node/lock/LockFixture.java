@@ -28,6 +28,7 @@ import io.metastore.node.kv.ResponseBuilder;
 import io.metastore.node.lease.LeaseGrants;
 import io.metastore.node.lease.LeaseReader;
 import io.metastore.node.lease.LeaseService;
+import io.metastore.node.lease.WaitingKeepAlives;
 import io.metastore.node.limits.Admission;
 import io.metastore.node.limits.FakeSpace;
 import io.metastore.node.limits.MessageMemory;
@@ -75,7 +76,9 @@ final class LockFixture {
                         reads,
                         space,
                         new MessageMemory(1 << 20, 1, 1, () -> 0),
-                        () -> 0);
+                        () -> 0,
+                        new WaitingKeepAlives(CompletableFuture::new),
+                        () -> true);
         KvReader reader =
                 new KvReader(
                         member.store,

@@ -127,7 +127,7 @@ final class MemberChecksTest {
                 new PeerHealth(
                         cluster, new PeerRequestSender(consensus), consensus, timer::nanoTime);
         health.tick();
-        var checks = new MemberChecks(cluster, health, STRICT);
+        var checks = new MemberChecks(cluster, health, health::diskStalls, STRICT);
 
         checks.update(3, List.of("https://a:1"));
         checks.update(2, List.of("http://a:2", "https://a:1"));
@@ -143,7 +143,7 @@ final class MemberChecksTest {
                         cluster, new PeerRequestSender(consensus), consensus, timer::nanoTime);
         health.tick();
         timer.passMillis(PeerHealth.HEALTHY_MILLIS);
-        return new MemberChecks(cluster, health, STRICT);
+        return new MemberChecks(cluster, health, health::diskStalls, STRICT);
     }
 
     private PromotionCheck promotionCheck(int voters, int started) {
@@ -178,5 +178,43 @@ final class MemberChecksTest {
                         .toList();
         return new ClusterView(
                 new Identity(9, 1, "m1", List.of(), members), fixture.members, Placement.DEFAULT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 3})
+    void while_a_disk_stalls_only_its_member_may_go(long stalled) {
+        answer(3);
+        ClusterView cluster = cluster(3, 3);
+        var health =
+                new PeerHealth(
+                        cluster, new PeerRequestSender(consensus), consensus, timer::nanoTime);
+        health.tick();
+        timer.passMillis(PeerHealth.HEALTHY_MILLIS);
+        var checks = new MemberChecks(cluster, health, id -> id == stalled, STRICT);
+
+        assertThat(refusal(() -> checks.removal(2))).isEqualTo(EtcdError.UNHEALTHY);
+        assertThat(refusal(() -> checks.addition(false))).isEqualTo(EtcdError.UNHEALTHY);
+        assertThat(refusal(() -> checks.removal(stalled))).isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "100, false, ALLOWED",
+        "50, false, LEARNER_NOT_READY",
+        "100, true, LEARNER_NOT_READY"
+    })
+    void a_learner_is_judged_by_what_it_syncs(long synced, boolean stalls, Verdict verdict) {
+        fixture.lead(1);
+        PromotionCheck check = promotionCheck(3, 3);
+        consensus.committedIndex = 100;
+        var progress =
+                ProgressResponse.newBuilder()
+                        .setAppliedIndex(100)
+                        .setSyncedIndex(synced)
+                        .setDiskStalls(stalls);
+        consensus.memberCalls =
+                (id, request) -> CompletableFuture.completedFuture(progress.build().toByteArray());
+
+        assertThat(check.check(LEARNER)).isCompletedWithValue(verdict);
     }
 }

@@ -20,6 +20,7 @@ import io.metastore.node.replication.Leadership.Leader;
 import io.metastore.peer.LeaderFitness;
 import io.metastore.peer.ProgressResponse;
 import io.metastore.raft.Activity;
+import io.metastore.raft.LogSync;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +32,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Member 1 leads three voters. Time is virtual, and passes in ticks of the watchdog. */
 final class StepAsideTest {
@@ -49,6 +51,7 @@ final class StepAsideTest {
     private String refusal = "";
     private StepAside stepAside;
     private boolean leads = true;
+    private boolean mayRunAhead;
     private long disk;
     private long apply;
     private long applied;
@@ -66,7 +69,8 @@ final class StepAsideTest {
                         Placement.DEFAULT);
         cluster.becameCurrent();
         fixture.leadership.set(new Leader(1, 1, true));
-        consensus.activity = () -> new Activity(leads, applied, disk, apply);
+        consensus.activity =
+                () -> new Activity(leads, applied, disk, apply, new LogSync(0, 0, mayRunAhead));
         consensus.memberCalls =
                 (id, request) ->
                         others.containsKey(id)
@@ -344,7 +348,9 @@ final class StepAsideTest {
 
         for (int i = 0; i < ticks; i++) {
             blocked.tick(
-                    0, new Activity(true, 0, 0, 0), new Surroundings(true, 0, false, false, "", 0));
+                    0,
+                    new Activity(true, 0, 0, 0),
+                    new Surroundings(true, 0, false, false, "", 0, false));
         }
 
         assertThat(blocked.troubles())
@@ -533,5 +539,63 @@ final class StepAsideTest {
         run(60_000, now -> consensus.committedIndex = now / 2900);
 
         assertThat(log()).isEmpty();
+    }
+
+    @Test
+    void a_leader_that_runs_ahead_of_its_disk_warns_and_keeps_its_lead_and_its_clients() {
+        mayRunAhead = true;
+        disk = 7;
+        run(600);
+        assertThat(log())
+                .containsExactly("the disk of this member stalls: a write has taken 500 ms");
+
+        run(30_000);
+        assertThat(health.troubles())
+                .containsExactly(
+                        "its disk has not finished a write for 30 s, but it still serves its clients");
+        assertThat(health.isHeldUp()).isTrue();
+        assertThat(health.isLeftBehind()).isFalse();
+        assertThat(refusal).isEmpty();
+
+        disk = 0;
+        run(5_000);
+        assertThat(health.troubles()).isEmpty();
+        assertThat(consensus.successors).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"memory", "apply", "follower", "election"})
+    void running_ahead_ends_when_it_no_longer_works(String cause) {
+        mayRunAhead = true;
+        disk = 7;
+        run(5_000);
+
+        switch (cause) {
+            case "memory" -> mayRunAhead = false;
+            case "apply" -> apply = 7;
+            case "follower" -> {
+                applied = 9;
+                others.get(2L).setAppliedIndex(9);
+            }
+            default -> fixture.leadership.set(new Leader(0, 1, false));
+        }
+        run(3_000);
+
+        assertThat(refusal).startsWith("its disk has not finished a write");
+        assertThat(consensus.successors).containsOnly(2L);
+        assertThat(log()).contains("this member can no longer serve without its disk");
+    }
+
+    @Test
+    void with_a_second_stalled_disk_it_claims_nothing_and_sends_nobody_away() {
+        mayRunAhead = true;
+        disk = 7;
+        others.get(3L).setDiskStalls(true);
+        run(10_000);
+
+        assertThat(health.runsAhead()).isFalse();
+        assertThat(peers.isHealthy(3)).isFalse();
+        assertThat(refusal).isEmpty();
+        assertThat(consensus.successors).isEmpty();
     }
 }

@@ -131,7 +131,11 @@ final class EntryRouterTest {
 
     private LeaderLog log(long memberId, DiskSpace disk) {
         return new LeaderLog(
-                consensus, leadership(memberId), new LeaseClock(timer::nanoTime, 0), disk, () -> 0);
+                consensus,
+                leadership(memberId),
+                new LeaseClock(timer::nanoTime, 0, 500),
+                disk,
+                () -> 0);
     }
 
     /** Member 1 leads. */
@@ -139,5 +143,25 @@ final class EntryRouterTest {
         Leadership leadership = new Leadership(timer::nanoTime, 1000);
         leadership.set(new Leadership.Leader(1, 1, memberId == 1));
         return leadership;
+    }
+
+    @Test
+    void a_leader_tells_its_standing_clock_only_after_a_majority_has_confirmed_it() {
+        consensus.committing = false;
+        var clock = new LeaseClock(timer::nanoTime, 0, 500);
+        clock.leadershipStarted(1, 0);
+        var log = new LeaderLog(consensus, leadership(1), clock, leaderDisk, () -> 0);
+        assertThat(log.append(new byte[Entry.HEADER_BYTES])).isNotDone();
+        timer.passMillis(5_000);
+
+        var confirmed = log.standingClock();
+        assertThat(confirmed).isNotDone();
+        consensus.barrier().complete(1L);
+        assertThat(confirmed).isCompletedWithValueMatching(told -> told.getStandingMillis() == 501);
+
+        var deposed = log.standingClock();
+        clock.leadershipStopped(0);
+        consensus.barrier().complete(2L);
+        assertThat(deposed).isCompletedWithValueMatching(told -> !told.hasStandingMillis());
     }
 }

@@ -6,12 +6,12 @@ import org.junit.jupiter.api.Test;
 
 final class LeaseClockTest {
     private long nowNanos;
-    private final LeaseClock clock = new LeaseClock(() -> nowNanos, 1_000);
+    private final LeaseClock clock = new LeaseClock(() -> nowNanos, 1_000, 500);
 
     @Test
     void a_leader_continues_from_where_the_log_had_brought_it() {
         pass(60_000);
-        clock.leadershipStarted(1_000);
+        clock.leadershipStarted(1, 1_000);
         assertThat(clock.nowMillis()).as("time without a leader does not count").isEqualTo(1_000);
 
         pass(500);
@@ -32,5 +32,48 @@ final class LeaseClockTest {
 
     private void pass(long millis) {
         nowNanos += millis * 1_000_000;
+    }
+
+    @Test
+    void it_stands_while_nothing_is_committed_and_goes_on_without_a_jump() {
+        clock.leadershipStarted(1, 1_000);
+        clock.stamp();
+        pass(500);
+        assertThat(clock.standingMillis()).isEmpty();
+        pass(15_000);
+        assertThat(clock.stamp()).isEqualTo(1_500);
+        clock.settled(false);
+        assertThat(clock.standingMillis()).as("a refusal is no commit").hasValue(1_501);
+
+        clock.settled(true);
+        pass(2_000);
+        assertThat(clock.nowMillis()).isEqualTo(3_500);
+    }
+
+    @Test
+    void it_runs_while_entries_always_wait_and_some_are_committed() {
+        clock.leadershipStarted(1, 0);
+        clock.stamp();
+        for (int entry = 0; entry < 10; entry++) {
+            clock.stamp();
+            pass(400);
+            clock.settled(true);
+        }
+
+        assertThat(clock.nowMillis()).isEqualTo(4_000);
+    }
+
+    @Test
+    void it_is_not_behind_its_stamps_when_a_transfer_has_failed() {
+        clock.leadershipStarted(1, 1_000);
+        pass(900);
+        clock.stamp();
+        clock.leadershipStopped(1_000);
+        clock.leadershipStarted(1, 1_000);
+        assertThat(clock.nowMillis()).isEqualTo(1_900);
+
+        clock.leadershipStopped(1_000);
+        clock.leadershipStarted(3, 1_000);
+        assertThat(clock.nowMillis()).as("that entry is lost").isEqualTo(1_000);
     }
 }

@@ -7,6 +7,7 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosure;
+import io.metastore.raft.jraft.network.ExtraFields;
 import io.metastore.raft.jraft.network.PeerIds;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,9 @@ class CommitIndexNotifierTest {
     private static final PeerId FAR = PeerIds.peerId(3);
     private static final List<PeerId> GROUP = List.of(SELF, NEAR, FAR);
     private static final Status LOST = new Status(RaftError.EHOSTDOWN, "gone");
+
+    private static final AppendEntriesResponse TAKEN =
+            AppendEntriesResponse.newBuilder().setTerm(1).setSuccess(true).build();
 
     private record Sent(PeerId to, RpcResponseClosure<AppendEntriesResponse> done) {}
 
@@ -35,6 +39,7 @@ class CommitIndexNotifierTest {
     }
 
     private void answer(int number, Status status) {
+        sent.get(number).done().setResponse(TAKEN);
         sent.get(number).done().run(status);
     }
 
@@ -50,14 +55,26 @@ class CommitIndexNotifierTest {
     }
 
     @Test
-    void a_follower_is_notified_once_it_has_the_entry() {
-        notifier.matched(NEAR, 7);
-        notifier.matched(FAR, 6);
+    void an_older_follower_is_notified_again_once_it_has_the_entry() {
+        bothHave(6);
         committed(7);
-        assertThat(told()).containsExactly(NEAR);
-
-        notifier.matched(FAR, 7);
+        sent.get(0)
+                .done()
+                .setResponse((AppendEntriesResponse) ExtraFields.withCommittedIndex(TAKEN, 7));
+        sent.get(0).done().run(Status.OK());
+        answer(1, Status.OK());
         assertThat(told()).containsExactly(NEAR, FAR);
+
+        bothHave(7);
+        assertThat(told()).containsExactly(NEAR, FAR, FAR);
+    }
+
+    @Test
+    void a_follower_that_is_far_behind_is_not_notified() {
+        notifier.matched(NEAR, 1000);
+        committed(1000);
+
+        assertThat(told()).containsExactly(NEAR);
     }
 
     @Test

@@ -72,6 +72,11 @@ final class ScriptedPeers implements AutoCloseable {
                 .contains("success: true");
     }
 
+    /** The response to a heartbeat of a later term, whose log matches only up to an index. */
+    String heartbeat(long term, long matchedIndex) {
+        return send(1, after(matchedIndex, term).setCommittedIndex(lastIndex).build());
+    }
+
     private AppendEntriesRequest.Builder after(long index, long term) {
         return AppendEntriesRequest.newBuilder()
                 .setGroupId(TestMember.GROUP)

@@ -107,6 +107,10 @@ public final class Jvm {
         }
     }
 
+    public void resetConnections() {
+        List.copyOf(sockets).forEach(SimulatedSocket::reset);
+    }
+
     void after(long nanos, Runnable step) {
         kernel.after(nanos, "timer", step);
     }

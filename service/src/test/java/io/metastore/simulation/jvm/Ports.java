@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** TCP over a {@link Network}. Each machine has one port, and no host name matters. */
@@ -20,6 +21,7 @@ public final class Ports {
     private final Lane timers;
     private final Map<Integer, Long> machines = new HashMap<>();
     private final Map<Long, SimulatedServerSocket> listeners = new HashMap<>();
+    private final Map<Set<Long>, Long> rejectedUntilNanos = new HashMap<>();
     private int sockets;
 
     public Ports(Scheduler scheduler, Network network, Lane timers) {
@@ -30,6 +32,16 @@ public final class Ports {
 
     public void assign(int port, long machine) {
         machines.put(port, machine);
+    }
+
+    /** A firewall refuses new connections between two machines for some time. */
+    public void reject(long one, long other, long nanos) {
+        rejectedUntilNanos.put(Set.of(one, other), scheduler.nowNanos() + nanos);
+    }
+
+    boolean rejects(long from, long to) {
+        return from != to
+                && scheduler.nowNanos() < rejectedUntilNanos.getOrDefault(Set.of(from, to), 0L);
     }
 
     @Nullable Long machineAt(int port) {

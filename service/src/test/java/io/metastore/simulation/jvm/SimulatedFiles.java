@@ -60,6 +60,7 @@ public final class SimulatedFiles implements AutoCloseable {
     private final Map<Object, Inode> inodes = new HashMap<>();
     private final Map<FileChannel, Opened> open = new HashMap<>();
     private long hangsUntilNanos;
+    private boolean snapshotsHang;
     private int operationsToHarm;
     private Runnable harm = () -> {};
 
@@ -72,6 +73,13 @@ public final class SimulatedFiles implements AutoCloseable {
     /** No sync ends before so much time has passed. */
     public void hang(long nanos) {
         hangsUntilNanos = scheduler.nowNanos() + nanos;
+        snapshotsHang = true;
+    }
+
+    /** The same, except for snapshots, which then get ahead of the log. */
+    public void hangLog(long nanos) {
+        hang(nanos);
+        snapshotsHang = false;
     }
 
     /** Does something before the n-th sync, rename or deletion from now on; with 0, never. */
@@ -106,7 +114,8 @@ public final class SimulatedFiles implements AutoCloseable {
         }
         Opened opened = open.get(channel);
         operation();
-        long hangs = Math.max(0, hangsUntilNanos - scheduler.nowNanos());
+        boolean spared = !snapshotsHang && opened.path().toString().contains("/snapshot");
+        long hangs = spared ? 0 : Math.max(0, hangsUntilNanos - scheduler.nowNanos());
         SimulatedThread.sleep(hangs + lane.mostlyUpTo(SYNC_NANOS_MAX));
         // Another thread may have deleted a directory meanwhile.
         if (!opened.inode().isDirectory || Files.exists(opened.path())) {

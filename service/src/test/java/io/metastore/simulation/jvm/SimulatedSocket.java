@@ -95,7 +95,7 @@ public final class SimulatedSocket extends AbstractChannel {
     private void knock(long machine, ChannelPromise promise) {
         Ports.Pipe back = ports.new Pipe(machine, jvm.machine.id());
         SimulatedServerSocket listener = ports.listener(machine);
-        if (listener == null) {
+        if (listener == null || ports.rejects(jvm.machine.id(), machine)) {
             back.send(
                     () -> onLoop(() -> fail(promise, new ConnectException("connection refused"))));
             return;

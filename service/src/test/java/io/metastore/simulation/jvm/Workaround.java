@@ -36,6 +36,10 @@ public enum Workaround {
     SHORT_QUESTION(Map.of("node/history/Standings", "!hasLineage")),
 
     SURVIVOR_SNAPSHOT("SurvivorSnapshot", "!isAfter"),
+    MATCHED_COMMITS("EarlyCommits", "hasSyncedIn"),
+    SYNCED_CONFIRMATIONS("EarlyCommits", "isCommitted"),
+    ANNOUNCED_READ_MODE("EarlyElection", "readsByIndex"),
+    TIME_LEFT(Map.of("node/lease/WaitingKeepAlives", "getStandingMillis")),
     /** This one is a setting. */
     READ_MODE_INDEX("", "");
 
@@ -71,11 +75,12 @@ public enum Workaround {
             for (AbstractInsnNode instruction : method.instructions.toArray()) {
                 if (instruction instanceof MethodInsnNode found
                         && found.name.equals(call.replace("!", ""))) {
+                    boolean isLong = found.desc.endsWith(")J");
+                    int zero = isLong ? Opcodes.LCONST_0 : Opcodes.ICONST_0;
                     method.instructions.insert(
-                            found,
-                            new InsnNode(
-                                    call.startsWith("!") ? Opcodes.ICONST_0 : Opcodes.ICONST_1));
-                    method.instructions.insert(found, new InsnNode(Opcodes.POP));
+                            found, new InsnNode(call.startsWith("!") ? zero : zero + 1));
+                    method.instructions.insert(
+                            found, new InsnNode(isLong ? Opcodes.POP2 : Opcodes.POP));
                 }
             }
         }

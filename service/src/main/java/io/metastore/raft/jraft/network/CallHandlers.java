@@ -11,10 +11,13 @@ import io.metastore.peer.RequestHandler.Answer;
 import io.metastore.peer.RequestHandlers;
 import io.metastore.raft.NotLeaderException;
 import io.metastore.raft.PeerHandler;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,15 +25,24 @@ import org.jspecify.annotations.Nullable;
  * and this member does not lead, or when it exceeds a limit.
  */
 public final class CallHandlers {
+    /** How long a call waits until a leader that has just been elected can serve it. */
+    private static final long TAKEOVER_MILLIS_MAX = 500;
+
     private final PeerHandler handler;
+    private final Supplier<CompletionStage<Void>> takeover;
     private final Function<byte[], CompletionStage<byte[]>> readIndex;
     private final BooleanSupplier leading;
     private final Semaphore room = new Semaphore(PeerCalls.IN_FLIGHT_MAX);
 
+    /**
+     * @param takeover completes when a new leader has applied the entries of earlier terms
+     */
     public CallHandlers(
             PeerHandler handler,
             Function<byte[], CompletionStage<byte[]>> readIndex,
-            BooleanSupplier leading) {
+            BooleanSupplier leading,
+            Supplier<CompletionStage<Void>> takeover) {
+        this.takeover = takeover;
         this.handler = handler;
         this.readIndex = readIndex;
         this.leading = leading;
@@ -50,11 +62,21 @@ public final class CallHandlers {
     private RequestHandler<BytesValue> forLeader(Function<byte[], CompletionStage<byte[]>> call) {
         return (sender, body, answer) -> {
             if (leading.getAsBoolean()) {
-                handle(body, answer, call);
+                handle(body, answer, bytes -> afterTakeover(() -> call.apply(bytes)));
             } else {
                 answer.fail(NOT_HANDLED, "not the leader");
             }
         };
+    }
+
+    /** Followers call as soon as they hear of a leader. After a refusal, they would pause. */
+    private CompletionStage<byte[]> afterTakeover(Supplier<CompletionStage<byte[]>> call) {
+        CompletableFuture<Void> ended = takeover.get().toCompletableFuture();
+        return ended.isDone()
+                ? call.get()
+                : ended.copy()
+                        .orTimeout(TAKEOVER_MILLIS_MAX, TimeUnit.MILLISECONDS)
+                        .thenCompose(leads -> call.get());
     }
 
     private void handle(

@@ -10,6 +10,7 @@ import com.google.protobuf.UnknownFieldSet.Field;
 import io.metastore.peer.LineageRecord;
 import io.metastore.peer.TermRecord;
 import io.metastore.raft.Lineage;
+import io.metastore.raft.ReadMode;
 import io.metastore.raft.jraft.storage.LineageStore;
 import java.util.List;
 import java.util.Optional;
@@ -18,22 +19,21 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Adds this member's history to the requests of the library, for the {@link HistoryGuard} of the
- * receiver. It travels in fields that the library and older programs do not know, and so ignore.
- * Each request of a leader has the ID of its term. The whole lineage goes with requests for votes,
- * and to each follower until that has answered. Any thread.
+ * receiver. It travels in {@link ExtraFields}. Each request of a leader has the ID of its term and
+ * its read mode. The whole lineage goes with requests for votes, and to each follower until that
+ * has answered. Any thread.
  */
 public final class HistoryStamps {
-    private static final int TERM_ID_FIELD = 1000;
-    private static final int LINEAGE_FIELD = 1001;
-
     /** The stamp with the ID of a term, and the members that need no more than that. */
     private record OfTerm(long term, UnknownFieldSet id, Set<Long> introducedTo) {}
 
     private final LineageStore store;
+    private final ReadMode readMode;
     private volatile OfTerm present =
             new OfTerm(0, UnknownFieldSet.getDefaultInstance(), ConcurrentHashMap.newKeySet());
 
-    public HistoryStamps(LineageStore store) {
+    public HistoryStamps(LineageStore store, ReadMode readMode) {
+        this.readMode = readMode;
         this.store = store;
     }
 
@@ -76,11 +76,11 @@ public final class HistoryStamps {
         OfTerm stamps = present;
         if (stamps.term() != own.getTerm()) {
             Field id = Field.newBuilder().addFixed64(own.getId()).build();
-            stamps =
-                    new OfTerm(
-                            own.getTerm(),
-                            UnknownFieldSet.newBuilder().addField(TERM_ID_FIELD, id).build(),
-                            ConcurrentHashMap.newKeySet());
+            var fields = UnknownFieldSet.newBuilder().addField(ExtraFields.TERM_ID, id);
+            if (readMode == ReadMode.INDEX) {
+                fields.addField(ExtraFields.READS_BY_INDEX, ExtraFields.number(1));
+            }
+            stamps = new OfTerm(own.getTerm(), fields.build(), ConcurrentHashMap.newKeySet());
             present = stamps;
         }
         return stamps;
@@ -101,13 +101,13 @@ public final class HistoryStamps {
 
     /** Returns 0 if the request has no ID. */
     static long termIdIn(Message request) {
-        List<Long> ids = request.getUnknownFields().getField(TERM_ID_FIELD).getFixed64List();
+        List<Long> ids = request.getUnknownFields().getField(ExtraFields.TERM_ID).getFixed64List();
         return ids.isEmpty() ? 0 : ids.get(0);
     }
 
     static Optional<Lineage> lineageIn(Message request) throws InvalidProtocolBufferException {
         List<ByteString> found =
-                request.getUnknownFields().getField(LINEAGE_FIELD).getLengthDelimitedList();
+                request.getUnknownFields().getField(ExtraFields.LINEAGE).getLengthDelimitedList();
         return found.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Lineage(LineageRecord.parseFrom(found.get(0))));
@@ -115,7 +115,7 @@ public final class HistoryStamps {
 
     private static UnknownFieldSet withLineage(UnknownFieldSet fields, LineageRecord lineage) {
         Field encoded = Field.newBuilder().addLengthDelimited(lineage.toByteString()).build();
-        return fields.toBuilder().addField(LINEAGE_FIELD, encoded).build();
+        return fields.toBuilder().addField(ExtraFields.LINEAGE, encoded).build();
     }
 
     private static Message with(Message request, UnknownFieldSet fields) {

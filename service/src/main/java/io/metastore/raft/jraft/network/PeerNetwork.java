@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 
 /** A member's connections with the others, and what it knows about them. Any thread. */
@@ -53,6 +54,7 @@ public final class PeerNetwork implements AutoCloseable {
     private final PeerListener listener;
     private final PeerCalls calls;
     private final RefusedMemberClient refused;
+    private volatile LongConsumer disconnects = member -> {};
 
     /**
      * @param file remembers the addresses of members
@@ -137,7 +139,7 @@ public final class PeerNetwork implements AutoCloseable {
         return members.stream().filter(member -> !file.isRemoved(member.id())).toList();
     }
 
-    private static PeerTraffic traffic(ConsensusObserver observer, Runnable olderProgramMet) {
+    private PeerTraffic traffic(ConsensusObserver observer, Runnable olderProgramMet) {
         return new PeerTraffic() {
             @Override
             public void met(int highestLevel) {
@@ -154,6 +156,11 @@ public final class PeerNetwork implements AutoCloseable {
             @Override
             public void received(long memberId, long bytes) {
                 observer.received(memberId, bytes);
+            }
+
+            @Override
+            public void disconnected(long memberId) {
+                disconnects.accept(memberId);
             }
 
             @Override
@@ -177,6 +184,11 @@ public final class PeerNetwork implements AutoCloseable {
 
     public PeerTransport transport() {
         return transport;
+    }
+
+    /** The listener gets each member whose connection has ended. It must not block. */
+    public void onDisconnect(LongConsumer listener) {
+        disconnects = listener;
     }
 
     public RefusedMembers refusedMembers() {
@@ -218,7 +230,9 @@ public final class PeerNetwork implements AutoCloseable {
         // The log still names those that were removed by force.
         List<Peer> present = notRemoved(members);
         addresses.put(present);
-        file.add(present);
+        if (file.add(present)) {
+            slowThreads.execute(file::writeIfChanged);
+        }
     }
 
     /** This member has become the only one. It never listens to the others again. */
@@ -252,6 +266,7 @@ public final class PeerNetwork implements AutoCloseable {
         threads.close();
         slowThreads.close();
         fileThreads.close();
+        file.writeIfChanged();
     }
 
     /** Where a member is reached. */

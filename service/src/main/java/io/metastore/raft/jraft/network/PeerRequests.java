@@ -47,7 +47,7 @@ public final class PeerRequests {
             new RequestType<>(6, GetFileRequest.parser(), GetFileResponse.parser(), Lane.BULK);
 
     /** The addresses that a member knows. */
-    static final RequestType<Empty, ClusterResponse> KNOWN_MEMBERS =
+    public static final RequestType<Empty, ClusterResponse> KNOWN_MEMBERS =
             new RequestType<>(7, Empty.parser(), ClusterResponse.parser(), Lane.ORDERED);
 
     /** For {@link io.metastore.raft.PeerHandler#handleAsLeader}. */

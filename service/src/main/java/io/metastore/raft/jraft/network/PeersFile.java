@@ -36,6 +36,11 @@ final class PeersFile {
     private final Executor later;
     private final Map<Long, Peer> known = new HashMap<>();
     private final Set<Long> removed = ConcurrentHashMap.newKeySet();
+    private boolean changed;
+
+    /** Is held during a write, and guards the next field. Nobody else waits for the disk. */
+    private final Object writing = new Object();
+
     private boolean retrying;
 
     /**
@@ -59,12 +64,12 @@ final class PeersFile {
         }
     }
 
-    /** Adds new addresses. Cheap when there are none. */
-    synchronized void add(Collection<Peer> peers) {
-        if (!known.values().containsAll(peers)) {
-            peers.forEach(peer -> known.put(peer.id(), peer));
-            write();
-        }
+    /** Adds addresses, and returns whether some are new. {@link #write} makes this last. */
+    synchronized boolean add(Collection<Peer> peers) {
+        boolean someNew = !known.values().containsAll(peers);
+        peers.forEach(peer -> known.put(peer.id(), peer));
+        changed |= someNew;
+        return someNew;
     }
 
     /** Members that were removed by force. {@link #write} makes this last. */
@@ -82,25 +87,47 @@ final class PeersFile {
      * Writes the file durably, or tries again later. The disk may be full, and this member can
      * continue: it needs the file only after a restart.
      */
-    synchronized void write() {
-        StringBuilder text = new StringBuilder();
-        known.values().forEach(peer -> text.append(encode(peer)));
-        removed.forEach(
-                id -> text.append(HexFormat.of().toHexDigits(id)).append(REMOVED).append('\n'));
-        try {
-            DurableFiles.replace(file, text.toString().getBytes(StandardCharsets.US_ASCII));
-        } catch (IOException e) {
-            LOG.warnf("cannot write %s and will retry: %s", file, e);
-            if (!retrying) {
-                retrying = true;
-                later.execute(this::retry);
+    void write() {
+        synchronized (writing) {
+            try {
+                DurableFiles.replace(file, takeText().getBytes(StandardCharsets.US_ASCII));
+            } catch (IOException e) {
+                LOG.warnf("cannot write %s and will retry: %s", file, e);
+                if (!retrying) {
+                    retrying = true;
+                    later.execute(this::retry);
+                }
             }
         }
     }
 
-    private synchronized void retry() {
-        retrying = false;
-        write();
+    /** Writes the file if addresses have been added since the last time. */
+    void writeIfChanged() {
+        synchronized (writing) {
+            if (hasChanged()) {
+                write();
+            }
+        }
+    }
+
+    private synchronized boolean hasChanged() {
+        return changed;
+    }
+
+    private synchronized String takeText() {
+        changed = false;
+        StringBuilder text = new StringBuilder();
+        known.values().forEach(peer -> text.append(encode(peer)));
+        removed.forEach(
+                id -> text.append(HexFormat.of().toHexDigits(id)).append(REMOVED).append('\n'));
+        return text.toString();
+    }
+
+    private void retry() {
+        synchronized (writing) {
+            retrying = false;
+            write();
+        }
     }
 
     private static String encode(Peer peer) {

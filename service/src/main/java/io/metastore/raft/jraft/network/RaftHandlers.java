@@ -34,7 +34,15 @@ import org.jspecify.annotations.Nullable;
  * must stay in their order; other requests may block and have threads of their own.
  */
 public final class RaftHandlers {
+    /** Takes entries and heartbeats, like {@link NodeImpl#handleAppendEntriesRequest}. */
+    @FunctionalInterface
+    public interface Follower {
+        @Nullable Message append(AppendEntriesRequest request, RpcRequestClosure done);
+    }
+
     private final NodeImpl node;
+    private final Follower follower;
+    private final Function<RequestVoteRequest, Message> preVotes;
     private final LongFunction<CompletionStage<?>> applied;
     private final LongFunction<@Nullable LogId> snapshotAfter;
     private final Backlog backlog;
@@ -55,6 +63,8 @@ public final class RaftHandlers {
      */
     public RaftHandlers(
             NodeImpl node,
+            Follower follower,
+            Function<RequestVoteRequest, Message> preVotes,
             LongFunction<CompletionStage<?>> applied,
             Backlog backlog,
             LongFunction<@Nullable LogId> snapshotAfter,
@@ -66,6 +76,8 @@ public final class RaftHandlers {
         this.histories = histories;
         this.snapshotAfter = snapshotAfter;
         this.node = node;
+        this.follower = follower;
+        this.preVotes = preVotes;
         this.applied = applied;
         this.backlog = backlog;
         this.term = term;
@@ -112,9 +124,7 @@ public final class RaftHandlers {
             return;
         }
         Function<RpcRequestClosure, @Nullable Message> append =
-                done ->
-                        node.handleAppendEntriesRequest(
-                                afterSnapshot(request), paced(request, done));
+                done -> follower.append(afterSnapshot(request), paced(request, done));
         if (request.getTerm() > term.getAsLong() || !histories.follows(request)) {
             laterIfAdmitted(request, answer, append);
         } else {
@@ -182,7 +192,7 @@ public final class RaftHandlers {
 
     private Message vote(RequestVoteRequest request) {
         return request.getPreVote()
-                ? node.handlePreVoteRequest(request)
+                ? preVotes.apply(request)
                 : node.handleRequestVoteRequest(request);
     }
 

@@ -8,6 +8,7 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
 import io.metastore.disk.DirectoryTree;
+import io.metastore.raft.jraft.storage.SnapshotFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -67,6 +68,22 @@ public final class RaftSnapshotStorage extends LocalSnapshotStorage {
             // The library rejects the request.
             return null;
         }
+    }
+
+    /**
+     * Prepares a snapshot, so that the apply thread need not wait for the disk when it begins it.
+     */
+    @Override
+    public @Nullable SnapshotWriter create() {
+        SnapshotWriter writer = super.create();
+        try {
+            if (writer != null) {
+                SnapshotFiles.createState(writer);
+            }
+        } catch (IOException e) {
+            LOG.debug("cannot prepare a snapshot; the apply thread tries again, and reports it", e);
+        }
+        return writer;
     }
 
     Path temporary() {

@@ -4,12 +4,14 @@ import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.conf.ConfigurationEntry;
 import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
+import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import io.metastore.log.LogLine;
 import io.metastore.raft.ConsensusObserver;
 import io.metastore.raft.CorruptLogException;
+import io.metastore.raft.EntryId;
 import io.metastore.raft.Operations;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -56,6 +58,9 @@ public final class RaftLog implements LogStorage {
     private volatile @Nullable SegmentLog segments;
     private volatile Consumer<LogEntry> appending = entry -> {};
 
+    /** The last entry on the disk. Its term is 0 after the end of the log was discarded. */
+    private volatile EntryId synced = EntryId.NONE;
+
     private boolean databaseOpen;
     private boolean moveTried;
     private boolean failed;
@@ -80,12 +85,21 @@ public final class RaftLog implements LogStorage {
 
     @Override
     public synchronized boolean init(LogStorageOptions options) {
+        if (!open(options)) {
+            return false;
+        }
+        long last = getLastLogIndex();
+        synced = new EntryId(last == 0 ? 0 : getTerm(last), last);
+        return true;
+    }
+
+    private boolean open(LogStorageOptions options) {
         if (scanned == null) {
             LibrarySettings.applyToDatabase();
-            var synced = new RaftOptions();
-            synced.setSync(true);
-            synced.setOpenStatistics(false);
-            database = new DatabaseLog(directory.toString(), synced);
+            var syncing = new RaftOptions();
+            syncing.setSync(true);
+            syncing.setOpenStatistics(false);
+            database = new DatabaseLog(directory.toString(), syncing);
             databaseOpen = true;
             return database().init(options);
         }
@@ -119,6 +133,16 @@ public final class RaftLog implements LogStorage {
 
     public Operations operations() {
         return operations;
+    }
+
+    /** The last entry that would outlast a power failure. Never waits. */
+    public long syncedIndex() {
+        return synced.index();
+    }
+
+    /** Whether the last entry on the disk is of this term. Never waits. */
+    public boolean hasSyncedIn(long term) {
+        return term > 0 && synced.term() == term;
     }
 
     /** The size of all entries that this process has appended. */
@@ -195,6 +219,10 @@ public final class RaftLog implements LogStorage {
             return 0;
         }
         recent.written(entries);
+        if (!entries.isEmpty()) {
+            LogId last = entries.get(entries.size() - 1).getId();
+            synced = new EntryId(last.getTerm(), last.getIndex());
+        }
         return entries.size();
     }
 
@@ -246,6 +274,7 @@ public final class RaftLog implements LogStorage {
     @Override
     public boolean truncateSuffix(long lastIndexKept) {
         recent.keep(0, lastIndexKept);
+        synced = new EntryId(0, lastIndexKept);
         return change(
                 log -> log.discardFrom(lastIndexKept + 1),
                 () -> database().truncateSuffix(lastIndexKept));
@@ -254,6 +283,7 @@ public final class RaftLog implements LogStorage {
     @Override
     public boolean reset(long nextLogIndex) {
         recent.keep(nextLogIndex, nextLogIndex - 1);
+        synced = new EntryId(0, nextLogIndex - 1);
         return change(log -> log.reset(nextLogIndex), () -> database().reset(nextLogIndex));
     }
 

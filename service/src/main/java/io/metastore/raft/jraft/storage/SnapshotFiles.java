@@ -34,7 +34,9 @@ public final class SnapshotFiles {
 
     /** Creates the empty directory that the state machine writes into. */
     public static Path createState(SnapshotWriter writer) throws IOException {
-        return Files.createDirectories(Path.of(writer.getPath(), STATE));
+        Path state = Path.of(writer.getPath(), STATE);
+        // A frozen file system holds up the attempt even if the directory exists.
+        return Files.isDirectory(state) ? state : Files.createDirectories(state);
     }
 
     /**

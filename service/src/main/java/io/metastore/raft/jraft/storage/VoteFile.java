@@ -11,6 +11,7 @@ import io.metastore.disk.DurableFiles;
 import io.metastore.raft.Operations;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,7 @@ public final class VoteFile implements RaftMetaStorage {
     private volatile Vote vote;
     private @Nullable NodeImpl node;
     private Candidacy candidacy = term -> {};
+    private LongFunction<PeerId> comingVote = term -> PeerId.emptyPeer();
 
     VoteFile(Path file, Vote vote) {
         this.file = file;
@@ -67,12 +69,21 @@ public final class VoteFile implements RaftMetaStorage {
 
     @Override
     public boolean setVotedFor(PeerId peer) {
-        return save(new Vote(vote.term(), peer.toString()));
+        var next = new Vote(vote.term(), peer.toString());
+        return next.equals(vote) || save(next);
     }
 
     @Override
     public boolean setTermAndVotedFor(long term, PeerId peer) {
-        return save(new Vote(term, peer.toString()));
+        return save(new Vote(term, (peer.isEmpty() ? comingVote.apply(term) : peer).toString()));
+    }
+
+    /**
+     * Sets who knows the vote that follows a new term, so that one write stores both. To be called
+     * before the start.
+     */
+    public void anticipate(LongFunction<PeerId> voteInTerm) {
+        comingVote = voteInTerm;
     }
 
     /** Sets what happens before this member votes for itself. To be called before the start. */

@@ -16,6 +16,7 @@ import io.metastore.peer.PeerSettings;
 import io.metastore.peer.PeerTraffic;
 import io.metastore.peer.PeerTransport;
 import io.metastore.raft.ConsensusObserver;
+import io.metastore.raft.ReadMode;
 import io.metastore.raft.jraft.storage.LibrarySettings;
 import io.metastore.raft.jraft.storage.Lineages;
 import java.util.ArrayDeque;
@@ -72,7 +73,10 @@ final class LibraryCallbackTest {
                     }
                 },
                 new PeerOptions(
-                        transport, metrics, () -> 5, new HistoryStamps(Lineages.unsaved())));
+                        transport,
+                        metrics,
+                        () -> 5,
+                        new HistoryStamps(Lineages.unsaved(), ReadMode.INDEX)));
     }
 
     private static AppendEntriesResponse confirmation(long term) {

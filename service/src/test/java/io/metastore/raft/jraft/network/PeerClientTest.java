@@ -17,6 +17,7 @@ import io.metastore.peer.PeerSettings;
 import io.metastore.peer.PeerTraffic;
 import io.metastore.peer.PeerTransport;
 import io.metastore.raft.ConsensusObserver;
+import io.metastore.raft.ReadMode;
 import io.metastore.raft.jraft.storage.LibrarySettings;
 import io.metastore.raft.jraft.storage.Lineages;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ class PeerClientTest {
                     transport,
                     new PeerMetrics(ConsensusObserver.NONE, new LateHeartbeatDetector(1, 1)),
                     () -> 1,
-                    new HistoryStamps(Lineages.unsaved()));
+                    new HistoryStamps(Lineages.unsaved(), ReadMode.INDEX));
     private final ReplicatorGroup replicators = new ReplicatorGroupImpl();
     private final PeerClient client = new PeerClient();
 

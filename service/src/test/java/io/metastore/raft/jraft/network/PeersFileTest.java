@@ -42,7 +42,10 @@ final class PeersFileTest {
     void what_cannot_be_written_now_is_written_later() throws IOException {
         PeersFile file = file();
         file.add(List.of(ONE));
+        assertThat(later).as("adding needs no disk").isEmpty();
+        file.writeIfChanged();
         file.add(List.of(TWO));
+        file.writeIfChanged();
         assertThat(later).hasSize(1);
 
         Files.createDirectory(directory.resolve("raft"));
@@ -60,7 +63,9 @@ final class PeersFileTest {
                 ONE.withFurther(
                         List.of(PeerAddress.of("http://[::1]:2"), PeerAddress.of("https://c:3")));
 
-        file().add(List.of(peer));
+        PeersFile file = file();
+        file.add(List.of(peer));
+        file.writeIfChanged();
 
         assertThat(file().read()).containsExactly(peer);
         assertThat(Files.readAllLines(directory.resolve("raft/peers")))
