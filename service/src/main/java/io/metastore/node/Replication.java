@@ -18,9 +18,11 @@ import io.metastore.node.replication.Proposals;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.node.runtime.NodeStats;
 import io.metastore.node.state.Stores;
+import io.metastore.peer.LeaseClockResponse;
 import io.metastore.raft.Consensus;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 
 /**
@@ -73,27 +75,25 @@ record Replication(
                         new EntryRouter(log, consensus, leadership, leaderDisk, timeoutMillis),
                         command -> CommandFields.KNOWN.encode(command, stores.level().current()),
                         environment.nanoTime());
-        var peers = new PeerRequestSender(consensus);
-        return new Replication(
-                leadership,
-                clock,
-                disk,
-                leaderDisk,
-                log,
-                proposals,
-                new WaitingKeepAlives(
-                        () ->
-                                leadership.isKnown()
-                                        ? peers.leaseClock(leadership.leader().memberId())
-                                        : CompletableFuture.failedStage(
-                                                EtcdError.NO_LEADER.exception())),
+        var reads =
                 new LinearizableReads(
                         consensus,
                         leadership,
                         environment.timer(),
                         stats,
                         timeoutMillis,
-                        settings.count("max-waiting-reads")));
+                        settings.count("max-waiting-reads"));
+        var keepAlives = new WaitingKeepAlives(() -> leaderClock(consensus, leadership), reads);
+        return new Replication(
+                leadership, clock, disk, leaderDisk, log, proposals, keepAlives, reads);
+    }
+
+    private static CompletionStage<LeaseClockResponse> leaderClock(
+            Consensus consensus, Leadership leadership) {
+        long leaderId = leadership.leader().memberId();
+        return leaderId == 0
+                ? CompletableFuture.failedStage(EtcdError.NO_LEADER.exception())
+                : new PeerRequestSender(consensus).leaseClock(leaderId);
     }
 
     MemberLimits.Log forLimits() {

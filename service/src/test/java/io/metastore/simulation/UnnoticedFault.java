@@ -43,7 +43,8 @@ final class UnnoticedFault implements Script {
     private final Lane lane;
     private final Map<SimulatedMember, Executor> connections = new LinkedHashMap<>();
     private SimulatedMember leader;
-    private long term; private int puts;
+    private long term;
+    private int puts;
     private boolean stopped;
 
     UnnoticedFault(Cluster cluster, Kind kind) {
@@ -100,11 +101,13 @@ final class UnnoticedFault implements Script {
         if (stopped) {
             return;
         }
-        
+
         var get = RangeRequest.newBuilder().setKey(KEY).build();
         var renewal = LeaseKeepAliveRequest.newBuilder().setID(LEASE).build();
         for (SimulatedMember member : connections.keySet()) {
-            if (kind != Kind.ALL_STALL) { var value = ByteString.copyFromUtf8("steady-" + ++puts); var put = PutRequest.newBuilder().setKey(KEY).setValue(value).build();
+            if (kind != Kind.ALL_STALL) {
+                var value = ByteString.copyFromUtf8("steady-" + ++puts);
+                var put = PutRequest.newBuilder().setKey(KEY).setValue(value).build();
                 call(member, CALL_MILLIS_MAX, (tenant, caller) -> tenant.kv().put(put, caller));
             }
             call(member, CALL_MILLIS_MAX, (tenant, caller) -> tenant.kv().range(get, caller));

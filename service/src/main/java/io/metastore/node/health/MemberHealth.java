@@ -6,6 +6,7 @@ import io.metastore.log.Occasional;
 import io.metastore.metrics.Meters;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.raft.Activity;
+import io.metastore.raft.LogSync;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
@@ -87,6 +88,7 @@ public final class MemberHealth {
     private final NodeEnvironment environment;
     private final Patience patience;
     private final Wait disk = new Wait();
+    private final Wait unsynced = new Wait();
     private final Wait apply = new Wait();
     private final Wait timer = new Wait();
     private final Wait behind = new Wait();
@@ -104,6 +106,7 @@ public final class MemberHealth {
     private long ticks;
     private long tickedNanos;
     private long awaitedIndex;
+    private long awaitedSync;
     private boolean toldOfTrouble;
     private final Occasional stallWarnings;
     private volatile long workerProbe;
@@ -154,26 +157,13 @@ public final class MemberHealth {
             boolean tolerated = pauseNanos <= nanos(patience.millis(LATE_MILLIS_MAX));
             long pauseMillis = tolerated ? 0 : TimeUnit.NANOSECONDS.toMillis(pauseNanos);
             lostToPauses.tick(pauseMillis, pauseMillis);
-            lostToDisk.tick(disk, OPERATION_MILLIS_MAX);
+            lostToDisk.tick(longestWrite(), OPERATION_MILLIS_MAX);
             lostToApply.tick(apply, OPERATION_MILLIS_MAX);
             lostBehind.tick(behind, BEHIND_MILLIS_MAX);
         }
         Verdict before = verdict;
-        verdict = judge(around, before, activity.sync().mayRunAhead() && !isHindered());
-        if (diskStalls()
-                && activity.sync().mayRunAhead()
-                && verdict.troubles().isEmpty()
-                && stallWarnings.takeTurn()) {
-            log(
-                    LogLine.warn(
-                            "the disk of this member stalls: a write has taken "
-                                    + time(disk.millis())));
-        }
-        if (before.runsAhead() && !verdict.runsAhead() && diskStalls()) {
-            log(
-                    LogLine.warn("this member can no longer serve without its disk")
-                            .detail("held-bytes", activity.sync().heldBytes()));
-        }
+        verdict = judge(around, before, activity.sync());
+        reportStall(before, activity.sync());
         report(before.troubles(), verdict.troubles(), around);
         if (!verdict.refusal().equals(before.refusal())) {
             refusals.accept(verdict.refusal());
@@ -206,6 +196,10 @@ public final class MemberHealth {
 
     private void look(Activity activity, Surroundings around) {
         disk.look(activity.diskOperation());
+        if (activity.sync().syncedIndex() >= awaitedSync) {
+            awaitedSync = activity.appliedIndex();
+        }
+        unsynced.look(activity.sync().heldBytes() > 0 ? awaitedSync : 0);
         apply.look(activity.applyOperation());
         if (activity.appliedIndex() >= awaitedIndex) {
             awaitedIndex = around.appliedIndex();
@@ -249,9 +243,12 @@ public final class MemberHealth {
                 .anyMatch(wait -> hasLasted(wait, HINDERED_MILLIS));
     }
 
-    private Verdict judge(Surroundings around, Verdict before, boolean mayRunAhead) {
+    private Verdict judge(Surroundings around, Verdict before, LogSync sync) {
         Map<Cause, String> troubles = stuck();
         Map<Cause, String> slow = slow();
+        if (diskStalls() && sync.heldBytes() > 0 && !sync.mayRunAhead()) {
+            slow.putIfAbsent(Cause.DISK, "its disk stalls, and it can hold no more entries");
+        }
         boolean stuck = !troubles.isEmpty();
         if (stuck || slow.size() > 1) {
             // It follows from the other causes.
@@ -276,7 +273,8 @@ public final class MemberHealth {
                         || !slow.isEmpty()
                         || Stream.of(lostToDisk, lostToApply, lostToPauses, lostBehind)
                                 .anyMatch(LostTime::isNoticeable);
-        boolean runsAhead = mayRunAhead && troubles.keySet().equals(Set.of(Cause.DISK));
+        boolean runsAhead =
+                sync.mayRunAhead() && !isHindered() && troubles.keySet().equals(Set.of(Cause.DISK));
         if (runsAhead) {
             troubles.merge(Cause.DISK, ", but it still serves its clients", String::concat);
         }
@@ -346,6 +344,22 @@ public final class MemberHealth {
         }
     }
 
+    private void reportStall(Verdict before, LogSync sync) {
+        if (!diskStalls()) {
+            return;
+        }
+        if (before.runsAhead() && !verdict.runsAhead()) {
+            log(
+                    LogLine.warn("this member can no longer serve without its disk")
+                            .detail("held-bytes", sync.heldBytes()));
+        } else if (sync.mayRunAhead() && verdict.troubles().isEmpty() && stallWarnings.takeTurn()) {
+            log(
+                    LogLine.warn(
+                            "the disk of this member stalls: a write has taken "
+                                    + time(longestWrite().millis())));
+        }
+    }
+
     private void report(Map<Cause, String> before, Map<Cause, String> now, Surroundings around) {
         for (var trouble : now.entrySet()) {
             if (!before.containsKey(trouble.getKey())) {
@@ -408,7 +422,14 @@ public final class MemberHealth {
 
     /** Whether a write to its disk is overdue, so that it adds nothing to a majority. */
     public boolean diskStalls() {
-        return hasLasted(disk, STALL_MILLIS);
+        return hasLasted(longestWrite(), STALL_MILLIS);
+    }
+
+    /** A throttled disk finishes each write in time, while the applied entries queue up for it. */
+    private Wait longestWrite() {
+        return hasLasted(unsynced, STALL_MILLIS) && unsynced.millis() > disk.millis()
+                ? unsynced
+                : disk;
     }
 
     public boolean isStuck() {

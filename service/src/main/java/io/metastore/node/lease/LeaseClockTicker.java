@@ -33,8 +33,9 @@ public final class LeaseClockTicker {
 
     /** To be called on the leader, while leases wait for their time. */
     public void tick() {
-        if (clock.nowMillis() - appliedMillis.getAsLong() >= CLOCK_LAG_MILLIS_MAX
-                && inFlight.compareAndSet(false, true)) {
+        boolean lags = clock.nowMillis() - appliedMillis.getAsLong() >= CLOCK_LAG_MILLIS_MAX;
+        // Only a commit lets a clock go on that stands.
+        if ((lags || clock.standingMillis().isPresent()) && inFlight.compareAndSet(false, true)) {
             proposals
                     .submitOwn(
                             Command.newBuilder()

@@ -17,7 +17,6 @@ import io.metastore.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.metastore.apply.RequestCosts;
 import io.metastore.auth.PermissionCheck;
 import io.metastore.command.Command;
-import io.metastore.jdk.Background;
 import io.metastore.log.LimitWarning;
 import io.metastore.metrics.Meters;
 import io.metastore.mvcc.AnswerRoom;
@@ -30,7 +29,6 @@ import io.metastore.node.runtime.Failures;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -159,29 +157,55 @@ public final class LeaseService {
 
     private CompletionStage<LeaseKeepAliveResponse> renew(
             LeaseKeepAliveRequest request, Caller caller) {
-        var command = Command.newBuilder().setLeaseKeepAlive(request);
-        var answer = propose(command, LeaseKeepAliveResponse.class, caller).toCompletableFuture();
-        waiting.add(
-                answer,
-                clockMillis -> promise(request.getID(), clockMillis, answer, caller.executor()));
+        var answer = new CompletableFuture<LeaseKeepAliveResponse>();
+        BooleanSupplier young =
+                waiting.add(
+                        answer,
+                        clockMillis ->
+                                caller.executor()
+                                        .execute(
+                                                () ->
+                                                        promise(
+                                                                request.getID(),
+                                                                clockMillis,
+                                                                answer)));
+        CompletableFuture.completedStage(request)
+                .thenCompose(same -> proposeRenewal(same, caller, young))
+                .whenComplete(
+                        (renewed, failure) -> {
+                            if (failure == null) {
+                                answer.complete(renewed);
+                            } else {
+                                answer.completeExceptionally(failure);
+                            }
+                        });
         return answer;
+    }
+
+    /**
+     * An entry times out with its oldest command, which must not end the stream of a new keepalive.
+     */
+    private CompletionStage<LeaseKeepAliveResponse> proposeRenewal(
+            LeaseKeepAliveRequest request, Caller caller, BooleanSupplier young) {
+        var command = Command.newBuilder().setLeaseKeepAlive(request);
+        return propose(command, LeaseKeepAliveResponse.class, caller)
+                .exceptionallyCompose(
+                        failure ->
+                                Failures.is(failure, EtcdError.TIMEOUT) && young.getAsBoolean()
+                                        ? caller.unlessStuck(
+                                                        () ->
+                                                                proposeRenewal(
+                                                                        request, caller, young))
+                                                .get()
+                                        : CompletableFuture.failedStage(failure));
     }
 
     /** Answers with the time that is left. The renewal stays on its way to the log. */
     private void promise(
-            long id,
-            long clockMillis,
-            CompletableFuture<LeaseKeepAliveResponse> answer,
-            Executor executor) {
-        reads.linearizable(executor)
-                .thenRunAsync(
-                        () -> {
-                            if (primary.getAsBoolean()) {
-                                reader.timeLeft(id, clockMillis).ifPresent(answer::complete);
-                            }
-                        },
-                        executor)
-                .whenComplete(Background::reportError);
+            long id, long clockMillis, CompletableFuture<LeaseKeepAliveResponse> answer) {
+        if (primary.getAsBoolean()) {
+            reader.timeLeft(id, clockMillis).ifPresent(answer::complete);
+        }
     }
 
     public CompletionStage<LeaseTimeToLiveResponse> timeToLive(

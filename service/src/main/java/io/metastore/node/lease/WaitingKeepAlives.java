@@ -1,13 +1,17 @@
 package io.metastore.node.lease;
 
 import io.metastore.jdk.Background;
+import io.metastore.node.replication.LinearizableReads;
 import io.metastore.peer.LeaseClockResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
@@ -17,31 +21,43 @@ import java.util.function.Supplier;
  * have left (ADR 0098). Any thread adds, the timer ticks.
  */
 public final class WaitingKeepAlives {
+    /** Enough ticks for several attempts at a promise. */
+    private static final int YOUNG_TICKS = 10;
+
     private record KeepAlive(Future<?> answer, LongConsumer promise) {}
 
     private final Supplier<CompletionStage<LeaseClockResponse>> leaderClock;
+    private final LinearizableReads reads;
     private final Queue<KeepAlive> arrived = new ConcurrentLinkedQueue<>();
 
     /** Those that had no answer at the last tick. */
     private final List<KeepAlive> overdue = new ArrayList<>();
 
+    private final AtomicLong ticks = new AtomicLong();
     private volatile boolean asking;
 
-    public WaitingKeepAlives(Supplier<CompletionStage<LeaseClockResponse>> leaderClock) {
+    public WaitingKeepAlives(
+            Supplier<CompletionStage<LeaseClockResponse>> leaderClock, LinearizableReads reads) {
+        this.reads = reads;
         this.leaderClock = leaderClock;
     }
 
     /**
      * Adds a keepalive until it has its answer.
      *
-     * @param promise gets readings of the standing clock that were asked for after this call
+     * @param promise gets readings of the standing clock that were asked for after this call, each
+     *     when the applied state is up to date
+     * @return tells whether the keepalive has only just arrived
      */
-    void add(Future<?> answer, LongConsumer promise) {
+    BooleanSupplier add(Future<?> answer, LongConsumer promise) {
         arrived.add(new KeepAlive(answer, promise));
+        long added = ticks.get();
+        return () -> ticks.get() - added < YOUNG_TICKS;
     }
 
     /** To be called several times a second. */
     public void tick() {
+        ticks.incrementAndGet();
         overdue.removeIf(waiting -> waiting.answer().isDone());
         if (!overdue.isEmpty() && !asking) {
             ask(List.copyOf(overdue));
@@ -58,6 +74,7 @@ public final class WaitingKeepAlives {
         asking = true;
         leaderClock
                 .get()
+                .thenCompose(this::afterRead)
                 .whenComplete(
                         (clock, failure) -> {
                             asking = false;
@@ -67,5 +84,11 @@ public final class WaitingKeepAlives {
                             }
                         })
                 .whenComplete(Background::reportError);
+    }
+
+    private CompletionStage<LeaseClockResponse> afterRead(LeaseClockResponse clock) {
+        return clock.hasStandingMillis()
+                ? reads.linearizable(Runnable::run).thenApply(upToDate -> clock)
+                : CompletableFuture.completedStage(clock);
     }
 }

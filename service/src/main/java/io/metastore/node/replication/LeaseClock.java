@@ -20,6 +20,9 @@ public final class LeaseClock {
     private long lastStampMillis;
     private int waitingEntries;
 
+    /** Also after a refusal, because the entry then waits at its proposer. */
+    private boolean awaitsCommit;
+
     /** When the clock stops, unless one of the waiting entries is committed before. */
     private long stopsNanos;
 
@@ -47,6 +50,7 @@ public final class LeaseClock {
         reading = new Reading(lastStampMillis, nanoTime.getAsLong());
         stopsNanos = reading.atNanos() + patienceNanos;
         ledTerm = term;
+        awaitsCommit = waitingEntries > 0;
         leading = true;
     }
 
@@ -57,7 +61,9 @@ public final class LeaseClock {
 
     /** The time for an entry, which then waits until it has {@link #settled}. */
     synchronized long stamp() {
-        if (waitingEntries++ == 0) {
+        waitingEntries++;
+        if (!awaitsCommit) {
+            awaitsCommit = true;
             stopsNanos = nanoTime.getAsLong() + patienceNanos;
         }
         long millis = nowMillis();
@@ -67,12 +73,13 @@ public final class LeaseClock {
 
     /** An entry has been committed, refused or lost. */
     synchronized void settled(boolean committed) {
-        if (committed || waitingEntries == 1) {
+        waitingEntries--;
+        if (committed) {
             long nowNanos = nanoTime.getAsLong();
             reading = new Reading(reading.clockMillis(), reading.atNanos() + stoodNanos(nowNanos));
             stopsNanos = nowNanos + patienceNanos;
+            awaitsCommit = waitingEntries > 0;
         }
-        waitingEntries--;
     }
 
     /** The present time: exact at the leader, an estimate elsewhere. */
@@ -83,13 +90,13 @@ public final class LeaseClock {
     }
 
     /** The time, rounded up, if this member leads and its clock stands. No stamp is ahead of it. */
-    synchronized OptionalLong standingMillis() {
+    public synchronized OptionalLong standingMillis() {
         return stoodNanos(nanoTime.getAsLong()) > 0
                 ? OptionalLong.of(nowMillis() + 1)
                 : OptionalLong.empty();
     }
 
     private long stoodNanos(long nowNanos) {
-        return leading && waitingEntries > 0 ? Math.max(0, nowNanos - stopsNanos) : 0;
+        return leading && awaitsCommit ? Math.max(0, nowNanos - stopsNanos) : 0;
     }
 }

@@ -38,6 +38,11 @@ public final class Replica implements StateMachine {
     private final ReadAhead readAhead;
     private final long reserveBytes;
 
+    /**
+     * Whether a durable engine has skipped entries, whose addresses of members may not be saved.
+     */
+    private boolean skipped;
+
     public Replica(
             Stores stores,
             EntryApplier entries,
@@ -69,6 +74,7 @@ public final class Replica implements StateMachine {
     public void apply(long index, long term, byte[] entry) {
         if (index <= stores.engine().appliedIndex()) {
             requireContained(new EntryId(term, index));
+            skipped = true;
             return;
         }
         EntryResult result = result(index, term, entry);
@@ -130,6 +136,10 @@ public final class Replica implements StateMachine {
 
     @Override
     public void applyBatchEnded() {
+        if (skipped) {
+            skipped = false;
+            listener.membersChanged();
+        }
         entries.deliverResponses();
         snapshots.requestIfDue();
     }
@@ -149,6 +159,8 @@ public final class Replica implements StateMachine {
         if (snapshots.load(directory)) {
             listener.stateReplaced();
             role.applied();
+        } else {
+            skipped = true;
         }
     }
 

@@ -70,7 +70,7 @@ final class EarlyCommits {
     }
 
     private void confirm(AppendEntriesRequest request, long committed) {
-        for (Accepted accepted : takeDecided(request)) {
+        for (Accepted accepted : takeDecided(request.getTerm(), committed)) {
             if (accepted.term() == request.getTerm() && isCommitted(accepted, committed)) {
                 accepted.done()
                         .sendResponse(
@@ -82,13 +82,14 @@ final class EarlyCommits {
         }
     }
 
-    /** Removes the requests that the leader has committed, and those of earlier leaders. */
-    private synchronized List<Accepted> takeDecided(AppendEntriesRequest request) {
+    /** Removes the requests that are committed here or synced, and those of earlier leaders. */
+    private synchronized List<Accepted> takeDecided(long term, long committed) {
         List<Accepted> decided = new ArrayList<>();
         uncommitted.removeIf(
                 accepted ->
-                        (accepted.term() < request.getTerm()
-                                        || isCommitted(accepted, request.getCommittedIndex()))
+                        (accepted.term() < term
+                                        || isCommitted(accepted, committed)
+                                        || accepted.lastIndex() <= log.syncedIndex())
                                 && decided.add(accepted));
         return decided;
     }

@@ -134,7 +134,9 @@ final class StateMachineDriver extends StateMachineAdapter {
     /** Called by the thread of the log. */
     void appended(LogEntry entry) {
         lineage.appended(new EntryId(entry.getId().getTerm(), entry.getId().getIndex()));
-        if (entry.getData() != null && entry.getData().hasRemaining()) {
+        if (entry.getId().getIndex() > appliedIndex.get()
+                && entry.getData() != null
+                && entry.getData().hasRemaining()) {
             machine.appended(bytes(entry.getData()));
         }
     }

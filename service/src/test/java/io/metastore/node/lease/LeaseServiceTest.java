@@ -26,7 +26,8 @@ final class LeaseServiceTest {
 
     private final LeaseService leases;
     private CompletableFuture<LeaseClockResponse> clock = new CompletableFuture<>();
-    private final WaitingKeepAlives waiting = new WaitingKeepAlives(() -> clock);
+    private final WaitingKeepAlives waiting =
+            new WaitingKeepAlives(() -> clock, member.reads(7_000));
     private boolean primary = true;
 
     LeaseServiceTest() {
@@ -106,6 +107,19 @@ final class LeaseServiceTest {
         clock.complete(LeaseClockResponse.getDefaultInstance());
 
         assertThat(answer).isNotDone();
+    }
+
+    @Test
+    void a_keepalive_outlasts_the_timeout_of_an_older_command_in_its_entry() {
+        assertThat(overdueKeepAlive(8)).isNotDone();
+        assertThat(overdueKeepAlive(9)).isNotDone();
+        member.timer.passMillis(6_900);
+        var young = overdueKeepAlive(7);
+        member.proposals.tick();
+        member.timer.passMillis(200);
+        member.proposals.tick();
+
+        assertThat(young).isNotDone();
     }
 
     @Test

@@ -77,7 +77,7 @@ final class LockFixture {
                         space,
                         new MessageMemory(1 << 20, 1, 1, () -> 0),
                         () -> 0,
-                        new WaitingKeepAlives(CompletableFuture::new),
+                        new WaitingKeepAlives(CompletableFuture::new, reads),
                         () -> true);
         KvReader reader =
                 new KvReader(

@@ -52,6 +52,7 @@ final class StepAsideTest {
     private StepAside stepAside;
     private boolean leads = true;
     private boolean mayRunAhead;
+    private long heldBytes;
     private long disk;
     private long apply;
     private long applied;
@@ -70,7 +71,13 @@ final class StepAsideTest {
         cluster.becameCurrent();
         fixture.leadership.set(new Leader(1, 1, true));
         consensus.activity =
-                () -> new Activity(leads, applied, disk, apply, new LogSync(0, 0, mayRunAhead));
+                () ->
+                        new Activity(
+                                leads,
+                                applied,
+                                disk,
+                                apply,
+                                new LogSync(0, heldBytes, mayRunAhead));
         consensus.memberCalls =
                 (id, request) ->
                         others.containsKey(id)
@@ -597,5 +604,20 @@ final class StepAsideTest {
         assertThat(peers.isHealthy(3)).isFalse();
         assertThat(refusal).isEmpty();
         assertThat(consensus.successors).isEmpty();
+    }
+
+    @Test
+    void a_disk_that_falls_behind_stalls_and_costs_the_lead_as_soon_as_memory_is_short() {
+        mayRunAhead = true;
+        heldBytes = 1;
+        applied = 9;
+        others.values().forEach(other -> other.setAppliedIndex(9));
+        run(700, now -> disk = now);
+        assertThat(health.diskStalls()).isTrue();
+        assertThat(consensus.successors).isEmpty();
+
+        mayRunAhead = false;
+        run(TICK);
+        assertThat(consensus.successors).containsOnly(2L);
     }
 }

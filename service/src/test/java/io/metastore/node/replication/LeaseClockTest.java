@@ -76,4 +76,16 @@ final class LeaseClockTest {
         clock.leadershipStarted(3, 1_000);
         assertThat(clock.nowMillis()).as("that entry is lost").isEqualTo(1_000);
     }
+
+    @Test
+    void it_also_stands_while_the_log_refuses_each_entry() {
+        clock.leadershipStarted(1, 0);
+        for (int attempt = 0; attempt < 50; attempt++) {
+            clock.stamp();
+            clock.settled(false);
+            pass(100);
+        }
+
+        assertThat(clock.nowMillis()).isEqualTo(500);
+    }
 }

@@ -38,6 +38,9 @@ final class ReplicaTest {
         assertThat(member.engine.appliedIndex()).isEqualTo(5);
         assertThat(member.store.revision()).isEqualTo(2);
         assertThat(member.stats.puts()).isEqualTo(1);
+
+        member.replica.applyBatchEnded();
+        assertThat(member.told).as("its addresses may not be saved").contains("members changed");
     }
 
     @Test

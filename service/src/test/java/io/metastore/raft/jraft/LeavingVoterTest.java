@@ -116,7 +116,7 @@ final class LeavingVoterTest {
     void a_candidate_that_lacks_an_applied_entry_is_refused() {
         LogId joint = changeTo(WITHOUT_IT);
         long write = joint.getIndex() + 1;
-        peers.confirms(write);
+        peers.commit(write);
         Eventually.until(
                 "it is applied",
                 () -> peers.member().node().orElseThrow().getLastAppliedLogIndex() == write);

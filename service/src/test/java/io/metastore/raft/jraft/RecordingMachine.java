@@ -31,9 +31,6 @@ public final class RecordingMachine implements StateMachine {
     /** Entries are applied when this is complete. */
     volatile CompletableFuture<Void> mayApply = CompletableFuture.completedFuture(null);
 
-    /** The thread of the log waits for this before it writes, as for a stalled disk. */
-    volatile CompletableFuture<Void> mayLog = CompletableFuture.completedFuture(null);
-
     final AtomicInteger appended = new AtomicInteger();
 
     volatile long reserveBytes;
@@ -84,7 +81,6 @@ public final class RecordingMachine implements StateMachine {
     @Override
     public void appended(byte[] entry) {
         appended.incrementAndGet();
-        mayLog.join();
     }
 
     @Override

@@ -72,6 +72,11 @@ final class ScriptedPeers implements AutoCloseable {
                 .contains("success: true");
     }
 
+    void commit(long index) {
+        assertThat(send(1, after(index, lastTerm).setCommittedIndex(index).build()))
+                .contains("success: true");
+    }
+
     /** The response to a heartbeat of a later term, whose log matches only up to an index. */
     String heartbeat(long term, long matchedIndex) {
         return send(1, after(matchedIndex, term).setCommittedIndex(lastIndex).build());

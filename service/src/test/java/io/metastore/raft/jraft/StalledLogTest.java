@@ -108,7 +108,7 @@ final class StalledLogTest {
         long index = leader.consensus().status().appliedIndex();
         Eventually.until(
                 "the sync", () -> member.consensus().activity().sync().syncedIndex() == index);
-        member.machine().mayLog = disk;
+        member.log().onAppend(entry -> disk.join());
         return index;
     }
 }

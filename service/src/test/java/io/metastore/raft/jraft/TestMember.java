@@ -22,6 +22,7 @@ import io.metastore.raft.Role;
 import io.metastore.raft.jraft.network.PeerAccess;
 import io.metastore.raft.jraft.network.PeerIds;
 import io.metastore.raft.jraft.network.PeerRequests;
+import io.metastore.raft.jraft.storage.RaftLog;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -226,6 +227,11 @@ public final class TestMember implements AutoCloseable {
     Optional<NodeImpl> node() {
         Node node = NodeManager.getInstance().get(GROUP, PeerIds.peerId(id()));
         return node instanceof NodeImpl running ? Optional.of(running) : Optional.empty();
+    }
+
+    RaftLog log() {
+        return (RaftLog)
+                node().orElseThrow().getOptions().getServiceFactory().createLogStorage("", null);
     }
 
     CompletionStage<Void> propose(String entry) {
