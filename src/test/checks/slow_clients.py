@@ -16,7 +16,7 @@ import sys
 import tempfile
 import threading
 import time
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 
 TESTS = Path(__file__).resolve().parents[1]
@@ -50,6 +50,10 @@ def limited(member: Member) -> Iterator[list[object]]:
         group.rmdir()
 
 
+def storage_flags(storage: str) -> list[str]:
+    return [f"--storage={storage}"] + ([f"--quota-backend-bytes={ROCKSDB_QUOTA_BYTES}"] if storage == "rocksdb" else [])
+
+
 def on_loopback(address: str) -> tuple[str, int]:
     return "127.0.0.1", int(address.rpartition(":")[2])
 
@@ -81,7 +85,7 @@ def check(options: argparse.Namespace, directory: Path, stack: contextlib.ExitSt
         run(options.launcher, "cert", *certificate, "--dir", directory)
     files = {"cert": "member.crt", "key": "member.key", "trusted-ca": "ca.crt"}
     flags = [f"--{side}{kind}-file={directory / name}" for side in ("", "peer-") for kind, name in files.items()]
-    flags += [f"--storage={options.storage}"] + ([f"--quota-backend-bytes={ROCKSDB_QUOTA_BYTES}"] if options.storage == "rocksdb" else [])
+    flags += storage_flags(options.storage)
 
     def start(member: Member, cluster: Sequence[Member], state: str) -> None:
         program = [*stack.enter_context(limited(member)), options.launcher, "server", *flags]
@@ -120,23 +124,27 @@ def check(options: argparse.Namespace, directory: Path, stack: contextlib.ExitSt
     kill(members)
 
 
+def in_scratch_directory(steps: Callable[[argparse.Namespace, Path, contextlib.ExitStack], None], options: argparse.Namespace) -> None:
+    """After a failure, it shows the logs, keeps the directory and exits."""
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
+    directory = Path(tempfile.mkdtemp(prefix="metastore-slow."))
+    try:
+        with contextlib.ExitStack() as stack:
+            steps(options, directory, stack)
+    except (Failure, subprocess.SubprocessError) as failure:
+        for log in sorted(directory.glob("*/latest")):
+            print(f"{log} ends with:", *log.read_text(errors="replace").splitlines()[-10:], sep="\n", file=sys.stderr)
+        sys.exit(str(failure))
+    shutil.rmtree(directory)
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("storage", choices=["memory", "rocksdb"])
     parser.add_argument("--members", type=int, default=3, help="besides the new one")
     parser.add_argument("--keys", type=int, default=400, help="each client reads so many values of 15 kB, at 100 kB a second")
     parser.add_argument("--launcher", default=TESTS.parents[1] / "metastore", help="another build, such as a release")
-    options = parser.parse_args()
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
-    directory = Path(tempfile.mkdtemp(prefix="metastore-slow."))
-    try:
-        with contextlib.ExitStack() as stack:
-            check(options, directory, stack)
-    except (Failure, subprocess.SubprocessError) as failure:
-        for log in sorted(directory.glob("*/latest")):
-            print(f"{log} ends with:", *log.read_text(errors="replace").splitlines()[-10:], sep="\n", file=sys.stderr)
-        sys.exit(str(failure))
-    shutil.rmtree(directory)
+    in_scratch_directory(check, parser.parse_args())
 
 
 if __name__ == "__main__":
