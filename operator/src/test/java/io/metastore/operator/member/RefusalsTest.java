@@ -10,7 +10,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -62,5 +66,57 @@ final class RefusalsTest {
 
         assertThat(Refusals.troubles(status.build()))
                 .containsExactly("its disk has not finished a write for 45 s");
+    }
+
+    @Test
+    @Tag("slow")
+    void the_metrics_are_read_at_the_second_address_of_a_name(@TempDir Path directory)
+            throws Exception {
+        Path hosts =
+                Files.writeString(
+                        directory.resolve("hosts"), "127.0.0.2 two.test\n127.0.0.1 two.test\n");
+        var command =
+                new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-Djdk.net.hosts.file=" + hosts,
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Program.class.getName());
+        command.environment().clear();
+
+        Process program = command.redirectErrorStream(true).start();
+        String output = new String(program.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertThat(program.waitFor()).as(output).isZero();
+        assertThat(output).contains("DisksFull");
+    }
+
+    /** A process of its own, because Java chooses its hosts file once. */
+    static final class Program {
+        private Program() {}
+
+        public static void main(String[] arguments) throws IOException {
+            HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+            server.createContext(
+                    "/",
+                    exchange -> {
+                        exchange.sendResponseHeaders(200, 0);
+                        exchange.getResponseBody()
+                                .write(
+                                        "metastore_disk_cluster_level 1"
+                                                .getBytes(StandardCharsets.UTF_8));
+                        exchange.close();
+                    });
+            server.start();
+            URI url = URI.create("http://two.test:" + server.getAddress().getPort() + "/metrics");
+            var status = StatusResponse.newBuilder().setLeader(7);
+            status.getHeaderBuilder().setMemberId(7);
+            try {
+                System.out.println(Refusals.of(status.build(), url));
+            } finally {
+                server.stop(0);
+            }
+        }
     }
 }
