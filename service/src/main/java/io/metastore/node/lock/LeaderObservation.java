@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reports the leader of an election, its later proposals, and its successors. A client that is too
- * slow gets only the newest.
+ * slow gets only the newest, which is read when it is ready, so that no value waits in memory for
+ * it.
  *
  * <p>The observation watches the key of the leader, or all keys of the election while there is no
  * leader. Confined to the executor of the caller.
@@ -29,7 +30,10 @@ public final class LeaderObservation implements KeyWatch.Listener {
     private final LeaderSink sink;
     private @Nullable KeyWatch watch;
     private boolean hasLeader;
-    private @Nullable LeaderResponse unsent;
+
+    /** Whether the client has missed a report. Nothing is watched or read until it is ready. */
+    private boolean behind;
+
     private boolean closed;
 
     LeaderObservation(
@@ -52,10 +56,9 @@ public final class LeaderObservation implements KeyWatch.Listener {
 
     /** The client can receive responses again. */
     public void onReady() {
-        LeaderResponse next = unsent;
-        if (next != null && !closed && sink.isReady()) {
-            unsent = null;
-            sink.send(next);
+        if (behind && !closed && sink.isReady()) {
+            behind = false;
+            look();
         }
     }
 
@@ -103,7 +106,7 @@ public final class LeaderObservation implements KeyWatch.Listener {
 
     private void watch(ByteString key, ByteString end, long fromRevision, FilterType... without) {
         stopWatching();
-        if (!closed) {
+        if (!closed && !behind) {
             watch = new KeyWatch(environment.watches(), caller, this);
             watch.add(key, end, fromRevision, without);
         }
@@ -132,6 +135,9 @@ public final class LeaderObservation implements KeyWatch.Listener {
                 return;
             }
             report(response.getHeader(), kv);
+            if (behind) {
+                return;
+            }
         }
         if (response.getEventsCount() == 0) {
             look();
@@ -144,8 +150,12 @@ public final class LeaderObservation implements KeyWatch.Listener {
     }
 
     private void report(ResponseHeader header, KeyValue kv) {
-        unsent = LeaderResponse.newBuilder().setHeader(header).setKv(kv).build();
-        onReady();
+        if (sink.isReady()) {
+            sink.send(LeaderResponse.newBuilder().setHeader(header).setKv(kv).build());
+        } else {
+            behind = true;
+            stopWatching();
+        }
     }
 
     private void fail(@Nullable Throwable failure) {

@@ -145,10 +145,13 @@ final class ElectionServiceTest {
         LeaderKey leader = campaign(node.lease(1), "one").join().getLeader();
         proclaim(leader, "two");
         proclaim(leader, "three");
+        assertThat(node.member.watches.stats().watchers()).as("values come for it").isZero();
         observer.ready = true;
         observation.onReady();
+        node.settle();
+        proclaim(leader, "four");
 
-        assertThat(observer.proposals).containsExactly("three");
+        assertThat(observer.proposals).containsExactly("three", "four");
     }
 
     private static final class Observer implements LeaderSink {
