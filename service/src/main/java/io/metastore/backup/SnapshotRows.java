@@ -108,21 +108,29 @@ final class SnapshotRows implements BoltSource {
 
     private void writeLeases(BoltRows rows) throws IOException {
         rows.bucket(Buckets.text(Buckets.LEASE));
+        long clockMillis = leaseClockMillis();
+        LeaseRows.forEach(snapshot, lease -> writeLease(rows, lease, clockMillis));
+    }
+
+    private long leaseClockMillis() {
         long clockMillis = LeaseRows.clock(snapshot);
         // The clock of a tenant moves only with its own commands.
         if (snapshot instanceof TenantSnapshot tenant
                 && StandbyStore.read(tenant).getMode() == Mode.PRIMARY) {
             clockMillis = Math.max(clockMillis, TenantStore.clockMillis(tenant.cluster()));
         }
-        for (Lease lease : LeaseRows.all(snapshot)) {
-            StoredLease stored =
-                    StoredLease.newBuilder()
-                            .setId(lease.id())
-                            .setTtlSeconds(lease.ttlSeconds())
-                            .setRemainingTtlSeconds(remainingSeconds(lease, clockMillis))
-                            .build();
-            rows.row(Buckets.number(lease.id()), stored.toByteArray());
-        }
+        return clockMillis;
+    }
+
+    private static void writeLease(BoltRows rows, Lease lease, long clockMillis)
+            throws IOException {
+        StoredLease stored =
+                StoredLease.newBuilder()
+                        .setId(lease.id())
+                        .setTtlSeconds(lease.ttlSeconds())
+                        .setRemainingTtlSeconds(remainingSeconds(lease, clockMillis))
+                        .build();
+        rows.row(Buckets.number(lease.id()), stored.toByteArray());
     }
 
     /** Rounds up and never returns 0, which would mean the full TTL. */

@@ -106,14 +106,24 @@ public final class LeaseRows {
     /** All leases in a state, in ascending order of their unsigned ids. */
     public static List<Lease> all(View view) {
         List<Lease> leases = new ArrayList<>();
+        forEach(view, leases::add);
+        return leases;
+    }
+
+    /** Receives one lease after the other. */
+    public interface Visitor<E extends Exception> {
+        void visit(Lease lease) throws E;
+    }
+
+    /** Visits the leases in the order of {@link #all}, without keeping them in memory. */
+    public static <E extends Exception> void forEach(View view, Visitor<E> visitor) throws E {
         try (Cursor cursor = view.scan(Keyspace.LEASE, EMPTY, null, Direction.FORWARD)) {
             while (cursor.next()) {
                 if (cursor.key().length == ID_BYTES) {
-                    leases.add(decode(cursor.key(), cursor.value()));
+                    visitor.visit(decode(cursor.key(), cursor.value()));
                 }
             }
         }
-        return leases;
     }
 
     /** The lease clock in a state. */

@@ -36,7 +36,7 @@ public final class LeaseStore {
     /** Reloads the leases after the state of the engine was replaced. */
     public void reload() {
         byExpiry.clear();
-        byExpiry.addAll(LeaseRows.all(engine));
+        LeaseRows.forEach(engine, byExpiry::add);
         count.set(byExpiry.size());
         clockMillis = LeaseRows.clock(engine);
     }
