@@ -30,10 +30,16 @@ public interface Engine extends View, AutoCloseable {
      */
     Snapshot slowSnapshot(Runnable end);
 
-    /** The most memory that such snapshots hold besides the newest state. */
+    /**
+     * A snapshot for a pass over the whole state that must finish. Its memory is counted, but it is
+     * never ended.
+     */
+    Snapshot pinnedSnapshot();
+
+    /** The most memory that slow and pinned snapshots hold besides the newest state. */
     long oldStatesBytes();
 
-    /** Lowers what such snapshots may hold, from the next commit on. Any thread. */
+    /** Lowers what slow snapshots may hold, from the next commit on. Any thread. */
     void limitOldStates(long bytes);
 
     /** The part of {@link #sizeInUseBytes} that belongs to "default". */

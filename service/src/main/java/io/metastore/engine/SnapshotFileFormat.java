@@ -14,7 +14,7 @@ public final class SnapshotFileFormat implements SnapshotFormat {
      */
     public static SnapshotWriter writer(Engine engine) {
         return directory -> {
-            Snapshot snapshot = engine.snapshot();
+            Snapshot snapshot = engine.pinnedSnapshot();
             EncodedHistory history =
                     engine.deltas().areEnabled() && snapshot instanceof EncodedHistory own
                             ? own

@@ -61,6 +61,11 @@ public final class TenantEngine extends TenantView implements Engine {
     }
 
     @Override
+    public Snapshot pinnedSnapshot() {
+        return partOf(cluster.pinnedSnapshot());
+    }
+
+    @Override
     public Snapshot slowSnapshot(Runnable end) {
         return partOf(cluster.slowSnapshot(end));
     }

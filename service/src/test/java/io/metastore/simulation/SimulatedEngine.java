@@ -168,6 +168,11 @@ final class SimulatedEngine implements Engine {
     }
 
     @Override
+    public Snapshot pinnedSnapshot() {
+        return snapshot();
+    }
+
+    @Override
     public Snapshot slowSnapshot(Runnable end) {
         return snapshot();
     }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link #sizeBytes} is the size of keys and values plus an estimated overhead per row. It does
  * not count the values of {@link Keyspace#LATEST}, because {@link Keyspace#HISTORY} has the same
  * ones: writers put the same array in both rows, and {@link #restore} shares equal values again.
- * {@link OldStates} counts older states that only slow snapshots refer to.
+ * {@link OldStates} counts older states that only slow or pinned snapshots refer to.
  */
 public final class MemoryEngine implements Engine {
     private static final int NODE_ENTRIES_MAX = 32;
@@ -43,6 +43,10 @@ public final class MemoryEngine implements Engine {
     private final long slackBytes;
     private final Deltas deltas = new SavedBytes(Savings::bytes);
     private final OldStates oldStates;
+
+    /** Counted apart, because ending a slow snapshot would free nothing of them. */
+    private final OldStates pinnedStates;
+
     private final ReentrantLock writer = new ReentrantLock();
     private volatile boolean restoring;
 
@@ -78,12 +82,23 @@ public final class MemoryEngine implements Engine {
         this.slabs = slabs;
         this.slackBytes = Math.min(SLACK_BYTES_MAX, heapBytes / SLACK_FRACTION);
         this.oldStates = new OldStates(heapBytes);
+        this.pinnedStates = new OldStates(heapBytes);
         this.state = empty();
+    }
+
+    /** An engine whose limits follow another heap than that of this process. */
+    public static MemoryEngine forHeap(long heapBytes) {
+        return new MemoryEngine(NODE_ENTRIES_MAX, true, heapBytes);
     }
 
     private State empty() {
         State empty = State.empty(nodeEntriesMax, new Slabs(slabs, slackBytes));
-        empty.slabs().onGivenUp(oldStates::givenUp);
+        empty.slabs()
+                .onGivenUp(
+                        (since, bytes) -> {
+                            oldStates.givenUp(since, bytes);
+                            pinnedStates.givenUp(since, bytes);
+                        });
         return empty;
     }
 
@@ -140,6 +155,11 @@ public final class MemoryEngine implements Engine {
     }
 
     @Override
+    public Snapshot pinnedSnapshot() {
+        return pinnedStates.open(this::state, () -> {});
+    }
+
+    @Override
     public Snapshot slowSnapshot(Runnable end) {
         return oldStates.open(this::state, end);
     }
@@ -148,7 +168,9 @@ public final class MemoryEngine implements Engine {
     public long oldStatesBytes() {
         State newest = state();
         // The state that is being loaded will be about as large as the one that it replaces.
-        return oldStates.bytes(newest) + (restoring ? newest.storedBytes() : 0);
+        return oldStates.bytes(newest)
+                + pinnedStates.bytes(newest)
+                + (restoring ? newest.storedBytes() : 0);
     }
 
     @Override
@@ -183,6 +205,7 @@ public final class MemoryEngine implements Engine {
             state = new StateLoader(empty(), encoder, ++epoch, source).load();
             // Those that were opened meanwhile have the whole former state.
             oldStates.endAll();
+            pinnedStates.endAll();
         } finally {
             restoring = false;
             endWrite();
@@ -261,6 +284,7 @@ public final class MemoryEngine implements Engine {
 
     void publish(State next) {
         state = next;
+        pinnedStates.chargeCommit();
         oldStates.fitBeside(next);
     }
 

@@ -19,7 +19,7 @@ final class OldStates {
     /** They and the newest state may take so much of the heap, or as much outside of it. */
     private static final double SHARE = 0.55;
 
-    /** They may take this much beside any state. */
+    /** They may take this much whatever the limit is, so that a busy member can be backed up. */
     private static final double SHARE_MIN = 0.1;
 
     private record Old(long slabsBegun, long sizeBytes, long removedBytes, Runnable end) {}
@@ -104,14 +104,19 @@ final class OldStates {
         return old == null ? 0 : Math.min(old.sizeBytes(), removedBytes - old.removedBytes());
     }
 
-    /** Ends snapshots until the rest fits beside a new state. */
-    void fitBeside(State newest) {
+    /** Charges what the batch that is being committed has given up. */
+    void chargeCommit() {
         givenUp.forEach(this::charge);
         givenUp.clear();
+    }
+
+    /** Ends snapshots until the rest fits beside a new state. */
+    void fitBeside(State newest) {
+        chargeCommit();
         if (any) {
             long own = Math.max(newest.storedBytes(), newest.slabs().bytes());
-            long shareBytes = (long) Math.max(heapBytes * SHARE - own, heapBytes * SHARE_MIN);
-            endWhile(() -> bytes(newest) > Math.min(shareBytes, limitBytes));
+            long roomBytes = Math.min((long) (heapBytes * SHARE) - own, limitBytes);
+            endWhile(() -> bytes(newest) > Math.max(roomBytes, (long) (heapBytes * SHARE_MIN)));
         }
     }
 

@@ -197,6 +197,11 @@ public final class RocksDbEngine implements Engine {
 
     /** It is never asked to end, because old rows stay on disk and take no memory. */
     @Override
+    public Snapshot pinnedSnapshot() {
+        return snapshot();
+    }
+
+    @Override
     public Snapshot slowSnapshot(Runnable end) {
         return snapshot();
     }

@@ -43,7 +43,7 @@ public final class StoreHasher {
      */
     public HashAnswer at(long revision) {
         CompactionHash recorded = compactions.at(revision);
-        try (Snapshot snapshot = engine.snapshot()) {
+        try (Snapshot snapshot = engine.pinnedSnapshot()) {
             StoreHash known = recorded == null ? null : recorded.etcd(snapshot);
             Revisions revisions = Revisions.of(snapshot);
             StoreHash hash = known != null ? known : compute(snapshot, revisions, revision);
@@ -53,7 +53,7 @@ public final class StoreHasher {
 
     /** Like {@link #at}, but always computes the hash. */
     public HashAnswer computedAt(long revision) {
-        try (Snapshot snapshot = engine.snapshot()) {
+        try (Snapshot snapshot = engine.pinnedSnapshot()) {
             Revisions revisions = Revisions.of(snapshot);
             return new HashAnswer(compute(snapshot, revisions, revision), revisions.current());
         }
@@ -61,7 +61,7 @@ public final class StoreHasher {
 
     /** Returns the hash of the whole replicated state; see {@link StateHash}. */
     public HashAnswer ofState() {
-        try (Snapshot snapshot = engine.snapshot()) {
+        try (Snapshot snapshot = engine.pinnedSnapshot()) {
             return StateHash.of(snapshot);
         }
     }

@@ -73,6 +73,11 @@ final class CountedEngine implements Engine {
     }
 
     @Override
+    public Snapshot pinnedSnapshot() {
+        return snapshot();
+    }
+
+    @Override
     public Snapshot slowSnapshot(Runnable end) {
         return snapshot();
     }
