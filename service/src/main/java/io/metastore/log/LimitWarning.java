@@ -22,6 +22,9 @@ public enum LimitWarning {
     STALLED_CLIENT(
             "connection-stall-timeout",
             "closed a connection whose client held memory that others needed, and made no progress; check that client and its network, or raise the limit"),
+    STALLED_AT_STOP(
+            "connection-stall-timeout",
+            "closed a connection with unfinished messages, because the member stops and the client made no progress; check that client and its network, or raise the limit"),
     RESPONSE_IN_MEMORY(
             "message-memory-bytes",
             "a response needs more memory at once than it may have; ask for fewer keys, sort them by key, or raise message-memory-bytes"),
@@ -54,7 +57,7 @@ public enum LimitWarning {
             "a call was refused because too many wait for locks and elections; raise the limit"),
     SNAPSHOTS(
             "max-concurrent-snapshots",
-            "a snapshot has waited in vain for others to end; look for downloads that have stopped, or raise the limit"),
+            "a snapshot has waited in vain for others to end; look for downloads that have stopped, or raise the limit, and for many tenants the heap"),
     SLOW_SNAPSHOT(
             "heap",
             "a snapshot was ended because its state held too much memory; download it faster, or give the member more memory"),
@@ -76,9 +79,12 @@ public enum LimitWarning {
     LEASES(
             "max-leases",
             "a lease was refused because there are too many; raise the limit, or in a tenant its --leases"),
+    LEASE_MEMORY(
+            "heap",
+            "a lease was refused because leases, users and tenants take too much memory; let keys share leases, or give the members more memory"),
     USERS(
             "heap",
-            "a change of users or roles was refused because they take too much memory; remove some, or give the members more memory");
+            "a change of users or roles was refused because they take too much memory, alone or with leases and tenants; remove some, or give the members more memory");
 
     private static final Logger LOG = Logger.getLogger(LimitWarning.class);
 

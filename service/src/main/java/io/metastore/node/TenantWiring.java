@@ -59,6 +59,7 @@ import io.metastore.node.state.Stores;
 import io.metastore.node.top.SpaceService;
 import io.metastore.node.top.TopService;
 import io.metastore.node.traffic.Traffic;
+import io.metastore.sharing.Budget;
 import io.metastore.watch.WatchEnvironment;
 import io.metastore.watch.WatchHub;
 import java.util.List;
@@ -158,7 +159,14 @@ final class TenantWiring {
     Authentication authentication() {
         String audience = profile.isDefault() ? "" : Long.toHexString(profile.clusterId());
         return new Authentication(
-                settings.auth(), stores.auth(), reads, proposer, headers, environment, audience);
+                settings.auth(),
+                stores.auth(),
+                reads,
+                proposer,
+                headers,
+                environment,
+                audience,
+                shared.limits.cache());
     }
 
     Callers callers(Authentication authentication) {
@@ -182,7 +190,8 @@ final class TenantWiring {
                         shared.guard,
                         headers,
                         shared.stats,
-                        environment.timer());
+                        environment.timer(),
+                        shared.limits.cache());
         var writer =
                 new KvWriter(
                         stores.keys(), proposer, responses, settings.proposals().requestBytesMax());
@@ -333,6 +342,9 @@ final class TenantWiring {
                 stores.engine(),
                 atOnce,
                 turns,
+                profile.isDefault()
+                        ? new Budget(() -> Long.MAX_VALUE)
+                        : shared.limits.backupMemory(),
                 share.threads().backups(),
                 SnapshotSaver.durations(environment.meters()),
                 environment.timer());

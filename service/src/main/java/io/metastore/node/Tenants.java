@@ -144,6 +144,14 @@ public final class Tenants implements TenantUse {
         return tenant == null ? 0 : tenant.stores.auth().state().memoryBytes();
     }
 
+    @Override
+    public Totals totals() {
+        return new Totals(
+                added().size(),
+                sum(Tenant::leaseCount),
+                sum(tenant -> usersBytes(tenant.number())));
+    }
+
     @Nullable CommandApplier applier(int number) {
         Tenant tenant = present.numbered(number);
         return tenant == null ? null : tenant.applier;

@@ -37,6 +37,26 @@ public final class HeapShares {
         return heapBytes / 16;
     }
 
+    /**
+     * The memory for users, leases and tenants together, which are objects on the heap with either
+     * engine.
+     *
+     * @param besideState whether the state is on the heap, too
+     */
+    public static long residentBytes(long heapBytes, boolean besideState) {
+        return besideState ? heapBytes / 8 : heapBytes / 3;
+    }
+
+    /** The size of the {@link SharedCache}. */
+    public static long cacheBytes(long heapBytes) {
+        return heapBytes / 100;
+    }
+
+    /** The memory for the backups that tenants besides "default" are sending. */
+    public static long backupBytes(long heapBytes) {
+        return heapBytes / 16;
+    }
+
     /** The largest state that fits on the heap, as the engine counts it. */
     public static long stateBytes(long heapBytes) {
         return Math.max(1, (heapBytes - OWN_BYTES) / 5 * 2);

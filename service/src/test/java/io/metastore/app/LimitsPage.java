@@ -23,7 +23,7 @@ final class LimitsPage {
             - A new process is slower for its first minute or two.
             - A member that takes over four fifths of its machine's memory collects garbage more often, and is slower. With 512 MiB, a full quota can cause that.
             - A connection with TLS and a watch takes about 22 kB. With a heap below 1 GiB, lower `max-connections`.
-            - Leases, tokens in use and tenants are limited by their number, not by the heap. On a small member with RocksDB, set `max-leases`.
+            - All tenants share the [memory](#memory) for leases and for caches. One that fills them leaves each other tenant 256 leases, and makes its clients sign in more often.
 
             This page lists the limits that have a setting, the metric that shows each, and what happens to a client that reaches it.
             [HTTP](../using/rest.md) has some fixed limits of its own.
@@ -65,7 +65,7 @@ final class LimitsPage {
             4. It ends watches, keepalive streams and calls that wait for a lock with UNAVAILABLE, usually as `etcdserver: server stopped`. Clients
                of etcd try again elsewhere, and watches miss no event.
             5. It waits for all other calls, and for clients that are reading their responses, up to `shutdown-timeout`. Then it exits with code 0.
-               It does not wait for a client that has stalled for `connection-stall-timeout`.
+               It does not wait for a client that has stalled for `connection-stall-timeout`, and logs that it has closed the connection.
 
             So give each client the addresses of all members. To restart a whole cluster, take [one member after another](upgrade.md#one-member-after-another).
             A member that gets SIGTERM during its start may finish the start first, and exits with code 143.
@@ -137,13 +137,17 @@ final class LimitsPage {
             |---|---|---|---|
             | The keys of watchers, beyond 512 bytes for each, and the events that wait for clients who do not read | A sixteenth of the heap | `metastore_watch_memory_bytes` | If such keys alone fill it, the next such watcher is canceled with `mvcc: too many watchers`, and the log says so. Such a stream continues from the history. At twice the limit, the stream that holds most ends after 3 s with `etcdserver: server stopped`, and its client resumes it |
             | Users and roles. Those of a restore or of a follower are never refused | A sixteenth of the heap for `default`, and as much for the other tenants | `grpc_server_handled_total` | `the users and roles take all the memory that they may have` |
+            | Users, leases at 80 bytes and tenants at 32 KiB, together. The leases of a restore or of a follower are never refused | An eighth of the heap, or a third with RocksDB | `metastore_memory_ledger_bytes` | A grant gets `etcdserver: too many requests`, unless its tenant has fewer than 256 leases. Users are refused as above. From three quarters on, no tenant is added or moved here |
+            | The caches of all tenants: tokens, checked passwords, and the counts of lists | A hundredth of the heap | `metastore_memory_ledger_bytes` | The entry that was not used for the longest time leaves. A simple token can then expire half its time to live after its last use |
+            | Snapshots that tenants besides `default` are sending, at 512 KiB each | A sixteenth of the heap, of which half is kept for the administrator | `metastore_memory_ledger_bytes` | The next one waits up to a minute, then `etcdserver: too many requests` |
             | With the memory engine, the earlier states of snapshots that are being sent | 55 %% of the heap together with the data, and at least 10 %% | `metastore_old_states_memory_bytes` | The oldest snapshot ends with `the snapshot holds too much memory` |
             | Entries on their way to followers | A sixteenth of the heap, at most 128 MiB, in equal parts. One entry always fits | `metastore_replication_memory_bytes` | The leader sends more when that follower has confirmed some |
             | Entries that a follower has not applied | Half as much, and what the leader has on its way | `etcd_server_proposals_applied_total` | The follower confirms new entries only as it applies the old ones |
 
-            One ledger adds up the data of the memory engine, indexes, users, watchers, connections and entries: `metastore_memory_ledger_bytes`.
+            One ledger adds up the data of the memory engine, indexes, users, leases, tenants, caches, snapshots, watchers, connections and entries: `metastore_memory_ledger_bytes`.
             If they and the earlier states leave too little of the heap, ordinary responses get up to half less, and clients wait longer.
             `metastore_message_memory_lent_bytes` shows that. If it is not enough, slow snapshots end before their own limit.
+            The earlier state that a Raft snapshot or a hash is reading counts too, but these always finish.
 
             ## Fixed by the protocol
 

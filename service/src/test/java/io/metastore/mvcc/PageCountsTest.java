@@ -10,6 +10,8 @@ import io.metastore.api.etcdserverpb.RangeRequest.SortOrder;
 import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Snapshot;
+import io.metastore.sharing.Caches;
+import io.metastore.sharing.SharedCache;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Random;
@@ -18,8 +20,9 @@ import org.junit.jupiter.api.Test;
 
 final class PageCountsTest {
     private final StoreFixture fixture = new StoreFixture();
+    private final SharedCache cache = new SharedCache(1 << 20);
     private final List<PageCounts> members =
-            List.of(new PageCounts(), new PageCounts(), new PageCounts());
+            List.of(new PageCounts(cache), new PageCounts(cache), new PageCounts(cache));
     private long rowsRead;
 
     @Test
@@ -78,6 +81,33 @@ final class PageCountsTest {
         }
 
         assertThat(rowsRead).isBetween((long) keys, 5L * keys);
+    }
+
+    @Test
+    void a_descending_list_reads_each_key_a_few_times() {
+        int keys = 2000;
+        RangeRequest.Builder request = firstPageOf(keys).setSortOrder(SortOrder.DESCEND);
+        fixture.put("later", "value");
+
+        for (int left = keys; left > 0; left -= 50) {
+            RangeResponse page = page(0, request);
+            assertThat(page.getCount()).isEqualTo(left);
+            request.setRangeEnd(page.getKvs(49).getKey());
+        }
+
+        assertThat(rowsRead).isBetween((long) keys, 8L * keys);
+    }
+
+    @Test
+    void a_list_counts_anew_when_others_have_taken_the_cache() {
+        RangeRequest.Builder request = firstPageOf(1000);
+        fixture.put("later", "value");
+        assertThat(page(0, request).getCount()).isEqualTo(1000);
+        Caches.crowdOut(cache);
+        rowsRead = 0;
+
+        assertThat(page(0, request.setKey(bytes(key(50)))).getCount()).isEqualTo(950);
+        assertThat(rowsRead).isGreaterThan(950);
     }
 
     /** Writes that many keys, and returns a request for 50 of them at the resulting revision. */

@@ -103,7 +103,7 @@ public final class SoloMember implements AutoCloseable {
                         new SnapshotFormats(List.of(new SnapshotFileFormat())));
         node =
                 new Node(
-                        settings(learner, placement, clusterId),
+                        settings(learner, placement, clusterId, Runtime.getRuntime().maxMemory()),
                         storage,
                         consensus,
                         NodeEnvironment.ofThisMachine(256, Meters.NONE, new Events(auditLog)));
@@ -143,7 +143,8 @@ public final class SoloMember implements AutoCloseable {
         return node;
     }
 
-    static NodeSettings settings(boolean learner, Placement placement, long clusterId) {
+    static NodeSettings settings(
+            boolean learner, Placement placement, long clusterId, long heapBytes) {
         Member self =
                 Member.newBuilder()
                         .setID(1)
@@ -186,7 +187,7 @@ public final class SoloMember implements AutoCloseable {
                         10,
                         new AutoCompactionSettings(AutoCompactionSettings.Mode.REVISION, 0)),
                 new VerificationSettings(false, false, 0, 0),
-                new SpaceLimits(-1, OptionalLong.of(0), 256 << 20),
+                new SpaceLimits(-1, OptionalLong.of(0), 256 << 20, heapBytes),
                 AuthSettings.DEFAULT,
                 () -> values);
     }

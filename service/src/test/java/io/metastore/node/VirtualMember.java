@@ -49,10 +49,14 @@ public final class VirtualMember {
 
     /** Continues with the state that the engine has. */
     public VirtualMember(Engine engine) {
+        this(engine, Runtime.getRuntime().maxMemory());
+    }
+
+    public VirtualMember(Engine engine, long heapBytes) {
         var consensus = new SoloConsensus(applyThread, engine.appliedIndex());
         node =
                 new Node(
-                        SoloMember.settings(false, Placement.DEFAULT, 7),
+                        SoloMember.settings(false, Placement.DEFAULT, 7, heapBytes),
                         new StateStorage(
                                 engine,
                                 SnapshotFileFormat.writer(engine),

@@ -64,6 +64,14 @@ public final class KeyRange {
                 && Arrays.compareUnsigned(from, other.from) <= 0;
     }
 
+    /** Whether {@code other} is this range up to one of its keys. */
+    public boolean beginsWith(KeyRange other) {
+        return !other.isEmpty()
+                && other.to != null
+                && Arrays.equals(from, other.from)
+                && (to == null || Arrays.compareUnsigned(other.to, to) <= 0);
+    }
+
     /** The smallest range that contains this one and {@code other}; neither may be empty. */
     public KeyRange cover(KeyRange other) {
         if (equals(other)) {

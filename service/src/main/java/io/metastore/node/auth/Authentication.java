@@ -9,6 +9,7 @@ import io.metastore.node.replication.Headers;
 import io.metastore.node.replication.LinearizableReads;
 import io.metastore.node.replication.Proposer;
 import io.metastore.node.runtime.NodeEnvironment;
+import io.metastore.sharing.SharedCache;
 import java.util.Base64;
 import java.util.concurrent.CompletionStage;
 
@@ -29,7 +30,8 @@ public final class Authentication {
             Proposer proposals,
             Headers headers,
             NodeEnvironment environment,
-            String realm) {
+            String realm,
+            SharedCache cache) {
         turns =
                 new PasswordTurns(
                         settings.waitingPasswordsMax(),
@@ -37,7 +39,9 @@ public final class Authentication {
                         environment.nanoTime());
         var recent =
                 new RecentPasswords(
-                        TokenKey.randomKey(environment.randomLongs()), environment.nanoTime());
+                        TokenKey.randomKey(environment.randomLongs()),
+                        environment.nanoTime(),
+                        cache);
         passwords = new Passwords(settings.bcryptCost(), turns, recent, environment.randomLongs());
         if (!realm.isEmpty()) {
             passwords.shareThread();
@@ -46,13 +50,12 @@ public final class Authentication {
         if (settings.jwt() == null) {
             var key = new TokenKey(users, proposals, environment.randomLongs());
             var uses = new TokenUses(users, proposals);
-            int sessionsMax =
-                    realm.isEmpty() ? SimpleTokens.SESSIONS_MAX : SimpleTokens.TENANT_SESSIONS_MAX;
+
             tokens =
-                    new SimpleTokens(key, uses, settings.tokenTtlMillis(), environment.wallMillis())
-                            .remembering(sessionsMax);
+                    new SimpleTokens(
+                            key, uses, settings.tokenTtlMillis(), environment.wallMillis(), cache);
         } else {
-            tokens = new JwtTokens(settings.jwt(), environment.wallMillis(), realm);
+            tokens = new JwtTokens(settings.jwt(), environment.wallMillis(), realm, cache);
         }
         signIn = new SignIn(users, reads, headers, passwords, tokens);
         service = new AuthService(new AuthReader(users, headers), reads, proposals, passwords);

@@ -5,12 +5,11 @@ import io.metastore.auth.Account;
 import io.metastore.auth.AuthState;
 import io.metastore.command.Author;
 import io.metastore.node.access.Principal;
+import io.metastore.sharing.SharedCache;
 import java.security.Key;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import org.jose4j.jwa.AlgorithmConstraints;
@@ -27,8 +26,8 @@ import org.jose4j.lang.JoseException;
  * issued, so its user must sign in again after each change of users and roles. Any thread.
  */
 final class JwtTokens implements Tokens {
-    /** Verified tokens that are remembered, because checking a signature takes long. */
-    static final int VERIFIED_MAX = 10_000;
+    /** About what a verified token takes, besides its text and the name of the user in it. */
+    private static final int VERIFIED_BYTES = 192;
 
     private static final String USER = "username";
     private static final String REVISION = "revision";
@@ -47,9 +46,12 @@ final class JwtTokens implements Tokens {
     private final JwtSettings settings;
     private final String realm;
     private final LongSupplier wallMillis;
-    private final Map<String, Verified> verified = new ConcurrentHashMap<>();
 
-    JwtTokens(JwtSettings settings, LongSupplier wallMillis, String realm) {
+    /** Tokens are remembered, because checking a signature takes long. */
+    private final SharedCache.Part<String, Verified> verified;
+
+    JwtTokens(JwtSettings settings, LongSupplier wallMillis, String realm, SharedCache cache) {
+        verified = cache.newPart(Verified.class);
         this.realm = realm;
         this.settings = settings;
         this.wallMillis = wallMillis;
@@ -95,22 +97,13 @@ final class JwtTokens implements Tokens {
         Verified token = verified.get(text);
         if (token == null) {
             token = verified(text);
-            remember(text, token, now);
+            verified.put(text, token, VERIFIED_BYTES + 2 * text.length());
         }
         if (token.expiryMillis() <= now) {
             verified.remove(text);
             throw EtcdError.INVALID_AUTH_TOKEN.exception();
         }
         return token.principal();
-    }
-
-    private void remember(String text, Verified token, long now) {
-        if (verified.size() >= VERIFIED_MAX) {
-            verified.values().removeIf(other -> other.expiryMillis() <= now);
-        }
-        if (verified.size() < VERIFIED_MAX) {
-            verified.put(text, token);
-        }
     }
 
     private Verified verified(String text) {

@@ -1,9 +1,8 @@
 package io.metastore.node.auth;
 
 import com.google.protobuf.ByteString;
+import io.metastore.sharing.SharedCache;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
@@ -13,39 +12,32 @@ import java.util.function.LongSupplier;
  */
 final class RecentPasswords {
     static final long MEMORY_NANOS = 60_000_000_000L;
-    static final int ENTRIES_MAX = 10_000;
+
+    /** About what a digest and its time take. */
+    private static final int ENTRY_BYTES = 96;
 
     private final Signature signature;
     private final LongSupplier nanoTime;
 
-    /** The time of the last check by bcrypt, oldest first. */
-    private final Map<ByteString, Long> checkedNanos = new LinkedHashMap<>();
+    /** The time of the last check by bcrypt. */
+    private final SharedCache.Part<ByteString, Long> checkedNanos;
 
     /**
      * @param key any secret bytes
      */
-    RecentPasswords(ByteString key, LongSupplier nanoTime) {
+    RecentPasswords(ByteString key, LongSupplier nanoTime, SharedCache cache) {
+        checkedNanos = cache.newPart(Long.class);
         this.signature = new Signature(key);
         this.nanoTime = nanoTime;
     }
 
     boolean contains(ByteString hash, String password) {
-        ByteString digest = digest(hash, password);
-        synchronized (checkedNanos) {
-            Long checked = checkedNanos.get(digest);
-            return checked != null && nanoTime.getAsLong() - checked < MEMORY_NANOS;
-        }
+        Long checked = checkedNanos.get(digest(hash, password));
+        return checked != null && nanoTime.getAsLong() - checked < MEMORY_NANOS;
     }
 
     void add(ByteString hash, String password) {
-        ByteString digest = digest(hash, password);
-        synchronized (checkedNanos) {
-            checkedNanos.remove(digest);
-            checkedNanos.put(digest, nanoTime.getAsLong());
-            if (checkedNanos.size() > ENTRIES_MAX) {
-                checkedNanos.remove(checkedNanos.keySet().iterator().next());
-            }
-        }
+        checkedNanos.put(digest(hash, password), nanoTime.getAsLong(), ENTRY_BYTES);
     }
 
     private ByteString digest(ByteString hash, String password) {

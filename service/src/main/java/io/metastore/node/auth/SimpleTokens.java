@@ -5,9 +5,8 @@ import io.metastore.api.EtcdError;
 import io.metastore.auth.Account;
 import io.metastore.auth.AuthState;
 import io.metastore.node.access.Principal;
-import java.util.Map;
+import io.metastore.sharing.SharedCache;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
@@ -18,37 +17,33 @@ import java.util.function.LongSupplier;
  * thread.
  */
 final class SimpleTokens implements Tokens {
-    /** Tokens whose last use is remembered. Others expire some time after their issue. */
-    static final int SESSIONS_MAX = 100_000;
+    /** About what a session takes, besides the token and the name of the user in it. */
+    private static final int SESSION_BYTES = 256;
 
-    /** The same for each tenant besides "default". */
-    static final int TENANT_SESSIONS_MAX = 10_000;
-
-    private static final int USUAL_CHARS_MAX = 256;
-
-    private int sessionsMax = SESSIONS_MAX;
-    private volatile long sweptMillis;
     private final TokenKey key;
     private final TokenUses uses;
     private final long ttlMillis;
     private final LongSupplier wallMillis;
-    private final Map<String, Session> sessions = new ConcurrentHashMap<>();
+
+    /** Without its session, a token counts as last used when the members were last told so. */
+    private final SharedCache.Part<String, Session> sessions;
 
     /**
      * @param ttlMillis how long a token stays valid after its last use
      * @param wallMillis milliseconds since 1970. The clocks of the members may differ by much less
      *     than the TTL
      */
-    SimpleTokens(TokenKey key, TokenUses uses, long ttlMillis, LongSupplier wallMillis) {
+    SimpleTokens(
+            TokenKey key,
+            TokenUses uses,
+            long ttlMillis,
+            LongSupplier wallMillis,
+            SharedCache cache) {
+        sessions = cache.newPart(Session.class);
         this.key = key;
         this.uses = uses;
         this.ttlMillis = ttlMillis;
         this.wallMillis = wallMillis;
-    }
-
-    SimpleTokens remembering(int max) {
-        sessionsMax = max;
-        return this;
     }
 
     @Override
@@ -73,7 +68,7 @@ final class SimpleTokens implements Tokens {
         Session session = sessions.get(text);
         if (session == null) {
             session = open(state, text);
-            remember(text, session, now);
+            sessions.put(text, session, SESSION_BYTES + 2 * text.length());
         }
         if (!session.isValid(state, now - ttlMillis)) {
             sessions.remove(text);
@@ -98,18 +93,6 @@ final class SimpleTokens implements Tokens {
         }
         long usedMillis = Math.max(token.issuedMillis(), uses.lastMillis(token.id()));
         return new Session(token.id(), account, state.tokenKey(), usedMillis);
-    }
-
-    private void remember(String text, Session session, long now) {
-        // A token has the name of its user, which can be long.
-        int max = sessionsMax / (1 + text.length() / USUAL_CHARS_MAX);
-        if (sessions.size() >= max || Math.abs(now - sweptMillis) > ttlMillis) {
-            sweptMillis = now;
-            sessions.values().removeIf(other -> other.usedMillis < now - ttlMillis);
-        }
-        if (sessions.size() < max) {
-            sessions.put(text, session);
-        }
     }
 
     /** The password is part of the key, so that a new one ends all tokens of the user. */

@@ -23,6 +23,7 @@ import io.metastore.node.runtime.Failures;
 import io.metastore.node.runtime.HeldSnapshot;
 import io.metastore.node.runtime.NodeStats;
 import io.metastore.node.runtime.TaskScheduler;
+import io.metastore.sharing.SharedCache;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -65,7 +66,7 @@ public final class KvReader {
     private final Headers headers;
     private final NodeStats stats;
     private final TaskScheduler timer;
-    private final PageCounts counts = new PageCounts();
+    private final PageCounts counts;
 
     public KvReader(
             MvccStore store,
@@ -73,7 +74,9 @@ public final class KvReader {
             CorruptionGuard guard,
             Headers headers,
             NodeStats stats,
-            TaskScheduler timer) {
+            TaskScheduler timer,
+            SharedCache cache) {
+        counts = new PageCounts(cache);
         this.store = store;
         this.answers = answers;
         this.guard = guard;

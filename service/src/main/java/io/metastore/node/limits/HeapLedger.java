@@ -21,12 +21,13 @@ final class HeapLedger {
         LOG,
         INDEXES,
         USERS,
+        LEASES,
+        TENANTS,
+        CACHES,
+        BACKUPS,
         WATCHES,
         CONNECTIONS
     }
-
-    /** Earlier states keep this part of the heap, so that a busy member can be backed up. */
-    private static final int OLD_STATES_FRACTION = 10;
 
     private final long heapBytes;
     private final ToLongFunction<Use> usedBytes;
@@ -49,7 +50,7 @@ final class HeapLedger {
                         messages.bytesMax(),
                         HeapShares.messageBytes(heapBytes, usedBytes.applyAsLong(Use.STATE) > 0));
         long spare = heapBytes - messageBytes - Stream.of(Use.values()).mapToLong(usedBytes).sum();
-        engine.limitOldStates(Math.max(heapBytes / OLD_STATES_FRACTION, spare + messageBytes / 2));
+        engine.limitOldStates(spare + messageBytes / 2);
         messages.lend(engine.oldStatesBytes() - spare);
     }
 

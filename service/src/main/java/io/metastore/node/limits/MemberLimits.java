@@ -13,6 +13,7 @@ import io.metastore.node.state.Stores;
 import io.metastore.settings.SettingValues;
 import io.metastore.sharing.Budget;
 import io.metastore.sharing.HeapShares;
+import io.metastore.sharing.SharedCache;
 import java.util.function.Supplier;
 
 /**
@@ -21,6 +22,9 @@ import java.util.function.Supplier;
 public final class MemberLimits {
     /** How often the size of the state is refreshed while little is applied. */
     private static final long SIZE_TICK_MILLIS = 100;
+
+    /** How often the users and leases of all tenants are added up. */
+    private static final long RECOUNT_MILLIS = 1000;
 
     /** About what a connection with TLS and a stream takes. */
     private static final long CONNECTION_BYTES = 22_000;
@@ -51,12 +55,13 @@ public final class MemberLimits {
     final Settings settings;
     final Log log;
     final TenantUse tenants;
-    final long heapBytes = Runtime.getRuntime().maxMemory();
+    final long heapBytes;
+    final ResidentMemory resident;
     final Budget indexMemory;
-    final Budget watchMemory = new Budget(() -> HeapShares.watchBytes(heapBytes));
+    final Budget watchMemory;
 
     /** The part of that memory that long keys take. Events that wait keep no watcher out. */
-    final Budget watchedKeys = new Budget(watchMemory::limitBytes);
+    final Budget watchedKeys;
 
     /** Counts watchers, not bytes. */
     final Budget watchers;
@@ -67,6 +72,8 @@ public final class MemberLimits {
     private final Quota quota;
     private final MessageMemory messages;
     private final HeapLedger ledger;
+    private final SharedCache cache;
+    private final Budget backupMemory;
     private volatile long watchersMax;
 
     public MemberLimits(
@@ -79,6 +86,15 @@ public final class MemberLimits {
         this.stores = stores;
         this.log = log;
         this.tenants = tenants;
+        heapBytes = settings.space().heapBytes();
+        watchMemory = new Budget(() -> HeapShares.watchBytes(heapBytes));
+        watchedKeys = new Budget(watchMemory::limitBytes);
+        backupMemory = new Budget(() -> HeapShares.backupBytes(heapBytes));
+        cache = new SharedCache(HeapShares.cacheBytes(heapBytes));
+        resident =
+                new ResidentMemory(
+                        HeapShares.residentBytes(heapBytes, stores.storage().writesWholeState()),
+                        tenants::totals);
         long timeoutMillis = settings.proposals().timeoutMillis();
         alarms =
                 new Alarms(
@@ -114,11 +130,11 @@ public final class MemberLimits {
             // It can fill between two looks, so its whole share counts.
             case LOG -> HeapShares.logBytes(heapBytes);
             case INDEXES -> indexMemory.usedBytes();
-            case USERS ->
-                    stores.auth().state().memoryBytes()
-                            + stores.tenants().register().all().stream()
-                                    .mapToLong(tenant -> tenants.usersBytes(tenant.getNumber()))
-                                    .sum();
+            case USERS -> resident.usersBytes();
+            case LEASES -> resident.leasesBytes();
+            case TENANTS -> resident.tenantsBytes();
+            case CACHES -> HeapShares.cacheBytes(heapBytes);
+            case BACKUPS -> backupMemory.usedBytes();
             case WATCHES -> watchMemory.usedBytes() + watchers.usedBytes() * WATCHER_BYTES;
             case CONNECTIONS -> messages.connections() * CONNECTION_BYTES;
         };
@@ -131,6 +147,8 @@ public final class MemberLimits {
     /** Refreshes the size of the state periodically, so that no request has to wait for that. */
     public void start(TaskScheduler background) {
         background.every(SIZE_TICK_MILLIS, space::refresh);
+        resident.recount();
+        background.every(RECOUNT_MILLIS, resident::recount);
         background.every(SIZE_TICK_MILLIS, ledger::balance);
         if (stores.storage().writesWholeState()) {
             // The state is in memory, which must not fill up, whichever member has admitted the
@@ -196,6 +214,20 @@ public final class MemberLimits {
     long writeBytesMax() {
         return Math.max(
                 messages.bytesMax() / Budget.SHARES, 2L * settings.proposals().requestBytesMax());
+    }
+
+    /** Counts another tenant, or returns false if the heap has no room for it. */
+    public boolean admitTenant() {
+        return resident.admitTenant();
+    }
+
+    public SharedCache cache() {
+        return cache;
+    }
+
+    /** The memory for the backups of all tenants besides "default". */
+    public Budget backupMemory() {
+        return backupMemory;
     }
 
     public Quota quota() {

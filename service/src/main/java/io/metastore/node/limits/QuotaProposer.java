@@ -29,7 +29,7 @@ import java.util.function.Supplier;
  *
  * <p>In "default", only writes that keep values need an allowance. The size of the others is known,
  * and the memory for messages bounds how far they can exceed the quota together. As all commands
- * pass here, it also asks {@link UserLimits}.
+ * pass here, it also asks {@link UserLimits} and {@link ResidentMemory}.
  */
 final class QuotaProposer implements Proposer {
     /** A further attempt fails only if other writes have taken the room first. */
@@ -61,9 +61,13 @@ final class QuotaProposer implements Proposer {
             String client,
             Executor executor,
             RequestTrace trace) {
-        if (!users.fitsInMemory(command)) {
+        if (!users.fitsInMemory(command, member.resident)) {
             LimitWarning.USERS.reached();
             return CompletableFuture.failedFuture(EtcdError.USERS_TOO_LARGE.exception());
+        }
+        if (command.hasLeaseGrant() && !member.resident.admitLease(stores.leases().count())) {
+            LimitWarning.LEASE_MEMORY.reached();
+            return CompletableFuture.failedFuture(EtcdError.TOO_MANY_REQUESTS.exception());
         }
         if (!needsAllowance(command)) {
             return log.submit(command, room, client, executor, trace);

@@ -7,4 +7,9 @@ public interface TenantUse {
 
     /** The memory of a tenant's users and roles; 0 if there is no such tenant. */
     long usersBytes(int tenant);
+
+    /** Sums over all tenants. The leases and users include those of "default". */
+    record Totals(long addedTenants, long leases, long usersBytes) {}
+
+    Totals totals();
 }

@@ -39,13 +39,16 @@ final class UserLimits {
     }
 
     /** A usual password can always be changed, and a few users can always be added. */
-    boolean fitsInMemory(Command command) {
+    boolean fitsInMemory(Command command, ResidentMemory resident) {
         if (!takesMemory(command)) {
             return true;
         }
         long bytes = stores.auth().state().memoryBytes() + command.getSerializedSize();
         if (bytes <= FEW_USERS_BYTES) {
             return true;
+        }
+        if (!resident.hasRoom()) {
+            return false;
         }
         return stores.state().isDefault()
                 ? bytes <= memoryBytesMax

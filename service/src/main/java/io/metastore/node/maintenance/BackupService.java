@@ -8,6 +8,7 @@ import io.metastore.engine.Engine;
 import io.metastore.log.LimitWarning;
 import io.metastore.node.access.Caller;
 import io.metastore.node.runtime.TaskScheduler;
+import io.metastore.sharing.Budget;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -42,6 +43,9 @@ public final class BackupService {
 
     static final long RETRY_MILLIS = 250;
 
+    /** About what a backup takes: its waiting messages, and the pages that it is filling. */
+    static final long BACKUP_BYTES = 512 << 10;
+
     private final Engine engine;
     private final Executor threads;
     private final LongConsumer sentNanos;
@@ -50,6 +54,9 @@ public final class BackupService {
 
     /** Those of all tenants with which it takes turns. A slow client gives its permit back. */
     private final Permits shared;
+
+    /** A backup keeps its part of this until it ends, however slow its client is. */
+    private final Budget memory;
 
     private final AtomicLong sent = new AtomicLong();
 
@@ -62,12 +69,14 @@ public final class BackupService {
             Engine engine,
             int backupsMax,
             Permits shared,
+            Budget memory,
             Executor threads,
             LongConsumer sentNanos,
             TaskScheduler timer) {
         this.engine = engine;
         this.own = new Permits(backupsMax);
         this.shared = shared;
+        this.memory = memory;
         this.threads = threads;
         this.sentNanos = sentNanos;
         this.timer = timer;
@@ -127,6 +136,11 @@ public final class BackupService {
             free.release();
             return null;
         }
+        if (!takeMemory(caller)) {
+            turns.release();
+            free.release();
+            return null;
+        }
         BackupStream stream = new BackupStream(caller, available);
         try {
             threads.execute(() -> send(stream, alone, free, turns));
@@ -134,6 +148,16 @@ public final class BackupService {
             throw new EtcdException(EtcdError.STOPPED);
         }
         return stream;
+    }
+
+    /** Clients leave half of the memory to the administrator. */
+    private boolean takeMemory(Caller caller) {
+        memory.add(BACKUP_BYTES);
+        boolean fits = memory.freeBytes() >= (caller.hasEntered() ? 0 : memory.limitBytes() / 2);
+        if (!fits) {
+            memory.add(-BACKUP_BYTES);
+        }
+        return fits;
     }
 
     private void send(BackupStream stream, boolean alone, Semaphore free, Semaphore turns) {
@@ -146,6 +170,7 @@ public final class BackupService {
                 sentNanos.accept(timer.nanoTime() - startNanos);
             }
         } finally {
+            memory.add(-BACKUP_BYTES);
             endTurn.run();
             free.release();
         }

@@ -249,12 +249,23 @@ public final class TenantService {
     }
 
     private CompletionStage<TenantResponse> propose(TenantChange.Builder change, Caller caller) {
+        if (addsTenant(change) && !node.limits().admitTenant()) {
+            throw new Rejected(
+                    Rejection.CONFLICT,
+                    "the heap has no room for another tenant; give the members more memory, or remove tenants, leases or users");
+        }
         List<TenantRecord> gone = TenantRules.gone(node.tenants().present().register());
         Command command = caller.authored(Command.newBuilder().setTenantChange(change));
         return node.proposals()
                 .submit(command, caller.executor(), caller.trace())
                 .thenApply(outcome -> response(change, (TenantOutcome) outcome, gone))
                 .thenCompose(result -> confirmed(result, caller));
+    }
+
+    /** Only the changes that may add a tenant carry the limit of their number. */
+    private boolean addsTenant(TenantChange.Builder change) {
+        return change.getTenantsMax() > 0
+                && node.tenants().present().named(change.getValues().getName()) == null;
     }
 
     private TenantResponse.Builder response(

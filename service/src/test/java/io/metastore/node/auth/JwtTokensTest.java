@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.metastore.api.EtcdError;
 import io.metastore.auth.PermissionCheck;
 import io.metastore.node.access.Principal;
+import io.metastore.sharing.Caches;
+import io.metastore.sharing.SharedCache;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -34,6 +36,7 @@ class JwtTokensTest {
     @TempDir Path folder;
 
     private final UserFixture fixture = new UserFixture();
+    private final SharedCache cache = new SharedCache(1 << 20);
     private long nowMillis = 1_800_000_000_000L;
 
     @ParameterizedTest
@@ -53,7 +56,7 @@ class JwtTokensTest {
         JwtSettings settings = settings("HS256");
         List<JwtTokens> tenants =
                 Stream.of("", "a1", "b2")
-                        .map(realm -> new JwtTokens(settings, () -> nowMillis, realm))
+                        .map(realm -> new JwtTokens(settings, () -> nowMillis, realm, cache))
                         .toList();
 
         for (JwtTokens own : tenants) {
@@ -64,6 +67,18 @@ class JwtTokensTest {
                     .filter(other -> !other.equals(own))
                     .forEach(other -> assertInvalid(other, token));
         }
+    }
+
+    @Test
+    void a_token_that_has_left_the_cache_is_verified_again() throws Exception {
+        JwtTokens tokens = tokens(settings("HS256"));
+        String token = tokens.issue(fixture.state(), fixture.account("alice"));
+        Principal first = tokens.verify(fixture.state(), token);
+        assertThat(tokens.verify(fixture.state(), token)).isSameAs(first);
+
+        Caches.crowdOut(cache);
+
+        assertThat(tokens.verify(fixture.state(), token)).isEqualTo(first).isNotSameAs(first);
     }
 
     @Test
@@ -151,7 +166,7 @@ class JwtTokensTest {
     }
 
     private JwtTokens tokens(JwtSettings settings) {
-        return new JwtTokens(settings, () -> nowMillis, "");
+        return new JwtTokens(settings, () -> nowMillis, "", cache);
     }
 
     /** Makes the keys of a method and reads them back. */

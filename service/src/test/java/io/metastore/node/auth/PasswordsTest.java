@@ -8,6 +8,8 @@ import io.metastore.api.EtcdError;
 import io.metastore.node.ManualTimer;
 import io.metastore.node.access.Credentials.Password;
 import io.metastore.node.access.Origin;
+import io.metastore.sharing.Caches;
+import io.metastore.sharing.SharedCache;
 import java.util.Base64;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
@@ -18,11 +20,12 @@ class PasswordsTest {
     private static final Origin CLIENT = new Origin("192.0.2.1:5000", "grpc");
 
     private final ManualTimer thread = new ManualTimer();
+    private final SharedCache cache = new SharedCache(1 << 20);
     private final Passwords passwords =
             new Passwords(
                     4,
                     new PasswordTurns(100, thread, thread::nanoTime),
-                    new RecentPasswords(ByteString.copyFromUtf8("key"), thread::nanoTime),
+                    new RecentPasswords(ByteString.copyFromUtf8("key"), thread::nanoTime, cache),
                     () -> 42);
 
     private <T> T await(CompletionStage<T> stage) {
@@ -96,5 +99,16 @@ class PasswordsTest {
         assertThatThrownBy(() -> passwords.hash("x".repeat(73), CLIENT))
                 .hasMessage(EtcdError.PASSWORD_TOO_LONG.message());
         await(passwords.hash("x".repeat(72), CLIENT));
+    }
+
+    @Test
+    void a_password_that_has_left_the_cache_is_checked_again() {
+        ByteString hash =
+                ByteString.copyFrom(Base64.getDecoder().decode(await(passwords.hash("a", CLIENT))));
+        assertThat(matches(hash, "a")).isTrue();
+
+        Caches.crowdOut(cache);
+
+        assertThat(passwords.matches(hash, new Password("alice", "a"), CLIENT)).isNotCompleted();
     }
 }

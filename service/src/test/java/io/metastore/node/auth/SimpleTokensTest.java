@@ -7,12 +7,15 @@ import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.AuthDisableRequest;
 import io.metastore.api.etcdserverpb.AuthEnableRequest;
 import io.metastore.command.Command;
+import io.metastore.sharing.Caches;
+import io.metastore.sharing.SharedCache;
 import org.junit.jupiter.api.Test;
 
 class SimpleTokensTest {
     private static final long TTL_MILLIS = 1000;
 
     private final UserFixture fixture = new UserFixture();
+    private final SharedCache cache = new SharedCache(1 << 20);
     private long nowMillis = 1_800_000_000_000L;
     private final SimpleTokens tokens = tokens();
     private final SimpleTokens otherMember = tokens();
@@ -22,7 +25,8 @@ class SimpleTokensTest {
                 new TokenKey(fixture.users, fixture.member.proposals, fixture::random),
                 new TokenUses(fixture.users, fixture.member.proposals),
                 TTL_MILLIS,
-                () -> nowMillis);
+                () -> nowMillis,
+                cache);
     }
 
     private String issue(String user) {
@@ -106,5 +110,22 @@ class SimpleTokensTest {
         assertInvalid(tokens, token);
         String other = issue("root");
         assertThat(tokens.verify(fixture.state(), other).user()).isEqualTo("root");
+    }
+
+    @Test
+    void a_token_that_has_left_the_cache_goes_on_from_its_last_shared_use() {
+        String shared = issue("alice");
+        String unshared = issue("root");
+        nowMillis += 400;
+        tokens.verify(fixture.state(), unshared);
+        nowMillis += 400;
+        tokens.verify(fixture.state(), shared);
+        fixture.member.applySent();
+
+        Caches.crowdOut(cache);
+        nowMillis += 400;
+
+        assertThat(tokens.verify(fixture.state(), shared).user()).isEqualTo("alice");
+        assertInvalid(tokens, unshared);
     }
 }

@@ -32,6 +32,7 @@ import io.metastore.node.replication.Headers;
 import io.metastore.node.replication.LinearizableReads;
 import io.metastore.node.runtime.CorruptionGuard;
 import io.metastore.sharing.Budget;
+import io.metastore.sharing.SharedCache;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -106,7 +107,8 @@ final class BrowseFixture {
                         guard,
                         headers,
                         member.stats,
-                        new TestEnvironment(member.timer).environment().timer()),
+                        new TestEnvironment(member.timer).environment().timer(),
+                        new SharedCache(1 << 20)),
                 new KvWriter(member.store, member.proposals, responses, REQUEST_BYTES_MAX),
                 reads,
                 space,

@@ -26,6 +26,7 @@ import io.metastore.node.TestEnvironment;
 import io.metastore.node.access.Caller;
 import io.metastore.node.limits.MessageMemory;
 import io.metastore.node.runtime.CorruptionGuard;
+import io.metastore.sharing.SharedCache;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -244,7 +245,8 @@ final class KvReaderTest {
                 new CorruptionGuard(cause -> {}),
                 member.headers,
                 member.stats,
-                new TestEnvironment(member.timer).environment().timer());
+                new TestEnvironment(member.timer).environment().timer(),
+                new SharedCache(1 << 20));
     }
 
     private void put(String key, int valueBytes) {

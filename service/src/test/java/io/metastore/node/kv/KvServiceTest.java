@@ -18,6 +18,7 @@ import io.metastore.node.limits.MessageMemory;
 import io.metastore.node.replication.Headers;
 import io.metastore.node.replication.LinearizableReads;
 import io.metastore.node.runtime.CorruptionGuard;
+import io.metastore.sharing.SharedCache;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -120,7 +121,8 @@ final class KvServiceTest {
                         new CorruptionGuard(cause -> {}),
                         headers,
                         member.stats,
-                        new TestEnvironment(member.timer).environment().timer()),
+                        new TestEnvironment(member.timer).environment().timer(),
+                        new SharedCache(1 << 20)),
                 new KvWriter(member.store, member.proposals, responses, 1 << 20),
                 reads(),
                 space,

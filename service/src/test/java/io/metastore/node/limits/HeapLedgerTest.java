@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class HeapLedgerTest {
     private final Map<Use, Long> used = new EnumMap<>(Use.class);
-    private final MemoryEngine engine = new MemoryEngine();
+    private final MemoryEngine engine = MemoryEngine.forHeap(280_000);
 
     private HeapLedger ledger(long heapBytes, MessageMemory messages) {
         return new HeapLedger(heapBytes, use -> used.getOrDefault(use, 0L), messages, engine);
@@ -32,13 +32,14 @@ final class HeapLedgerTest {
         HeapLedger ledger = ledger(heap, messages);
         used.put(Use.PROGRAM, HeapShares.OWN_BYTES);
         used.put(Use.STATE, stateOnHeap ? HeapShares.stateBytes(heap) : 0);
+        used.put(Use.CACHES, HeapShares.cacheBytes(heap));
         used.put(Use.LOG, HeapShares.logBytes(heap));
         used.put(Use.WATCHES, HeapShares.watchBytes(heap));
         ledger.balance();
         assertThat(messages.lentBytes()).as("lent beside a full quota alone").isZero();
 
         used.put(Use.INDEXES, HeapShares.indexBytes(0, heap));
-        used.put(Use.USERS, 2 * HeapShares.usersBytes(heap));
+        used.put(Use.LEASES, HeapShares.residentBytes(heap, stateOnHeap));
         ledger.balance();
 
         long others = used.values().stream().mapToLong(Long::longValue).sum();

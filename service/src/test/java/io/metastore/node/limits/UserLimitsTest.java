@@ -20,6 +20,7 @@ final class UserLimitsTest {
 
     private final Engine engine = new MemoryEngine();
     private final VirtualMember member = new VirtualMember(engine);
+    private long residentBytes = Long.MAX_VALUE;
 
     @Test
     void a_tenant_has_a_quarter_of_the_memory() {
@@ -40,6 +41,13 @@ final class UserLimitsTest {
         assertThat(hasRoom(withRoles("e", 1))).isFalse();
     }
 
+    @Test
+    void users_get_no_room_that_leases_and_tenants_have_taken() {
+        residentBytes = 0;
+
+        assertThat(hasRoom(withRoles("a", 1))).isFalse();
+    }
+
     /** Like an import, this passes no limit. */
     private Tenant withRoles(String name, int roles) {
         Tenant tenant = member.add(name, limits -> {});
@@ -58,7 +66,9 @@ final class UserLimitsTest {
                         new SnapshotFormats(List.of()));
         Stores stores = Stores.of(storage).ofTenant(tenant.number(), () -> {});
         return new UserLimits(stores, member.node.tenants(), MEMORY_BYTES, 4)
-                .fitsInMemory(addRole(tenant, 99));
+                .fitsInMemory(
+                        addRole(tenant, 99),
+                        new ResidentMemory(residentBytes, member.node.tenants()::totals));
     }
 
     private static Command addRole(Tenant tenant, int role) {

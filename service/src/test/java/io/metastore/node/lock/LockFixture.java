@@ -33,6 +33,7 @@ import io.metastore.node.limits.Admission;
 import io.metastore.node.limits.FakeSpace;
 import io.metastore.node.limits.MessageMemory;
 import io.metastore.node.runtime.CorruptionGuard;
+import io.metastore.sharing.SharedCache;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.OptionalLong;
@@ -86,7 +87,8 @@ final class LockFixture {
                         new CorruptionGuard(cause -> {}),
                         member.headers,
                         member.stats,
-                        new TestEnvironment(member.timer).environment().timer());
+                        new TestEnvironment(member.timer).environment().timer(),
+                        new SharedCache(1 << 20));
         KvService kv =
                 new KvService(
                         reader,

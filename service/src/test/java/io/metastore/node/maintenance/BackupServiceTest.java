@@ -19,6 +19,7 @@ import io.metastore.mvcc.WriteTxn;
 import io.metastore.node.ManualTimer;
 import io.metastore.node.TestEnvironment;
 import io.metastore.node.access.Caller;
+import io.metastore.sharing.Budget;
 import java.lang.reflect.Proxy;
 import java.security.MessageDigest;
 import java.util.ArrayList;
@@ -43,11 +44,13 @@ final class BackupServiceTest {
     private final LinkedBlockingQueue<Runnable> signals = new LinkedBlockingQueue<>();
     private final AtomicLong sent = new AtomicLong();
     private final ManualTimer timer = new ManualTimer();
+    private final Budget memory = new Budget(() -> 100 * BackupService.BACKUP_BYTES);
     private final BackupService backups =
             new BackupService(
                     engine,
                     BACKUPS_MAX,
                     new BackupService.Permits(BACKUPS_MAX),
+                    memory,
                     threads,
                     nanos -> sent.incrementAndGet(),
                     new TestEnvironment(timer).environment().timer());
@@ -132,6 +135,22 @@ final class BackupServiceTest {
 
         assertThat(next).isCompleted();
         assertThat(receiveAll(next.join())).hasSizeGreaterThan(20);
+    }
+
+    @Test
+    void a_backup_waits_for_the_memory_that_those_of_other_tenants_hold() throws Exception {
+        memory.add(memory.limitBytes());
+        CompletableFuture<BackupStream> next = openWhenFree();
+        timer.passMillis(10 * BackupService.RETRY_MILLIS);
+        assertThat(next).isNotDone();
+
+        memory.add(-memory.limitBytes());
+        timer.passMillis(BackupService.RETRY_MILLIS);
+
+        assertThat(memory.usedBytes()).isEqualTo(BackupService.BACKUP_BYTES);
+        assertThat(receiveAll(next.join())).hasSizeGreaterThan(20);
+        end();
+        assertThat(memory.usedBytes()).isZero();
     }
 
     private CompletableFuture<BackupStream> openWhenFree() {
