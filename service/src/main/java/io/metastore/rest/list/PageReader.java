@@ -108,6 +108,9 @@ final class PageReader {
                         .setRevision(request.revision())
                         .setSerializable(request.at().serializable())
                         .build();
+        if (bytesMax <= Lines.PIECE_BYTES) {
+            return kv.list(range, caller).thenApply(piece -> page(request, shortened(piece)));
+        }
         return kv.range(range, caller)
                 .exceptionallyCompose(
                         failure ->
@@ -117,7 +120,7 @@ final class PageReader {
                 .thenApply(response -> page(request, response));
     }
 
-    /** A page that does not fit into memory ends early. */
+    /** A page of an export, or one that does not fit into memory, ends with its first piece. */
     private static RangeResponse shortened(Listing<RangeResponse> page) {
         page.discard();
         return page.tail() == null ? page.head() : page.head().toBuilder().setMore(true).build();

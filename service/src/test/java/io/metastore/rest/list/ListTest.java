@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.metastore.api.etcdserverpb.CompactionRequest;
 import io.metastore.node.access.Caller;
+import io.metastore.node.browse.Level;
 import io.metastore.rest.RestFixture;
+import io.metastore.rest.exchange.Parameters;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -145,5 +148,27 @@ final class ListTest {
 
     private static String header(HttpResponse<?> response, String name) {
         return response.headers().firstValue(name).orElseThrow();
+    }
+
+    @Test
+    void descending_lines_are_read_in_small_pieces() throws Exception {
+        List<String> keys = new ArrayList<>();
+        for (int i = 49; i >= 10; i--) {
+            keys.add("down/" + i);
+            REST.put("/kv/down/" + i, "x".repeat(100_000));
+        }
+        String query = "prefix=down/&order=descending";
+        var tenant = REST.node().tenant();
+        var request = ListRequest.of(Parameters.parse(query, Set.of("prefix", "order")), true);
+
+        Level first =
+                new PageReader(tenant.browsing(), tenant.kv(), Lines.PIECE_BYTES)
+                        .read(request, Caller.ofMember(Runnable::run))
+                        .toCompletableFuture()
+                        .get();
+        String lines = REST.get("/kv?keysOnly=true&" + query, "Accept", Lines.TYPE).body();
+
+        assertThat(first.entries()).hasSizeBetween(1, 10);
+        assertThat(lines).containsSubsequence(keys).hasLineCount(keys.size() + 1);
     }
 }
