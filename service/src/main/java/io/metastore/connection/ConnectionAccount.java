@@ -285,6 +285,7 @@ final class ConnectionAccount implements MessageMemory.Holder {
     void dropIfStalled() {
         ChannelOutboundBuffer unsent = channel.unsafe().outboundBuffer();
         if ((heldBytes() > 0 || (unsent != null && !unsent.isEmpty())) && memory.hasStalled(this)) {
+            LimitWarning.STALLED_AT_STOP.reached();
             drop();
         }
     }

@@ -4,6 +4,7 @@ import static io.metastore.metrics.Scrape.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.connection.CountedFlow.Counted;
+import io.metastore.log.LimitWarning;
 import io.metastore.message.UnfinishedMessage;
 import io.metastore.node.limits.MessageMemory;
 import io.netty.buffer.ByteBuf;
@@ -94,6 +95,22 @@ final class ConnectionAccountTest {
 
         assertThat(channel.isOpen()).isFalse();
         assertThat(memory.usedBytes()).isZero();
+    }
+
+    @Test
+    void a_stop_warns_of_the_stalled_client_that_it_drops() {
+        var later = new MessageMemory(1000, 7_000, 3_000, () -> 4_000_000_000L);
+        var stalled =
+                new ConnectionAccount(
+                        PreparedConnections.clients(later, () -> 0), channel, new AtomicLong());
+        stalled.hold(1);
+        long warnings = LimitWarning.STALLED_AT_STOP.times();
+
+        stalled.dropIfStalled();
+        channel.runPendingTasks();
+
+        assertThat(channel.isOpen()).isFalse();
+        assertThat(LimitWarning.STALLED_AT_STOP.times()).isEqualTo(warnings + 1);
     }
 
     @Test
