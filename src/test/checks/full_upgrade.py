@@ -10,7 +10,15 @@ import os
 import subprocess
 from pathlib import Path
 
-from slow_clients import TESTS, Failure, Member, in_scratch_directory, limited, run, storage_flags
+from slow_clients import (
+    TESTS,
+    Failure,
+    Member,
+    in_scratch_directory,
+    limited,
+    run,
+    storage_flags,
+)
 
 NOISE_BYTES = 100_000
 
