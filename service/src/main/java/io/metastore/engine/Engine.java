@@ -22,6 +22,9 @@ public interface Engine extends View, AutoCloseable {
     /** Whether reads that miss the cache have lately waited for the disk. */
     boolean waitsForDisk();
 
+    /** While the disk stalls, brief reads keep to the cache. Any thread; never waits. */
+    void setDiskStalls(boolean stalls);
+
     /**
      * A snapshot that stays open for as long as a client takes to read it.
      *

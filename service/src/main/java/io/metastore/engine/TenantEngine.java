@@ -126,6 +126,11 @@ public final class TenantEngine extends TenantView implements Engine {
     }
 
     @Override
+    public void setDiskStalls(boolean stalls) {
+        cluster.setDiskStalls(stalls);
+    }
+
+    @Override
     public boolean waitsForDisk() {
         return cluster.waitsForDisk();
     }

@@ -201,6 +201,11 @@ public final class Node implements AutoCloseable {
                 publisher.published(), alarms::raised, id -> alarms.clear(id, AlarmType.CORRUPT));
         shared.environment.background().every(DIRECTORY_TICK_MILLIS, shared.directories::refresh);
         shared.spaceRecovery.start();
+        shared.environment
+                .watchdog()
+                .every(
+                        MemberHealth.TICK_MILLIS,
+                        () -> shared.stores.engine().setDiskStalls(health().diskStalls()));
         shared.membership.watchDisks(shared.replication.disk());
         shared.membership.watchAddress(
                 OwnAddress.of(

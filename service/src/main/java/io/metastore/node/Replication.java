@@ -96,7 +96,8 @@ record Replication(
                 : new PeerRequestSender(consensus).leaseClock(leaderId);
     }
 
-    MemberLimits.Log forLimits() {
-        return new MemberLimits.Log(proposals, reads, disk, leaderDisk);
+    MemberLimits.Log forLimits(Consensus consensus) {
+        return new MemberLimits.Log(
+                proposals, reads, disk, leaderDisk, () -> consensus.activity().sync().heldBytes());
     }
 }

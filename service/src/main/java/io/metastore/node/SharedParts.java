@@ -70,7 +70,11 @@ final class SharedParts {
         replication = Replication.of(settings, stores, consensus, environment, stats);
         limits =
                 new MemberLimits(
-                        settings.limits(), stores, replication.forLimits(), tenants, environment);
+                        settings.limits(),
+                        stores,
+                        replication.forLimits(consensus),
+                        tenants,
+                        environment);
         cluster = new ClusterView(settings.identity(), stores.members(), settings.placement());
         membership =
                 new MembershipController(

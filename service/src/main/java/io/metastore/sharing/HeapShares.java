@@ -27,7 +27,10 @@ public final class HeapShares {
         return setting > 0 ? setting : heapBytes / 10;
     }
 
-    /** The memory for the entries that a leader is sending, or that a follower has yet to apply. */
+    /**
+     * The memory for the entries that a leader is sending, or that a follower has yet to apply. As
+     * much again may wait for a stalled disk.
+     */
     public static long logBytes(long heapBytes) {
         return Math.min(LOG_BYTES_MAX, heapBytes / 16);
     }

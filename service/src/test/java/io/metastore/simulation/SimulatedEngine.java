@@ -189,6 +189,11 @@ final class SimulatedEngine implements Engine {
     }
 
     @Override
+    public void setDiskStalls(boolean stalls) {
+        engine.setDiskStalls(stalls);
+    }
+
+    @Override
     public boolean waitsForDisk() {
         return engine.waitsForDisk();
     }

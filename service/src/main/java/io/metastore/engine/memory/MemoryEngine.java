@@ -150,6 +150,11 @@ public final class MemoryEngine implements Engine {
     }
 
     @Override
+    public void setDiskStalls(boolean stalls) {
+        // It reads no disk.
+    }
+
+    @Override
     public boolean waitsForDisk() {
         return false;
     }

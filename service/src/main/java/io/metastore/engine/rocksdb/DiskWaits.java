@@ -25,9 +25,15 @@ final class DiskWaits {
     private static final double SHARE_MIN = 0.2;
 
     private volatile double share;
+    private volatile boolean stalls;
 
     boolean areCommon() {
-        return share > SHARE_MIN;
+        return stalls || share > SHARE_MIN;
+    }
+
+    /** On a stalled disk, no lookup ends that could tell of its wait. */
+    void setStalls(boolean stalls) {
+        this.stalls = stalls;
     }
 
     /** What an event loop may read. */

@@ -195,12 +195,12 @@ public final class RocksDbEngine implements Engine {
         return snapshot(BRIEF_SKIPS_MAX);
     }
 
-    /** It is never asked to end, because old rows stay on disk and take no memory. */
     @Override
     public Snapshot pinnedSnapshot() {
         return snapshot();
     }
 
+    /** It is never asked to end, because old rows stay on disk and take no memory. */
     @Override
     public Snapshot slowSnapshot(Runnable end) {
         return snapshot();
@@ -219,6 +219,14 @@ public final class RocksDbEngine implements Engine {
     @Override
     public long oldStatesBytes() {
         return 0;
+    }
+
+    @Override
+    public void setDiskStalls(boolean stalls) {
+        Database database = current;
+        if (database != null) {
+            database.diskWaits.setStalls(stalls);
+        }
     }
 
     @Override

@@ -19,6 +19,7 @@ final class HeapLedger {
         PROGRAM,
         STATE,
         LOG,
+        UNSYNCED,
         INDEXES,
         USERS,
         LEASES,

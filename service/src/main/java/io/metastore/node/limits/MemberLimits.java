@@ -14,6 +14,7 @@ import io.metastore.settings.SettingValues;
 import io.metastore.sharing.Budget;
 import io.metastore.sharing.HeapShares;
 import io.metastore.sharing.SharedCache;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -50,7 +51,8 @@ public final class MemberLimits {
             Proposals proposals,
             LinearizableReads reads,
             DiskSpace disk,
-            LeaderDiskStatus leaderDisk) {}
+            LeaderDiskStatus leaderDisk,
+            LongSupplier unsyncedBytes) {}
 
     final Settings settings;
     final Log log;
@@ -129,6 +131,7 @@ public final class MemberLimits {
             case STATE -> stores.storage().writesWholeState() ? stores.engine().sizeBytes() : 0;
             // It can fill between two looks, so its whole share counts.
             case LOG -> HeapShares.logBytes(heapBytes);
+            case UNSYNCED -> log.unsyncedBytes().getAsLong();
             case INDEXES -> indexMemory.usedBytes();
             case USERS -> resident.usersBytes();
             case LEASES -> resident.leasesBytes();

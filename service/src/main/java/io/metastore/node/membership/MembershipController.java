@@ -92,10 +92,6 @@ public final class MembershipController {
         placement.measure(meters);
         ownHealth.measure(meters);
         stepAside.measure(meters);
-        meters.gauge(
-                "metastore_log_unsynced_bytes",
-                "Memory of the entries that this member has applied, and its disk has yet to sync.",
-                () -> consensus.activity().sync().heldBytes());
     }
 
     private boolean diskStalls(long memberId) {

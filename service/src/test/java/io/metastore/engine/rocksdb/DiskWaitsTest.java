@@ -58,4 +58,14 @@ final class DiskWaitsTest {
             }
         }
     }
+
+    @Test
+    void a_stall_counts_before_any_read_has_ended(@TempDir Path directory) {
+        try (var engine = RocksDbEngine.open(directory, 64 << 20, KeyMetadata::ofRow)) {
+            engine.setDiskStalls(true);
+            assertThat(engine.waitsForDisk()).isTrue();
+            engine.setDiskStalls(false);
+            assertThat(engine.waitsForDisk()).isFalse();
+        }
+    }
 }

@@ -94,6 +94,11 @@ final class CountedEngine implements Engine {
     }
 
     @Override
+    public void setDiskStalls(boolean stalls) {
+        // It reads no disk.
+    }
+
+    @Override
     public boolean waitsForDisk() {
         return engine.waitsForDisk();
     }
