@@ -72,8 +72,12 @@ public final class LeaseReader {
      * left, because a TTL of 0 means that the lease is gone.
      */
     Optional<LeaseKeepAliveResponse> timeLeft(long id, long clockMillis) {
-        Lease lease = LeaseRows.find(engine, id);
         var response = LeaseKeepAliveResponse.newBuilder().setHeader(headers.current()).setID(id);
+        Lease lease;
+        // Only a snapshot fails if the tenant is gone, whose leases may live on in another cluster.
+        try (Snapshot snapshot = engine.snapshot()) {
+            lease = LeaseRows.find(snapshot, id);
+        }
         if (lease == null || lease.isEnding()) {
             return Optional.of(response.build());
         }

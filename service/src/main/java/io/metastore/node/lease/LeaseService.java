@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.protobuf.Message;
 import io.metastore.api.EtcdError;
+import io.metastore.api.EtcdException;
 import io.metastore.api.etcdserverpb.LeaseGrantRequest;
 import io.metastore.api.etcdserverpb.LeaseGrantResponse;
 import io.metastore.api.etcdserverpb.LeaseKeepAliveRequest;
@@ -203,8 +204,12 @@ public final class LeaseService {
     /** Answers with the time that is left. The renewal stays on its way to the log. */
     private void promise(
             long id, long clockMillis, CompletableFuture<LeaseKeepAliveResponse> answer) {
-        if (primary.getAsBoolean()) {
-            reader.timeLeft(id, clockMillis).ifPresent(answer::complete);
+        try {
+            if (primary.getAsBoolean()) {
+                reader.timeLeft(id, clockMillis).ifPresent(answer::complete);
+            }
+        } catch (EtcdException e) {
+            answer.completeExceptionally(e);
         }
     }
 
