@@ -57,6 +57,8 @@ var (
 	resume     = flag.Int("resume", 0, "only let -watchers clients resume at once, this many `revisions` behind")
 	fanout     = flag.Bool("fanout", false, "only send changes at -rate to -watchers clients")
 	steady     = flag.Bool("steady", false, "only write and read at -rate from one client of all endpoints, and count its errors")
+	local      = flag.Bool("local", false, "only write and read at -rate, watch and hold a lock at each endpoint, and tell what each has seen")
+	untilIndex = flag.Int("until-index", 0, "before -local, write until the Raft log has this `index`")
 	exhaust    = flag.Bool("exhaust", false, "only write recorded pods until the store has no space")
 	slow       = flag.String("slow", "", "only `fill or read`: fill the quota, or let -watchers and other clients read -objects over slow links; needs -certs")
 
@@ -108,6 +110,8 @@ func main() {
 		fanOut(ctx, addresses)
 	case *steady:
 		callSteadily(ctx, addresses)
+	case *local:
+		callLocally(ctx, connect(addresses))
 	case *slow == "fill":
 		fillForSlowClients(ctx, connect(addresses)[0])
 	case *slow == "read":

@@ -12,7 +12,6 @@ import (
 // callSteadily writes and reads recorded pods in turn, from one client that knows all members, as an API server does.
 // Failed calls are its result, so they do not change the exit code. Their time counts in the latency too.
 func callSteadily(ctx context.Context, addresses []string) {
-	const timeout = 10 * time.Second
 	lives()
 	c := must(clientv3.New(configFor(addresses...)))
 	must(c.Get(ctx, registry))
@@ -28,7 +27,7 @@ func callSteadily(ctx context.Context, addresses []string) {
 				call = clientv3.OpPut(key, recordedLife(pod)[age])
 			}
 			// A call outlasts the run, whose end would otherwise hide a stall.
-			limited, cancel := context.WithTimeout(context.Background(), timeout)
+			limited, cancel := context.WithTimeout(context.Background(), callTimeout)
 			defer cancel()
 			// The client would retry a plain read, and so hide its failure.
 			_, err := c.Txn(limited).Then(call).Commit()
