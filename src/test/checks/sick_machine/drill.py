@@ -9,7 +9,7 @@ rows:
   leader-SECONDS[-STALL]     the same for the leader
   silent, killed             the leader gets SIGSTOP or SIGKILL; the pause is the longest time without a write
   half-core                  a follower restarts with a CPU limit of half a core
-  rolling                    all restart in turn, below one client that knows them all
+  rolling                    all restart in turn, below one client that knows them all and makes 200 calls a second with real pods
   single-SECONDS[-STALL]     the disk of a single member stalls, with one lock and no writes
 
 stalls:

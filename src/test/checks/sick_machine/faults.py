@@ -8,7 +8,6 @@ import select
 import signal
 import subprocess
 import time
-from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -18,6 +17,8 @@ from members import Failure, Member, end
 
 # At each member. Half of them are writes.
 CALLS_PER_SECOND = 100
+# In all, as in the benchmark.
+ROLLING_CALLS_PER_SECOND = 200
 SECONDS_BEFORE = 1
 # Clients go on after a fault, because catching up can hold them up too.
 SECONDS_AFTER = 3
@@ -147,7 +148,7 @@ class Trial:
 
     def restart_all(self) -> Figures:
         """One client knows all members. The leader is the last, so that each store has to change it once."""
-        clients = Clients(self.stack, self.cluster, self.cluster.members, "-steady", "-rate", CALLS_PER_SECOND, "-objects", 250,
+        clients = Clients(self.stack, self.cluster, self.cluster.members, "-steady", "-rate", ROLLING_CALLS_PER_SECOND, "-objects", 250,
                           "-at", f"{SECONDS_BEFORE}s")
         for member in *self.followers, self.leader:
             self.restart(member, clients)
