@@ -121,7 +121,11 @@ public final class Launcher implements AutoCloseable {
 
     /** An empty disk, removed at the end. Needs root. */
     public LoopDisk newDisk(int megabytes) {
-        var disk = new LoopDisk(newDirectory(), megabytes);
+        return newDisk(newDirectory(), megabytes);
+    }
+
+    LoopDisk newDisk(Path mountPoint, int megabytes) {
+        var disk = new LoopDisk(mountPoint, megabytes);
         disks.add(disk);
         return disk;
     }

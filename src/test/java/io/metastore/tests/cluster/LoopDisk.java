@@ -39,6 +39,7 @@ public final class LoopDisk implements AutoCloseable {
     private final Path mountPoint;
     private final Path pool;
     private final Process cleaner;
+    private volatile boolean frozen;
 
     /**
      * Creates and mounts a disk.
@@ -107,10 +108,15 @@ public final class LoopDisk implements AutoCloseable {
     /** Every write hangs until {@link #thaw}. A process that waits for one cannot be killed. */
     public void freeze() {
         run("fsfreeze", "--freeze", mountPoint);
+        frozen = true;
     }
 
+    /** Does nothing unless the disk is frozen. */
     public void thaw() {
-        run("fsfreeze", "--unfreeze", mountPoint);
+        if (frozen) {
+            run("fsfreeze", "--unfreeze", mountPoint);
+            frozen = false;
+        }
     }
 
     /** Loses everything that has not been synced. Every access fails until {@link #remount}. */

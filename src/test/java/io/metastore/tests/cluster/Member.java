@@ -31,6 +31,7 @@ public final class Member implements AutoCloseable {
     private volatile @Nullable String tenant;
     private final Thread shutdownHook = new Thread(this::destroy);
     private @Nullable Process process;
+    private boolean onRelease;
 
     Member(Product product, MemberConfig config) {
         this.product = product;
@@ -52,7 +53,12 @@ public final class Member implements AutoCloseable {
 
     /** The same with further environment variables. */
     public void start(Map<String, String> variables, String... moreFlags) {
-        start(product.command(), variables, moreFlags);
+        start(onRelease ? Product.release() : product.command(), variables, moreFlags);
+    }
+
+    /** From now on, each start is a {@link #startRelease}. */
+    public void stayOnRelease() {
+        onRelease = true;
     }
 
     /** Like {@link #start}, but with the released program that {@code -De2e.release} names. */

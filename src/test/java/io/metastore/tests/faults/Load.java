@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Clients that put values continuously. Each uses one member until a request fails, and then the
@@ -35,7 +34,6 @@ public final class Load implements AutoCloseable {
 
     private final List<Member> members;
     private final History history;
-    private final AtomicInteger serial = new AtomicInteger();
     private final ExecutorService threads;
     private final List<CompletableFuture<Void>> writers = new ArrayList<>();
     private volatile boolean stopped;
@@ -59,7 +57,7 @@ public final class Load implements AutoCloseable {
         int at = writer;
         while (!stopped) {
             Client client = members.get(at % members.size()).client();
-            int number = serial.incrementAndGet();
+            int number = history.nextNumber();
             String key = PREFIX + writer + "/" + number % KEYS_PER_WRITER;
             Write write = new Write(key, "value " + number + PADDING);
             try {

@@ -1,14 +1,18 @@
 package io.metastore.tests.faults;
 
+import static io.metastore.tests.client.Requests.get;
 import static io.metastore.tests.client.Requests.put;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.StatusRuntimeException;
-import io.metastore.api.etcdserverpb.MoveLeaderRequest;
+import io.metastore.api.etcdserverpb.MemberRemoveRequest;
+import io.metastore.api.etcdserverpb.RequestOp;
+import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.healthpb.HealthCheckRequest;
 import io.metastore.api.healthpb.HealthCheckResponse.ServingStatus;
 import io.metastore.tests.client.Await;
+import io.metastore.tests.client.Client;
 import io.metastore.tests.cluster.Cluster;
 import io.metastore.tests.cluster.Launcher;
 import io.metastore.tests.cluster.LoopDisk;
@@ -27,11 +31,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A leader half works. The promised time is that for the default election timeout, so a counter
- * must show that the leader itself has made room for another.
+ * A member half works. It serves on without its disk while it can. Otherwise a leader steps aside.
+ * The promised time is that for the default election timeout, so a counter must show that the
+ * leader itself has made room for another.
  */
 @OnCluster(members = 3, storages = Storage.MIXED, products = Product.METASTORE)
 @Tag("sick-member")
@@ -40,6 +46,11 @@ final class SickMemberIT {
     private static final Duration RECOVERY_MAX = Duration.ofSeconds(5);
     private static final Duration WAIT_MAX = Duration.ofSeconds(15);
     private static final Duration ATTEMPT = Duration.ofMillis(500);
+
+    /** Longer than a member that cannot serve keeps its lead and its clients. */
+    private static final Duration STALL = Duration.ofSeconds(5);
+
+    private static final String HANGS = "its disk has not finished a write for";
     private static final String HANDOVERS = "metastore_leader_trouble_handovers_total";
 
     private final Cluster cluster;
@@ -73,44 +84,74 @@ final class SickMemberIT {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1})
-    void the_disk_of_the_leader_hangs(int number) {
+    @CsvSource({"0, 0", "1, 1", "0, 1", "1, 0"})
+    void a_member_whose_disk_hangs_serves_on_but_is_not_counted_on(int number, int leading) {
         Member sick = cluster.member(number);
-        LoopDisk disk = disks.get(number);
-        Sickness frozen =
-                member -> {
-                    disk.freeze();
-                    return disk::thaw;
-                };
+        Member leader = cluster.member(leading);
+        var removal =
+                MemberRemoveRequest.newBuilder()
+                        .setID(cluster.member(2).client().memberId())
+                        .build();
 
-        check(
+        checkServesOn(
                 sick,
-                frozen,
-                "its disk has not finished a write for",
+                leader,
+                this::freeze,
                 () -> {
-                    assertThat(new Http(sick).get("/metrics").body())
-                            .containsPattern("metastore_member_trouble\\{cause=\"disk\",?} 1");
-                    assertThat(new Http(cluster.member(2)).get("/api/v1/members").body())
-                            .contains("\"troubles\":[\"its disk");
-                    assertThat(
-                                    sick.client()
-                                            .health()
-                                            .check(HealthCheckRequest.getDefaultInstance())
-                                            .getStatus())
-                            .isEqualTo(ServingStatus.NOT_SERVING);
-                    assertThatThrownBy(() -> sick.client().requiringLeader().status())
-                            .hasMessageContaining("no leader");
+                    assertReportsItsDisk(sick);
+                    assertThat(isNotReady(sick, HANGS)).isTrue();
+                    assertThat(health(sick)).isEqualTo(ServingStatus.SERVING);
+                    assertThatThrownBy(() -> leader.client().cluster().memberRemove(removal))
+                            .hasMessageContaining("unhealthy cluster");
+                    if (sick != leader) {
+                        assertThatThrownBy(() -> Leaders.move(leader, sick))
+                                .isInstanceOf(StatusRuntimeException.class);
+                    }
                 });
     }
 
     @Test
-    void the_disk_of_the_leader_crawls() {
+    void a_leader_whose_disk_crawls_serves_on() {
         LoopDisk disk = disks.get(2);
         Sickness crawling =
                 member ->
                         alternate(disk::freeze, Duration.ofMillis(900), disk::thaw, Duration.ZERO);
 
-        check(cluster.member(2), crawling, "its disk", () -> {});
+        checkServesOn(cluster.member(2), cluster.member(2), crawling, () -> {});
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void a_leader_whose_disk_hangs_steps_aside_before_its_memory_is_full(int number) {
+        Member sick = cluster.member(number);
+        Sickness frozenAndFull =
+                member -> {
+                    Fault frozen = freeze(member);
+                    try {
+                        lengthenLogWhileLeading(member);
+                    } catch (RuntimeException | AssertionError e) {
+                        frozen.close();
+                        throw e;
+                    }
+                    return frozen;
+                };
+
+        check(sick, frozenAndFull, HANGS, () -> assertRejectsClients(sick));
+    }
+
+    @Test
+    void a_follower_whose_disk_hangs_rejects_clients_after_an_election() {
+        Member sick = cluster.member(0);
+        Leaders.appoint(cluster, cluster.member(1));
+        try (Fault fault = freeze(sick)) {
+            Await.answer(() -> sick.client().kv().put(put("sick", "before the election")));
+
+            Leaders.move(cluster.member(1), cluster.member(2));
+
+            Await.until("it is not ready", WAIT_MAX, () -> isNotReady(sick, HANGS));
+            assertRejectsClients(sick);
+        }
+        Await.answer(() -> sick.client().kv().put(put("sick", "well again")));
     }
 
     @Test
@@ -142,6 +183,89 @@ final class SickMemberIT {
         check(cluster.member(1), paused, "its process is paused again and again", () -> {});
     }
 
+    private Fault freeze(Member member) {
+        LoopDisk disk = disks.get(cluster.members().indexOf(member));
+        disk.freeze();
+        return disk::thaw;
+    }
+
+    /** The large value is in the branch that is not taken, so the state does not grow. */
+    private void lengthenLogWhileLeading(Member leader) {
+        long id = leader.client().memberId();
+        Client other = cluster.member(2).client().withDeadline(RECOVERY_MAX);
+        var large = RequestOp.newBuilder().setRequestPut(put("large", ".".repeat(256 << 10)));
+        var request = TxnRequest.newBuilder().addFailure(large).build();
+        Await.until(
+                "it gives up the lead",
+                WAIT_MAX,
+                () -> other.kv().txn(request).getSucceeded() && other.leaderId() != id);
+    }
+
+    /**
+     * @param meanwhile further checks while the member is sick
+     */
+    private void checkServesOn(Member sick, Member leader, Sickness sickness, Runnable meanwhile) {
+        Await.once(
+                "each member serves within " + ATTEMPT + ", and the leader stays",
+                () -> {
+                    Leaders.appoint(cluster, leader);
+                    cluster.members()
+                            .forEach(
+                                    each ->
+                                            Await.answer(
+                                                    () ->
+                                                            each.client()
+                                                                    .kv()
+                                                                    .put(put("sick", "not yet"))));
+                    long term = leader.client().status().getRaftTerm();
+                    try (Fault fault = sickness.begin(sick)) {
+                        if (Await.happens(STALL, () -> !allWriteForReaderAt(sick))) {
+                            return false;
+                        }
+                        meanwhile.run();
+                    }
+                    return allWriteForReaderAt(sick)
+                            && leader.client().status().getRaftTerm() == term;
+                });
+    }
+
+    private boolean allWriteForReaderAt(Member reader) {
+        for (Member writer : cluster.members()) {
+            if (!writer.client().requiringLeader().isWritten(ATTEMPT, "writer", writer.name())) {
+                return false;
+            }
+            assertThat(
+                            reader.client()
+                                    .kv()
+                                    .range(get("writer"))
+                                    .getKvs(0)
+                                    .getValue()
+                                    .toStringUtf8())
+                    .isEqualTo(writer.name());
+        }
+        return true;
+    }
+
+    private void assertReportsItsDisk(Member sick) {
+        assertThat(sick.client().status().getErrorsList()).anyMatch(error -> error.contains(HANGS));
+        assertThat(new Http(sick).get("/metrics").body())
+                .containsPattern("metastore_member_trouble\\{cause=\"disk\",?} 1");
+        assertThat(new Http(cluster.member(2)).get("/api/v1/members").body())
+                .contains("\"troubles\":[\"its disk");
+    }
+
+    private void assertRejectsClients(Member sick) {
+        Await.until(
+                "it does not serve", RECOVERY_MAX, () -> health(sick) == ServingStatus.NOT_SERVING);
+        assertReportsItsDisk(sick);
+        assertThatThrownBy(() -> sick.client().requiringLeader().status())
+                .hasMessageContaining("no leader");
+    }
+
+    private static ServingStatus health(Member member) {
+        return member.client().health().check(HealthCheckRequest.getDefaultInstance()).getStatus();
+    }
+
     /**
      * @param meanwhile further checks while the member is sick and no longer leads
      */
@@ -149,7 +273,7 @@ final class SickMemberIT {
         Await.once(
                 "it steps aside, and the others serve without it within " + RECOVERY_MAX,
                 () -> {
-                    makeLeader(sick);
+                    Leaders.appoint(cluster, sick);
                     List<Member> others = cluster.followers();
                     long sickId = sick.client().memberId();
                     double handovers = new Http(sick).metric(HANDOVERS);
@@ -171,27 +295,6 @@ final class SickMemberIT {
                     Await.answer(() -> sick.client().kv().put(put("sick", "well again")));
                     return took.compareTo(RECOVERY_MAX) <= 0
                             && new Http(sick).metric(HANDOVERS) > handovers;
-                });
-    }
-
-    private void makeLeader(Member member) {
-        Await.until(
-                "all are ready",
-                WAIT_MAX,
-                () ->
-                        cluster.members().stream()
-                                .allMatch(one -> new Http(one).get("/readyz").statusCode() == 200));
-        var move = MoveLeaderRequest.newBuilder().setTargetID(member.client().memberId()).build();
-        Await.until(
-                member.name() + " leads",
-                WAIT_MAX,
-                () -> {
-                    try {
-                        var unused = cluster.leader().client().maintenance().moveLeader(move);
-                    } catch (StatusRuntimeException leaderHasChanged) {
-                        return false;
-                    }
-                    return cluster.leader() == member;
                 });
     }
 

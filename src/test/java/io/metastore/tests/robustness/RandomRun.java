@@ -64,7 +64,7 @@ final class RandomRun {
     }
 
     private void disturb(Watchers watchers, Fault... faults) {
-        Nemesis.Settings settings = new Nemesis.Settings(members, cluster.network(), SEED);
+        Nemesis.Settings settings = new Nemesis.Settings(members, cluster::network, SEED);
         Fault[] upkeep = {
             Upkeep.compaction(watchers), Upkeep.defragmentation(), Upkeep.leaderMove()
         };

@@ -25,7 +25,7 @@ public final class Kill implements Fault {
     }
 
     /** This class restarts the members that it kills. No other member may exit. */
-    private static void failIfOneEnded(Stage stage) {
+    static void failIfOneEnded(Stage stage) {
         for (Member member : stage.members().now()) {
             if (!member.isAlive()) {
                 throw new AssertionError(member + " ended by itself\n" + member.log().tail());

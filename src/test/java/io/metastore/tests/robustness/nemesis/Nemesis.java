@@ -8,6 +8,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 
 /** Causes random faults one after the other, on its own thread. */
 public final class Nemesis implements AutoCloseable {
@@ -36,7 +37,7 @@ public final class Nemesis implements AutoCloseable {
     }
 
     /** The cluster, and the source of random choices. */
-    public record Settings(Members members, Network network, long seed) {}
+    public record Settings(Members members, Supplier<Network> network, long seed) {}
 
     private void work() {
         while (!stage.isOver()) {

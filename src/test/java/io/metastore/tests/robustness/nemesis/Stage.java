@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Supplier;
 
 /** The environment of a fault. Used by one thread, but any thread can stop it. */
 public final class Stage {
@@ -20,13 +21,13 @@ public final class Stage {
     private static final Duration PAUSE_STEP = Duration.ofMillis(20);
 
     private final Members members;
-    private final Network network;
+    private final Supplier<Network> network;
     private final Random random;
     private final String title;
     private final long start = System.nanoTime();
     private volatile boolean over;
 
-    Stage(Members members, Network network, Random random, String title) {
+    Stage(Members members, Supplier<Network> network, Random random, String title) {
         this.members = members;
         this.network = network;
         this.random = random;
@@ -38,7 +39,7 @@ public final class Stage {
     }
 
     public Network network() {
-        return network;
+        return network.get();
     }
 
     public Random random() {
