@@ -14,6 +14,7 @@ import io.metastore.grpc.interceptor.CallRules;
 import io.metastore.jdk.Background;
 import io.metastore.log.LogLine;
 import io.metastore.log.LogOutputs;
+import io.metastore.message.VertxInternals;
 import io.metastore.node.Node;
 import io.metastore.node.limits.SpaceLimits;
 import io.quarkus.runtime.LaunchMode;
@@ -90,6 +91,7 @@ public final class NodeApplication implements QuarkusApplication {
         LOG.debugf("settings %s", config.changed());
         try (listeners) {
             listeners.start();
+            VertxInternals.eventLoops(vertx).forEach(node.health()::watch);
             reloads.start();
             ReloadSignal.passTo(reloads::reloadUnasked);
             if (LaunchMode.current() == LaunchMode.NORMAL) {

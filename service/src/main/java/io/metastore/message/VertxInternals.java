@@ -10,12 +10,14 @@ import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.impl.HttpServerRequestInternal;
 import io.vertx.core.http.impl.HttpServerRequestWrapper;
 import io.vertx.core.impl.ContextInternal;
+import io.vertx.core.impl.VertxInternal;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.impl.RoutingContextDecorator;
 import io.vertx.ext.web.impl.RoutingContextInternal;
 import java.net.InetSocketAddress;
+import java.util.concurrent.Executor;
 
 /** The only class that knows Vert.x's internal types, which change with its major versions. */
 public final class VertxInternals {
@@ -84,5 +86,10 @@ public final class VertxInternals {
             return context.nettyEventLoop();
         }
         throw new IllegalStateException("not on an event loop: " + Thread.currentThread());
+    }
+
+    /** The threads of all connections of clients. */
+    public static Iterable<? extends Executor> eventLoops(Vertx vertx) {
+        return ((VertxInternal) vertx).getEventLoopGroup();
     }
 }

@@ -7,6 +7,7 @@ import io.metastore.engine.Snapshot;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ReadOptions;
+import org.rocksdb.ReadTier;
 
 /**
  * The state after one commit. Its database stays open, and its rows stay on disk, until the
@@ -31,11 +32,14 @@ final class RocksDbSnapshot implements Snapshot {
         this.database = database;
         this.snapshot = database.rocks().getSnapshot();
         this.options = new ReadOptions().setSnapshot(snapshot);
-        if (skipsMax != Bounds.ANY_SKIPS) {
-            options.setReadTier(database.diskWaits.briefTier());
-        }
+
         Database.Published newest = database.published();
         this.published = newest.sequence() == snapshot.getSequenceNumber() ? newest : null;
+        if (skipsMax != Bounds.ANY_SKIPS) {
+            // Without the mirror, META is read from blocks that no other read keeps in a cache.
+            options.setReadTier(
+                    published == null ? ReadTier.BLOCK_CACHE_TIER : database.diskWaits.briefTier());
+        }
     }
 
     @Override

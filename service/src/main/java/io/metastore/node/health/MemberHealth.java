@@ -1,6 +1,5 @@
 package io.metastore.node.health;
 
-import io.metastore.api.EtcdException;
 import io.metastore.log.LogLine;
 import io.metastore.log.Occasional;
 import io.metastore.metrics.Meters;
@@ -12,6 +11,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -97,7 +97,7 @@ public final class MemberHealth {
     private final Wait leaderless = new Wait();
     private final Wait indispensable = new Wait();
     private final Wait diskNeeded = new Wait();
-    private final Wait workers = new Wait();
+    private final Wait serving = new Wait();
     private final LostTime lostToDisk;
     private final LostTime lostToApply;
     private final LostTime lostToPauses;
@@ -109,7 +109,7 @@ public final class MemberHealth {
     private long awaitedSync;
     private boolean toldOfTrouble;
     private final Occasional stallWarnings;
-    private volatile long workerProbe;
+    private final ServingThreads servingThreads = new ServingThreads();
     private volatile String shortage = "";
     private boolean othersHaveRoom;
     private String wrongAddress = "";
@@ -121,6 +121,7 @@ public final class MemberHealth {
     public MemberHealth(NodeEnvironment environment, Patience patience) {
         this.environment = environment;
         this.patience = patience;
+        servingThreads.add(task -> environment.executors().workers().execute(task));
         stallWarnings = new Occasional(Duration.ofSeconds(10), environment.nanoTime());
         lostToDisk = new LostTime(patience);
         lostToApply = new LostTime(patience);
@@ -211,7 +212,12 @@ public final class MemberHealth {
         leaderless.look(!around.leaderProblem().isEmpty());
         indispensable.look(!around.othersSuffice());
         diskNeeded.look(around.diskNeeded());
-        lookAtWorkers();
+        if (diskStalls()) {
+            serving.look(servingThreads.probe());
+        } else {
+            servingThreads.reset();
+            serving.look(false);
+        }
         timer.look(timerProbe);
         if (timerProbe == 0 && ticks % TIMER_PROBE_TICKS == 0) {
             timerProbe = ticks;
@@ -223,23 +229,15 @@ public final class MemberHealth {
         }
     }
 
-    /** On a stalled disk, each read that misses the caches takes a worker away. */
-    private void lookAtWorkers() {
-        workers.look(workerProbe);
-        if (!diskStalls()) {
-            workerProbe = 0;
-        } else if (workerProbe == 0) {
-            workerProbe = ticks;
-            try {
-                environment.executors().workers().execute(() -> workerProbe = 0);
-            } catch (EtcdException | RejectedExecutionException full) {
-                // The probe stays pending, because no worker is free.
-            }
-        }
+    /**
+     * Adds an event loop of clients. The member does not run ahead while one of them is blocked.
+     */
+    public void watch(Executor eventLoop) {
+        servingThreads.add(eventLoop);
     }
 
     private boolean isHindered() {
-        return Stream.of(apply, behind, uncommitted, leaderless, diskNeeded, workers)
+        return Stream.of(apply, behind, uncommitted, leaderless, diskNeeded, serving)
                 .anyMatch(wait -> hasLasted(wait, HINDERED_MILLIS));
     }
 

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.RocksDBException;
 
 final class DiskWaitsTest {
     private static final byte[] KEY = {1};
@@ -66,6 +67,27 @@ final class DiskWaitsTest {
             assertThat(engine.waitsForDisk()).isTrue();
             engine.setDiskStalls(false);
             assertThat(engine.waitsForDisk()).isFalse();
+        }
+    }
+
+    @Test
+    void an_event_loop_that_meets_a_commit_does_not_read_meta_from_the_disk(@TempDir Path directory)
+            throws RocksDBException {
+        try (var engine = RocksDbEngine.open(directory, 64 << 20, KeyMetadata::ofRow)) {
+            try (WriteBatch batch = engine.begin()) {
+                batch.put(Keyspace.META, KEY, VALUE);
+                batch.commit();
+            }
+            engine.flush();
+            Database database = engine.enter();
+            // A write that is not published yet.
+            database.rocks().put(database.family(Keyspace.LEASE), KEY, VALUE);
+            database.leave();
+
+            try (Snapshot brief = engine.briefSnapshot()) {
+                assertThatThrownBy(() -> brief.get(Keyspace.META, KEY))
+                        .isInstanceOf(LongScanException.class);
+            }
         }
     }
 }

@@ -571,7 +571,7 @@ final class StepAsideTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"memory", "apply", "follower", "election"})
+    @ValueSource(strings = {"memory", "apply", "follower", "event loop", "election"})
     void running_ahead_ends_when_it_no_longer_works(String cause) {
         mayRunAhead = true;
         disk = 7;
@@ -580,6 +580,7 @@ final class StepAsideTest {
         switch (cause) {
             case "memory" -> mayRunAhead = false;
             case "apply" -> apply = 7;
+            case "event loop" -> health.watch(task -> {});
             case "follower" -> {
                 applied = 9;
                 others.get(2L).setAppliedIndex(9);
