@@ -43,8 +43,8 @@ class Figure(enum.StrEnum):
 
 
 Figures = dict[Figure, float]
-# The goals that are a multiple of etcd's figure.
-RATIOS_MAX = {Fault.KILLED: (Figure.PAUSE, 0.25), Fault.ROLLING: (Figure.P99, 2)}
+# The goals that are a multiple of etcd's figure. The p99 of a rolling restart is only shown: it depends on the cores that the compilers get.
+RATIOS_MAX = {Fault.KILLED: (Figure.PAUSE, 0.25)}
 
 
 @dataclasses.dataclass(frozen=True)

@@ -9,7 +9,7 @@ rows:
   leader-SECONDS[-STALL]     the same for the leader
   silent, killed             the leader gets SIGSTOP or SIGKILL; the pause is the longest time without a write
   half-core                  a follower restarts with a CPU limit of half a core
-  rolling                    all restart in turn, below one client that knows them all and makes 200 calls a second with real pods
+  rolling                    all restart in turn, 20 s apart, below one client that knows them all and makes 200 calls a second with real pods
   single-SECONDS[-STALL]     the disk of a single member stalls, with one lock and no writes
 
 stalls:
@@ -55,7 +55,7 @@ def parse_options() -> argparse.Namespace:
     if not set(options.stores) <= set(TITLES):
         parser.error(f"the stores are {', '.join(TITLES)}")
     if options.check and "etcd" not in options.stores and any(case.fault in RATIOS_MAX for case in options.cases):
-        parser.error(f"the goals for {' and '.join(RATIOS_MAX)} are ratios to etcd; add it to --stores")
+        parser.error(f"the goal for {' and '.join(RATIOS_MAX)} is a ratio to etcd; add it to --stores")
     return options
 
 

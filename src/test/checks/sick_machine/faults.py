@@ -22,6 +22,8 @@ ROLLING_CALLS_PER_SECOND = 200
 SECONDS_BEFORE = 1
 # Clients go on after a fault, because catching up can hold them up too.
 SECONDS_AFTER = 3
+# As the manual advises, and the operator does.
+SECONDS_BETWEEN_RESTARTS = 20
 # The default of --snapshot-count.
 SNAPSHOT_ENTRIES = 10_000
 # A snapshot falls due so long after a stall has begun. Only long stalls get one, because it takes time to fill the log.
@@ -152,6 +154,8 @@ class Trial:
                           "-at", f"{SECONDS_BEFORE}s")
         for member in *self.followers, self.leader:
             self.restart(member, clients)
+            if member != self.leader:
+                time.sleep(SECONDS_BETWEEN_RESTARTS - SECONDS_AFTER)
         seen = clients.end()
         self.note_errors([seen])
         return {Figure.CALLS: seen["count"], Figure.FAILED: sum(seen.get("errors", {}).values()), Figure.SLOWEST: seen["maxMillis"],
