@@ -1,6 +1,7 @@
 package io.metastore.operator.plan;
 
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Calculates quorums. */
 final class Quorum {
@@ -12,10 +13,14 @@ final class Quorum {
 
     /** Whether a majority remains while this member is unavailable. */
     static boolean survivesAbsence(ObservedState state, Member away) {
+        return survivesAbsence(state, away, state::isHealthy);
+    }
+
+    static boolean survivesAbsence(ObservedState state, Member away, Predicate<Member> counts) {
         List<Member> voters = state.voters();
         long left =
                 voters.stream()
-                        .filter(member -> !member.equals(away) && state.isHealthy(member))
+                        .filter(member -> !member.equals(away) && counts.test(member))
                         .count();
         return away.learner() || left >= majority(voters.size());
     }

@@ -1,5 +1,6 @@
 package io.metastore.operator.plan;
 
+import io.metastore.api.OwnErrors;
 import io.metastore.operator.plan.Decision.Act;
 import io.metastore.operator.plan.Decision.Blocked;
 import io.metastore.operator.plan.Decision.Reason;
@@ -55,7 +56,20 @@ final class Roll {
                         && state.leader()
                                 .filter(leader -> reportsStuckWrites(state, leader))
                                 .isPresent();
-        return Quorum.survivesAbsence(state, member) || state.voters().size() == 1 || blocksWrites;
+        return othersStoreWrites(state, member) || state.voters().size() == 1 || blocksWrites;
+    }
+
+    /** Members with a blocked timer count, or two of them would hold up each other's restart. */
+    private static boolean othersStoreWrites(ObservedState state, Member away) {
+        return Quorum.survivesAbsence(
+                state,
+                away,
+                other ->
+                        state.knowsLeader(other)
+                                && state.ownTroubles(other).stream()
+                                        .allMatch(
+                                                words ->
+                                                        words.startsWith(OwnErrors.TIMER_BLOCKED)));
     }
 
     private static boolean reportsStuckWrites(ObservedState state, Member member) {

@@ -229,6 +229,10 @@ final class Scene {
     }
 
     Scene complains(int ordinal, Refusal refusal) {
+        return complains(ordinal, refusal, "slow");
+    }
+
+    Scene complains(int ordinal, Refusal refusal, String words) {
         var answer =
                 new Answer(
                         id(ordinal),
@@ -237,7 +241,7 @@ final class Scene {
                         Set.of(),
                         refusal,
                         Usage.UNKNOWN,
-                        List.of("slow"));
+                        List.of(words));
         return replace(ordinal, pod -> serving(ordinal, pod.template(), answer));
     }
 

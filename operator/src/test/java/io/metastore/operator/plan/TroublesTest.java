@@ -31,4 +31,14 @@ final class TroublesTest {
 
         assertThat(scene.next().text()).isEqualTo("add a learner for pod 3");
     }
+
+    @Test
+    void two_blocked_timers_do_not_hold_up_the_restart_that_cures_them() {
+        String timer = "its timer has been blocked for 9 s";
+        Scene scene = Scene.settled(3).wantsTemplate("new").complains(1, Refusal.None, timer);
+
+        assertThat(scene.complains(2, Refusal.None, timer).next().text())
+                .startsWith("restart pod 1");
+        assertThat(scene.complains(2, Refusal.None).next().text()).startsWith("restart pod 2");
+    }
 }

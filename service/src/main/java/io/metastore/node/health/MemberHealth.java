@@ -1,5 +1,6 @@
 package io.metastore.node.health;
 
+import io.metastore.api.OwnErrors;
 import io.metastore.log.LogLine;
 import io.metastore.log.Occasional;
 import io.metastore.metrics.Meters;
@@ -307,7 +308,7 @@ public final class MemberHealth {
             found.put(Cause.APPLY, "it has been applying one entry for " + time(apply.millis()));
         }
         if (hasLasted(timer, 2 * STUCK_MILLIS)) {
-            found.put(Cause.TIMER, "its timer has been blocked for " + time(timer.millis()));
+            found.put(Cause.TIMER, OwnErrors.TIMER_BLOCKED + time(timer.millis()));
         }
         return found;
     }
