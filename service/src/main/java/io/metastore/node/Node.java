@@ -214,7 +214,14 @@ public final class Node implements AutoCloseable {
                 this::explainRecovery);
         shared.histories.start(publisher.published());
         checks.start();
-        publisher.publish();
+        publisher.publish(this::bumpRevisions);
+    }
+
+    private CompletionStage<?> bumpRevisions() {
+        boolean requested =
+                shared.settings.consensus().forceNewCluster()
+                        && shared.settings.values().flag("force-new-cluster-bump");
+        return new ForcedBump(proposals(), shared.environment).run(tenants().all(), requested);
     }
 
     private void explainRecovery(String ofAddress) {

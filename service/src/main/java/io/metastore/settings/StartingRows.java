@@ -71,6 +71,7 @@ final class StartingRows {
             v2-deprecation|choice not-yet/write-only/write-only-skip-check/write-only-drop-data/gone|write-only|ACCEPTED|There is no v2 store.
             # UNSAFE
             force-new-cluster|bool|false|EFFECTIVE|Starts a member that has data as the only member of its cluster and removes all others. Use it when a majority is permanently lost. It takes effect once; to use it again, start once without it first.
+            force-new-cluster-bump|bool|false|EFFECTIVE|Lets force-new-cluster also raise the revision of each tenant by more than a billion and compact it, so that watchers start over. This drops the history of all keys.
             unsafe-no-fsync|bool|false|ACCEPTED|The log is always synced to disk.
             """;
 }

@@ -12,6 +12,7 @@ import io.metastore.node.replication.Proposals;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /**
  * Publishes this member in the member list, once per start: its name and client URLs. If the list
@@ -48,8 +49,12 @@ public final class MemberPublisher {
         return published;
     }
 
-    /** Begins to publish, and repeats it until it succeeds or the node stops. */
-    public void publish() {
+    /**
+     * Begins to publish, and repeats it until it succeeds or the node stops.
+     *
+     * @param lastStep runs when the log is applied, and must succeed before the member serves
+     */
+    public void publish(Supplier<CompletionStage<?>> lastStep) {
         ClusterBootstrap bootstrap =
                 ClusterBootstrap.newBuilder()
                         .setClusterId(identity.clusterId())
@@ -73,12 +78,13 @@ public final class MemberPublisher {
                                         : CompletableFuture.completedFuture(null))
                 .thenCompose(
                         done -> propose(Command.newBuilder().setMemberPublication(publication)))
+                .thenCompose(done -> lastStep.get())
                 .whenComplete(
                         (done, failure) -> {
                             if (failure == null) {
                                 published.complete(null);
                             } else if (!proposals.isStopped()) {
-                                timer.execute(this::publish);
+                                timer.execute(() -> publish(lastStep));
                             }
                         })
                 .whenComplete(Background::reportError);

@@ -23,7 +23,7 @@ final class ConfigurationPage {
             2. Flags: `--name value` or `--name=value`, with one or two dashes. A boolean flag is `--name` or `--name=false`.
             3. System properties: `metastore.<name>`.
             4. Environment variables `METASTORE_<NAME>`, with underscores instead of dashes.
-            5. Environment variables `ETCD_<NAME>`, for the settings that etcd has too.
+            5. Environment variables `ETCD_<NAME>`, for the settings that etcd has too, and for `force-new-cluster-bump`.
 
             An [override file](#the-override-file) comes before all of them.
 

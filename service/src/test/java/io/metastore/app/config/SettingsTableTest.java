@@ -78,8 +78,11 @@ class SettingsTableTest {
 
     @Test
     void there_is_no_row_that_etcd_and_the_short_forms_do_not_have() {
+        // The operator passes this one as an ETCD_ variable, because older images ignore those.
+        var expected = Stream.concat(etcdFlags(), Stream.of("force-new-cluster-bump"));
+
         assertThat(SettingsTable.all().stream().filter(row -> !row.own()).map(Setting::name))
-                .containsExactlyInAnyOrderElementsOf(etcdFlags().toList());
+                .containsExactlyInAnyOrderElementsOf(expected.toList());
     }
 
     /** A setting that the table calls effective and nobody reads would be a lie. */

@@ -7,6 +7,7 @@ import io.metastore.member.Identity;
 import io.metastore.node.ReplicaFixture;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 final class MemberPublisherTest {
@@ -14,6 +15,20 @@ final class MemberPublisherTest {
             Map.of("one", List.of("http://one:2380"), "two", List.of("http://two:2380"));
 
     private final ReplicaFixture fixture = new ReplicaFixture(1);
+    private final CompletableFuture<String> lastStep = CompletableFuture.completedFuture("done");
+
+    @Test
+    void a_member_is_published_only_after_its_last_step() {
+        var slow = new CompletableFuture<String>();
+        MemberPublisher membership = membership("one");
+        membership.publish(() -> slow);
+        settle();
+        assertThat(membership.published()).isNotDone();
+
+        slow.complete("done");
+
+        assertThat(membership.published()).isCompleted();
+    }
 
     @Test
     void every_member_derives_the_same_cluster_and_its_own_id() {
@@ -29,7 +44,7 @@ final class MemberPublisherTest {
     @Test
     void the_first_start_records_the_members_and_publishes_this_one() {
         MemberPublisher membership = membership("one");
-        membership.publish();
+        membership.publish(() -> lastStep);
         settle();
 
         assertThat(membership.published()).isCompleted();
@@ -44,8 +59,8 @@ final class MemberPublisherTest {
     void members_that_start_together_record_the_cluster_once() {
         MemberPublisher one = membership("one");
         MemberPublisher two = membership("two");
-        one.publish();
-        two.publish();
+        one.publish(() -> lastStep);
+        two.publish(() -> lastStep);
         settle();
 
         assertThat(one.published()).isCompleted();
@@ -58,7 +73,7 @@ final class MemberPublisherTest {
     @Test
     void publishing_is_tried_again_until_it_succeeds() {
         MemberPublisher membership = membership("one");
-        membership.publish();
+        membership.publish(() -> lastStep);
         fixture.timer.passMillis(7_001);
         fixture.proposals.tick();
         assertThat(membership.published()).isNotDone();
@@ -70,7 +85,7 @@ final class MemberPublisherTest {
 
     @Test
     void publishing_ends_with_the_node() {
-        membership("one").publish();
+        membership("one").publish(() -> lastStep);
         fixture.proposals.stop();
         fixture.timer.runDue();
 
