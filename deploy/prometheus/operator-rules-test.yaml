@@ -117,11 +117,11 @@ tests:
             exp_annotations:
               summary: The cluster is not as specified, or cannot be observed. Its condition Ready says why.
               runbook_url: running/kubernetes-status.md#reasons
-  # One cluster cannot be asked, and one is deleted. After 70 minutes, the operator dies.
+  # One cluster cannot be asked, and one is deleted. After 70 minutes, the operator dies for two hours.
   - interval: 1m
     input_series:
       - series: up{job="metastore-operator"}
-        values: 1+0x70 0+0x20
+        values: 1+0x70 0+0x120 1+0x10
       - series: metastore_operator_cluster_observed_timestamp_seconds{cluster="good", pod="a"}
         values: 0+60x70 stale
       - series: metastore_operator_cluster_observed_timestamp_seconds{cluster="unseen", pod="a"}
@@ -145,6 +145,16 @@ tests:
             exp_annotations:
               summary: The operator has not observed the cluster for minutes, so its status may be wrong.
               runbook_url: running/kubernetes-status.md#how-old-the-status-is
+      - eval_time: 190m
+        alertname: MetaStoreClusterStatusOld
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: good}
+            exp_annotations:
+              summary: The operator has not observed the cluster for minutes, so its status may be wrong.
+              runbook_url: running/kubernetes-status.md#how-old-the-status-is
+      - eval_time: 195m
+        alertname: MetaStoreClusterStatusOld
+        exp_alerts: []
       - eval_time: 61m
         alertname: MetaStoreCaNotCurrent
         exp_alerts:

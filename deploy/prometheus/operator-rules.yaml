@@ -84,11 +84,14 @@ groups:
           runbook_url: "{{ $externalLabels.metastore_docs }}running/kubernetes-status.md#reasons"
       - alert: MetaStoreClusterStatusOld
         # The gauge of a deleted cluster ends too, so its past counts only while no operator responds.
+        # When that past is out of range, the alert keeps itself firing until an operator is back.
         expr: >-
           time() - max without (instance, pod) (
           metastore_operator_cluster_observed_timestamp_seconds
           or (max_over_time(metastore_operator_cluster_observed_timestamp_seconds[30m])
           and on () absent(up{job=~".*metastore-operator"} == 1))) > 180
+          or (max without (alertname, alertstate, severity) (ALERTS{alertname="MetaStoreClusterStatusOld"})
+          and on () absent(up{job=~".*metastore-operator"} == 1))
         for: 1m
         labels:
           severity: warning

@@ -18,6 +18,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -62,8 +63,22 @@ public class ClusterGauges {
     private static void addObservationTime(
             Map<String, Double> values, @Nullable ClusterStatus status) {
         Optional.ofNullable(status)
-                .map(ClusterStatus::observedAt)
+                .flatMap(
+                        known ->
+                                Optional.ofNullable(known.observedAt())
+                                        .or(() -> unseenSince(known)))
                 .ifPresent(time -> values.put("observed.timestamp.seconds", seconds(time)));
+    }
+
+    /** The status of an older operator or definition has no time of its observation. */
+    private static Optional<String> unseenSince(ClusterStatus status) {
+        return Optional.ofNullable(status.conditions()).orElse(List.of()).stream()
+                .filter(
+                        found ->
+                                found.getType().equals("Available")
+                                        && found.getStatus().equals("Unknown"))
+                .findFirst()
+                .map(Condition::getLastTransitionTime);
     }
 
     private synchronized void publish(MetaStoreCluster cluster, Map<String, Double> values) {

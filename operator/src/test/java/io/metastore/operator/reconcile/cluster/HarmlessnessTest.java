@@ -98,6 +98,21 @@ final class HarmlessnessTest extends ReconcilerFixture {
     }
 
     @Test
+    void a_status_without_a_time_grows_old_too() {
+        settle();
+        cluster.setStatus(null);
+        members.connects = address -> false;
+        reconcile();
+        Instant first = clock.now;
+        clock.now = clock.now.plusSeconds(600);
+
+        reconcile();
+
+        assertThat(cluster.getStatus().observedAt()).isNull();
+        assertThat(gauge("observed.timestamp.seconds")).isEqualTo((double) first.getEpochSecond());
+    }
+
+    @Test
     void a_deleted_certificate_of_the_operator_is_issued_again_at_once() {
         specify("{replicas: 1, tls: {}}");
         settle();
