@@ -34,6 +34,11 @@ final class MemberTroubles {
     /** Each message about another history ends with this page. */
     private static final String OTHER_HISTORY = "histories.md";
 
+    /** The first sentence of a member that refuses to be forced. */
+    private static final Pattern REFUSED_RECOVERY =
+            Pattern.compile(
+                    "--force-new-cluster (would|cannot compare this member with one) [^.]*\\.");
+
     /** For so long, a pod that does not exist counts as restarting. */
     private static final Duration CREATION_MAX = Duration.ofSeconds(30);
 
@@ -127,7 +132,7 @@ final class MemberTroubles {
 
     private static Trouble ofFailure(Pod pod, String cause) {
         if (hasOtherHistory(pod)) {
-            return new Trouble(Kind.OtherHistory, cause);
+            return new Trouble(Kind.OtherHistory, withRefusal(JobTroubles.lastOutput(pod), cause));
         }
         Matcher empty = WITHOUT_DATA.matcher(JobTroubles.lastOutput(pod));
         return empty.find()
@@ -136,6 +141,14 @@ final class MemberTroubles {
                         "its data is missing on its volume",
                         OptionalLong.of(Long.parseUnsignedLong(empty.group(1), 16)))
                 : new Trouble(Kind.Other, cause);
+    }
+
+    /** A refusal begins with its cause, which the last lines of the output may lack. */
+    private static String withRefusal(String output, String lastLines) {
+        Matcher refusal = REFUSED_RECOVERY.matcher(output);
+        return refusal.find() && !lastLines.contains(refusal.group())
+                ? refusal.group() + "\n" + lastLines
+                : lastLines;
     }
 
     private static boolean hasOtherHistory(Pod pod) {

@@ -92,6 +92,24 @@ final class HealingTest extends ReconcilerFixture {
         assertThat(forces()).isTrue();
     }
 
+    @Test
+    void the_status_has_the_cause_of_a_refused_recovery() {
+        settle();
+        specify(RECOVER);
+        loseMajority();
+        String cause = "--force-new-cluster would lose entries that another member has.";
+
+        members.stop(address(0));
+        crash(
+                0,
+                cause
+                        + " Another member: revision 7.".repeat(30)
+                        + " See docs/running/histories.md");
+        reconcile();
+
+        assertThat(Serialization.asJson(cluster.getStatus())).contains(cause);
+    }
+
     private void crash(int ordinal, String words) {
         changePod(
                 ordinal,
