@@ -179,6 +179,8 @@ final class MemberContainer {
         env.addAll(userEnv(pod));
         if (RecoveryRequest.of(cluster).filter(RecoveryRequest::forcing).isPresent()) {
             env.add(new EnvVar("ETCD_FORCE_NEW_CLUSTER", "true", null));
+            // Images before 0.7.0 ignore this variable, and would refuse a flag or METASTORE_*.
+            env.add(new EnvVar("ETCD_FORCE_NEW_CLUSTER_BUMP", "true", null));
         }
         return env;
     }

@@ -63,6 +63,9 @@ final class LostDisksIT {
 
         lab.await("three members", () -> lab.isSettled(NAME, 3));
         assertThat(KubeLab.condition(lab.status(NAME), "Recovered").getStatus()).isEqualTo("True");
+        assertThat(KubeLab.condition(lab.status(NAME), "Recovered").getMessage())
+                .contains("the revision was raised");
+        assertThat(lab.status(NAME).revisions()).containsEntry("frail-0", 2_000_000_000L);
         assertThat(lab.volume("data-frail-1"))
                 .isDirectoryContaining("glob:**/before-recovery-*.db");
         assertThat(lab.kubectl("get", "pods", "-o", "yaml")).doesNotContain("FORCE_NEW_CLUSTER");

@@ -9,6 +9,7 @@ import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.RecoverSpec;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.manifest.RecoveryRequest;
+import io.metastore.operator.member.MemberReport;
 import io.metastore.operator.plan.ObservedState;
 import io.metastore.operator.plan.Recovery;
 import io.metastore.operator.plan.Recovery.Stage;
@@ -19,12 +20,18 @@ import io.metastore.operator.reconcile.JobState;
 import io.metastore.operator.reconcile.JobTroubles;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Follows {@code spec.recover}. Once its condition is true or false, it stays so until the field is
  * removed, so that a forgotten field does nothing at the next outage. Only reads. Any thread.
  */
 final class Recoveries {
+    /** A bump leads at least to this revision. */
+    private static final long RAISED_REVISION_MIN = 2_000_000_000L;
+
+    private static final Pattern VERSION_WITHOUT_BUMP = Pattern.compile("(0\\.[0-6]\\..*)?");
+
     private Recoveries() {}
 
     static Optional<Recovery> observe(KubernetesClient client, MetaStoreCluster cluster) {
@@ -73,7 +80,7 @@ final class Recoveries {
     }
 
     /** The next condition; empty without the field. */
-    static Optional<Finding> finding(MetaStoreCluster cluster, ObservedState state) {
+    static Optional<Finding> finding(MetaStoreCluster cluster, Observation observation) {
         RecoverSpec spec = cluster.getSpec().recover();
         if (spec == null) {
             return Optional.empty();
@@ -81,11 +88,12 @@ final class Recoveries {
         return Conditions.last(cluster, CONDITION)
                 .filter(last -> !last.getStatus().equals("Unknown"))
                 .map(Finding::unchanged)
-                .or(() -> Optional.of(advance(cluster, spec, state)));
+                .or(() -> Optional.of(advance(cluster, spec, observation)));
     }
 
     private static Finding advance(
-            MetaStoreCluster cluster, RecoverSpec spec, ObservedState state) {
+            MetaStoreCluster cluster, RecoverSpec spec, Observation observation) {
+        ObservedState state = observation.state();
         if (!cluster.wasObserved()) {
             return refused("the resource was created with spec.recover");
         }
@@ -95,7 +103,7 @@ final class Recoveries {
         if (state.members().isPresent()) {
             return RecoveryRequest.of(cluster)
                     .filter(RecoveryRequest::forcing)
-                    .map(Recoveries::recovered)
+                    .map(request -> recovered(request, observation))
                     .orElse(refused("the cluster has a majority"));
         }
         boolean forces = state.recovery().filter(recovery -> recovery.mayForce(state)).isPresent();
@@ -106,18 +114,26 @@ final class Recoveries {
                         .formatted(spec.from()));
     }
 
-    private static Finding recovered(RecoveryRequest request) {
+    private static boolean hasRaisedRevision(MemberReport survivor) {
+        return survivor.revision() >= RAISED_REVISION_MIN
+                && !VERSION_WITHOUT_BUMP.matcher(survivor.programVersion()).matches();
+    }
+
+    private static Finding recovered(RecoveryRequest request, Observation observation) {
+        String revisions =
+                observation.leader().filter(Recoveries::hasRaisedRevision).isPresent()
+                        ? "the revision was raised, so that watchers start over"
+                        : "their revisions are used again, so restart clients that watch or cache";
         String text =
                 "the cluster continues from %s. Writes that had not reached it are lost, and"
-                        + " their revisions are used again, so restart clients that watch or cache."
-                        + " Remove spec.recover%s";
+                        + " %s. Remove spec.recover%s";
         String snapshot =
                 request.savesSnapshot() ? ". Its volume has the snapshot " + request.file() : "";
         return new Finding(
                 CONDITION,
                 "True",
                 "Recovered",
-                text.formatted(request.spec().from(), snapshot),
+                text.formatted(request.spec().from(), revisions, snapshot),
                 true);
     }
 

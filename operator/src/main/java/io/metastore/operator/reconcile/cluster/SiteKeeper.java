@@ -48,7 +48,7 @@ public class SiteKeeper {
         if (tenants != null) {
             state = state.with(TenantModes.finding(tenants, state.isPrimary()));
         }
-        state = Recoveries.finding(cluster, observation.state()).map(state::with).orElse(state);
+        state = Recoveries.finding(cluster, observation).map(state::with).orElse(state);
         state = observation.spreading().map(state::with).orElse(state);
         return zones.keep(cluster, observation).map(state::with).orElse(state);
     }
