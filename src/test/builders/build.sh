@@ -135,6 +135,19 @@ provide_release() {
     touch "$target/complete"
 }
 
+# [COMMIT]: a copy of that release in which the operator is built too
+provide_release-operator() {
+    provide_release "$@"
+    local release=$target
+    lock "${release##*/}-operator"
+    [[ ! -f $target/operator/complete ]] || return 0
+    rm -rf "$target"
+    cp -aT "$release" "$target"
+    (cd "$target" && ./mvnw -q -B package -pl operator -am -Dmaven.test.skip -DskipUnitTests -Dspotless.check.skip \
+        -Derrorprone.warnings=-XepDisableAllChecks)
+    touch "$target/operator/complete"
+}
+
 has() { command -v "$1" >/dev/null; }
 
 fail() {

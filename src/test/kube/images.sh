@@ -75,12 +75,11 @@ make_packaged() {
     rm -rf "$target/packages"
 }
 
-# The release that other tests share lacks the operator, which is therefore built in a copy.
+# Other tests share the release, so its images are built in a copy.
 make_release() {
     local release copy=$target/release
-    release=$("$here/../builders/build.sh" release)
+    release=$("$here/../builders/build.sh" release-operator)
     cp -aT "$release" "$copy"
-    package "$copy" -pl operator -Derrorprone.warnings=-XepDisableAllChecks
     jib "$copy" -Dmaven.main.skip -Dquarkus.build.skip
     collect "$copy" release
     rm -rf "$copy"

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class KubeLab implements AutoCloseable {
     static final String NAMESPACE = "default";
 
-    private static final Path DEPLOY = Path.of("..", "deploy");
+    static final Path DEPLOY = Path.of("..", "deploy");
     private static final long LOOK_MILLIS = 50;
 
     /**
@@ -52,14 +52,24 @@ final class KubeLab implements AutoCloseable {
     }
 
     static KubeLab start() throws IOException, InterruptedException {
+        return start(DEPLOY);
+    }
+
+    /** With the definitions and roles in this directory, which may be that of a release. */
+    static KubeLab start(Path deploy) throws IOException, InterruptedException {
         Path logs = Files.createDirectories(Path.of(System.getProperty("kube.logs")));
         Path directory = Files.createTempDirectory(logs.toAbsolutePath(), "run-");
         KubeLab lab = new KubeLab(directory, ControlPlane.start(directory));
         lab.kubelet.start();
-        lab.kubectl("apply", "--server-side", "-k", DEPLOY.resolve("crds").toString());
         lab.applyFile("other-crds.yaml");
-        lab.applyOverlay("monitoring");
+        lab.install(deploy);
         return lab;
+    }
+
+    void install(Path deploy) throws IOException, InterruptedException {
+        for (String part : List.of("crds", "kustomize/monitoring")) {
+            kubectl("apply", "--server-side", "-k", deploy.resolve(part).toString());
+        }
     }
 
     /** The image with the tag "release" has the last release; all others have this build. */
@@ -114,8 +124,19 @@ final class KubeLab implements AutoCloseable {
         return OperatorProcess.start(
                 admin,
                 directory,
+                Path.of(System.getProperty("operator.jar")),
                 operatorArchive,
                 new OperatorProcess.Replica(namespace, pod, alone));
+    }
+
+    /** The operator of a release, which has no class archive. */
+    OperatorProcess operatorOf(Path release) throws IOException {
+        return OperatorProcess.start(
+                admin,
+                directory,
+                release.resolve("operator/target/quarkus-app/quarkus-run.jar"),
+                directory.resolve("none.jsa"),
+                new OperatorProcess.Replica("metastore-operator", "released", false));
     }
 
     /** Lines about clusters that a replica of the operator has written. */

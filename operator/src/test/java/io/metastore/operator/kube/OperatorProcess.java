@@ -62,15 +62,14 @@ final class OperatorProcess implements AutoCloseable {
     record Replica(String namespace, String pod, boolean alone) {}
 
     static OperatorProcess start(
-            KubernetesClient admin, Path directory, Path archive, Replica replica)
+            KubernetesClient admin, Path directory, Path jar, Path archive, Replica replica)
             throws IOException {
         Path kubeconfig = directory.resolve(replica.pod() + "-kubeconfig");
         Files.writeString(kubeconfig, kubeconfig(admin, directory, replica.namespace()));
         int port = freePort();
         ProcessBuilder builder =
                 new ProcessBuilder(
-                        ClassArchives.command(
-                                archive, "-Xmx256m", "-jar", System.getProperty("operator.jar")));
+                        ClassArchives.command(archive, "-Xmx256m", "-jar", jar.toString()));
         builder.environment().put("KUBECONFIG", kubeconfig.toString());
         builder.environment().put("METASTORE_OPERATOR_IDENTITY", replica.pod());
         builder.environment().put("QUARKUS_HTTP_HOST", "127.0.0.1");
