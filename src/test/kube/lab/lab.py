@@ -29,7 +29,7 @@ from client import Api, in_parallel
 
 NODE_SECONDS = 600
 ON_FIRST_NODE = {"nodeSelector": {"kubernetes.io/hostname": "node-0"}, "tolerations": [{"operator": "Exists"}]}
-IMAGES_OF_WORKERS = ("pause.tar", "-service.tar")
+IMAGES_OF_WORKERS = ("pause.tar", "-service.tar", "metastore-operator.tar")
 
 
 class Lab:
@@ -91,6 +91,9 @@ class Lab:
                 f"--kubeconfig={self.kubeconfig}", f"--cache-dir={self.directory / 'kubectl'}", *map(str, arguments)]
 
     def down(self):
+        # A process that waits for a frozen disk cannot be killed.
+        for volume in filter(pathlib.Path.is_mount, self.volumes.glob("volume-*")):
+            subprocess.run(["fsfreeze", "--unfreeze", volume], check=False, capture_output=True)
         for node in self.nodes:
             node.remove()
         self.processes.stop()

@@ -84,6 +84,17 @@ class NodeNetwork:
             _ip(self.namespace, f"link set {link} up")
             _ip(self.namespace, f"route replace {address} dev {link}")
 
+    @contextlib.contextmanager
+    def calls_refused(self, port):
+        """The node's own programs, such as the kubelet, cannot connect to this port. Pods and other nodes can."""
+        nft = [*inside(self.namespace), "nft"]
+        subprocess.run([*nft, ("add table ip refused; add chain ip refused own { type filter hook output priority 0; };"
+                               f" add rule ip refused own tcp dport {port} reject")], check=True)
+        try:
+            yield
+        finally:
+            subprocess.run([*nft, "delete table ip refused"], check=True)
+
     def plugins(self, address_directory):
         """What the container runtime is told about the network of pods."""
         return {

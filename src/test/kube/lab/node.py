@@ -78,9 +78,10 @@ class Node:
 
     def run(self, *command, text=None):
         """Runs a program of the machine on this node, where it reaches services by their names."""
-        return subprocess.run(
-            ["nsenter", f"--target={self._first_process()}", "--net", "--mount", *ENVIRONMENT, *map(str, command)],
-            input=text, check=False, capture_output=True, text=True)
+        return subprocess.run(self.inside(*command), input=text, check=False, capture_output=True, text=True)
+
+    def inside(self, *command):
+        return ["nsenter", f"--target={self._first_process()}", "--net", "--mount", *ENVIRONMENT, *map(str, command)]
 
     def ctr(self, *arguments):
         subprocess.run(["ctr", "-a", self.socket, "-n", "k8s.io", *arguments], check=True, stdout=subprocess.DEVNULL)

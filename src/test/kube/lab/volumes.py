@@ -6,6 +6,7 @@ usage: volumes.py DIRECTORY_OF_THE_LAB
 
 local     a directory that only one node has; the default class
 fixed     the same, but Kubernetes refuses to expand it
+ext4      a file system on a loop device of one node, which can be frozen but not expanded
 movable   every node can mount it, and its size is enforced. It is a tmpfs, so it counts as memory of its pod"""
 import pathlib
 import re
@@ -19,7 +20,7 @@ import control_plane
 
 from client import Api, Failure
 
-CLASSES = ("local", "fixed", "movable")
+CLASSES = ("local", "fixed", "ext4", "movable")
 BYTES_MAX = 1 << 40
 LOOK_SECONDS = 1
 CLAIMS = "/api/v1/persistentvolumeclaims"
@@ -43,7 +44,7 @@ class Volumes:
                 "metadata": {"name": name, "annotations": default},
                 "provisioner": "lab.metastore.io/volumes",
                 "volumeBindingMode": "WaitForFirstConsumer",
-                "allowVolumeExpansion": name != "fixed",
+                "allowVolumeExpansion": name in ("local", "movable"),
             })
         while True:
             time.sleep(LOOK_SECONDS)
@@ -73,6 +74,12 @@ class Volumes:
         path = self.directory / name
         path.mkdir(exist_ok=True)
         host = {"key": "kubernetes.io/hostname", "operator": "In", "values": [node]}
+        if claim["spec"]["storageClassName"] == "ext4" and not path.is_mount():
+            image = path.with_suffix(".image")
+            subprocess.run(["mkfs.ext4", "-q", "-F", image, f"{requested_bytes(claim) >> 10}k"], check=True)
+            subprocess.run(["mount", "-o", "loop", image, path], check=True)
+            # The loop device keeps the file until the last unmount.
+            image.unlink()
         if claim["spec"]["storageClassName"] == "movable":
             subprocess.run(["mount", "-t", "tmpfs", "-o", f"size={requested_bytes(claim)},mode=755", "none", path],
                            check=True)

@@ -3,8 +3,10 @@ import contextlib
 
 from cluster import OPERATOR_NAMESPACE, await_true
 from helm import Helm
-from store import Store, conditions
+from store import WAIT_SECONDS, Store, conditions
 from witness import Witness
+
+OPERATOR_LABEL = "lab.metastore.io/operator"
 
 
 class Fixture:
@@ -34,14 +36,14 @@ class Fixture:
             with self.afterwards:
                 self._clean_up(passed)
 
-    def shared(self, keep=True):
+    def shared(self, keep=True, watched=True):
         """Three watched members on three nodes. With keep, they stay for the next case, unless this one fails."""
         store = self.shared_store
         self.kept = store if keep else None
         self.stores.append(store)
         store.create(spread="Nodes")
         store.await_healthy()
-        return self.watch(store)
+        return self.watch(store) if watched else store
 
     def store(self, name):
         """A cluster that the case creates itself."""
@@ -67,6 +69,21 @@ class Fixture:
         self.shared_store.create_claim(name)
         self.delete_afterwards(f"pvc/{name}")
         return name
+
+    def move_operator(self, nodes):
+        """Runs as many replicas on these nodes, with the chart's tolerations. Their successors may use node-0."""
+        names = [node.name for node in nodes]
+        self.afterwards.callback(self.helm.install_operator)
+        self.kubectl("label", "nodes", "--all", f"{OPERATOR_LABEL}-")
+        self.kubectl("label", "nodes", *names, f"{OPERATOR_LABEL}=allowed")
+        self.helm.install_operator(replicas=len(nodes), nodeSelector={OPERATOR_LABEL: "allowed"},
+                                   tolerations=[{"key": "clients", "operator": "Exists"}])
+
+        def moved():
+            places = {pod["metadata"]["name"]: pod["spec"]["nodeName"] for pod in self.shared_store.operator_pods()}
+            return set(places.values()) <= set(names) and self.shared_store.operator_leader() in places
+        await_true(f"the operator runs only on {names}", moved, WAIT_SECONDS)
+        self.kubectl("label", "nodes", self.lab.nodes[0].name, f"{OPERATOR_LABEL}=allowed")
 
     def power_off(self, node):
         self.touched_nodes.add(node)

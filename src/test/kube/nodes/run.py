@@ -11,6 +11,7 @@ sys.path += [str(KUBE / "lab"), str(KUBE / "operator"), str(KUBE)]
 
 import access_cases
 import change_cases
+import harm_cases
 import loss_cases
 import operator_cases
 import status_cases
@@ -18,7 +19,8 @@ from fixture import Fixture
 from lab import Lab
 
 CASES = {case.__name__.replace("_", "-"): case
-         for module in (operator_cases, status_cases, change_cases, access_cases, loss_cases) for case in module.CASES}
+         for module in (operator_cases, status_cases, change_cases, access_cases, loss_cases, harm_cases)
+         for case in module.CASES}
 
 
 def passes(name, fixture):

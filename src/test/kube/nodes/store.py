@@ -4,6 +4,7 @@ import json
 import os
 import pathlib
 import re
+import subprocess
 import tempfile
 
 from cluster import Cluster, await_true
@@ -102,17 +103,44 @@ class Store(Cluster):
 
     def etcdctl(self, *arguments, pod=None, credentials=None, text=None):
         """What etcdctl prints, over a new connection to the service or to one pod."""
+        with self._etcdctl(pod, credentials) as program:
+            answer = self.lab.nodes[0].run(*program, *arguments, text=text)
+        if answer.returncode:
+            raise Failure(f"etcdctl {' '.join(arguments)}: {answer.stderr.strip()[-400:]}")
+        return answer.stdout.strip()
+
+    @contextlib.contextmanager
+    def open_watch(self, *arguments):
+        """Runs etcdctl watch through the service, and yields the file with its output and errors."""
+        output = self.lab.directory / f"watch-{self.name}.log"
+        with self._etcdctl() as program, output.open("w") as file:
+            command = self.lab.nodes[0].inside(*program, "watch", *arguments)
+            with subprocess.Popen(command, stdout=file, stderr=file) as watch:
+                try:
+                    yield output
+                finally:
+                    watch.kill()
+
+    @contextlib.contextmanager
+    def _etcdctl(self, pod=None, credentials=None):
         host = f"{pod}.{self.name}-peers" if pod else f"{self.name}-client"
         with tempfile.TemporaryDirectory(dir=self.lab.directory) as files:
             for name, content in (credentials or self.credentials()).items():
                 pathlib.Path(files, name).write_text(content)
-            answer = self.lab.nodes[0].run(
-                os.environ["METASTORE_ETCDCTL"], f"--endpoints=https://{host}.default.svc:2379", "--dial-timeout=5s",
-                "--command-timeout=20s", f"--cacert={files}/ca.crt", f"--cert={files}/tls.crt",
-                f"--key={files}/tls.key", *arguments, text=text)
-        if answer.returncode:
-            raise Failure(f"etcdctl {' '.join(arguments)}: {answer.stderr.strip()[-400:]}")
-        return answer.stdout.strip()
+            yield [os.environ["METASTORE_ETCDCTL"], f"--endpoints=https://{host}.default.svc:2379", "--dial-timeout=5s",
+                   "--command-timeout=20s", f"--cacert={files}/ca.crt", f"--cert={files}/tls.crt",
+                   f"--key={files}/tls.key"]
+
+    @contextlib.contextmanager
+    def frozen_disk(self, pod):
+        """Each write to the pod's volume hangs. It must have the class ext4."""
+        volume = self.volume(f"data-{pod}")
+        assert volume.is_mount(), "this would freeze the file system of the machine"
+        subprocess.run(["fsfreeze", "--freeze", volume], check=True)
+        try:
+            yield
+        finally:
+            subprocess.run(["fsfreeze", "--unfreeze", volume], check=True)
 
     def fill(self, megabytes):
         for number in range(megabytes):

@@ -2,7 +2,9 @@
 
 - If writes have failed for 30 s, the cluster is not Ready.
 - If a voter has been missing for 30 s, it is Degraded.
-- In the end, every acknowledged write exists."""
+- In the end, every acknowledged write exists.
+
+Only the last status of an operator that a case has killed may be wrong, because its time shows its age."""
 import concurrent.futures
 import threading
 import time
@@ -47,6 +49,7 @@ class Witness:
         self.faults = {}
         self.concealed = set()
         self.told = None
+        self.excused_observations = set()
         self.stopped = threading.Event()
         self.watching = None
         self.may_lose = lambda keys: not keys
@@ -103,13 +106,14 @@ class Witness:
     def _look(self, resource):
         at = time.monotonic()
         true = {kind for kind, condition in conditions(resource).items() if condition["status"] == "True"}
+        excused = resource.get("status", {}).get("observedAt") in self.excused_observations
         subjects = [WRITES, *self.voters]
         for subject, works in zip(subjects, in_parallel(self._works, subjects)):
             if works:
                 self.faults.pop(subject, None)
                 continue
             fault = self.faults.setdefault(subject, Fault(at))
-            fault.goes_on(at, "Ready" not in true if subject == WRITES else "Degraded" in true)
+            fault.goes_on(at, excused or ("Ready" not in true if subject == WRITES else "Degraded" in true))
             if fault.concealed:
                 self.concealed.add(subject)
         line = (f"{self.store.name} [{' '.join(sorted(true & {'Ready', 'Degraded'}))}] "
