@@ -17,8 +17,10 @@ import io.metastore.tests.cluster.Product;
 import io.metastore.tests.cluster.Tool;
 import io.metastore.tests.junit.OnCluster;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -45,7 +47,7 @@ final class ForcedBumpIT {
         Path location = scratch.resolve("location");
 
         try (var agent = new Agent(scratch, Map.of(), cluster, location.toString())) {
-            agent.awaitNow();
+            awaitTimeline(agent, 1);
             force(member);
             assertStartsOver(member.client());
             assertStartsOver(member.client().inTenant("acme"));
@@ -53,9 +55,10 @@ final class ForcedBumpIT {
             force(member);
             assertThat(Await.answer(member.client()::revision)).isEqualTo(RAISED + 1);
             assertThat(member.client().inTenant("acme").revision()).isEqualTo(RAISED + 1);
-            agent.awaitNow();
+            awaitTimeline(agent, 2);
         }
 
+        Tool.METASTORE.run(List.of("backup", "accept", location.toString(), "--timeline=2"));
         Tool.METASTORE.run(List.of("backup", "verify", location.toString()));
         member.kill();
         Folders.delete(member.dataDir());
@@ -64,6 +67,12 @@ final class ForcedBumpIT {
         member.awaitReady();
         assertThat(Await.answer(() -> member.client().kv().range(get("new"))).getCount()).isOne();
         cluster.close();
+    }
+
+    private static void awaitTimeline(Agent agent, int timeline) {
+        var line = Pattern.compile("can restore timeline " + timeline + " .* tenant=acme");
+        Await.until(line.pattern(), Duration.ofMinutes(2), () -> line.matcher(agent.log()).find());
+        agent.awaitNow();
     }
 
     private static void force(Member member) {
