@@ -1,5 +1,7 @@
 package io.metastore.app;
 
+import java.util.concurrent.CompletableFuture;
+import io.metastore.jdk.Threads;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.config.UnixSocket;
 import io.metastore.app.reload.ReloadSignal;
@@ -92,7 +94,7 @@ public final class NodeApplication implements QuarkusApplication {
         try (listeners) {
             listeners.start();
             VertxInternals.eventLoops(vertx).forEach(node.health()::watch);
-            reloads.start();
+            node.membership().onDeparture(() -> CompletableFuture.runAsync(stop::run, task -> Threads.start("metastore-departure", task))); reloads.start();
             ReloadSignal.passTo(reloads::reloadUnasked);
             if (LaunchMode.current() == LaunchMode.NORMAL) {
                 StopSignals.handle(this::stop);

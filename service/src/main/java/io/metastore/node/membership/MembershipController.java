@@ -1,5 +1,6 @@
 package io.metastore.node.membership;
 
+import java.util.concurrent.CompletableFuture;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.jdk.Background;
 import io.metastore.metrics.Meters;
@@ -52,7 +53,7 @@ public final class MembershipController {
     private final LeaderPlacement placement;
     private final MemberHealth ownHealth;
     private final StepAside stepAside;
-    private volatile boolean stopping;
+    private volatile boolean stopping; private volatile Supplier<CompletionStage<?>> dismissal = () -> CompletableFuture.completedStage(null);
 
     public MembershipController(
             ClusterView cluster,
@@ -208,7 +209,13 @@ public final class MembershipController {
         transfer.handOver(health::confirmedSuccessor, millis);
     }
 
-    /** What this member tells the others about itself as a possible leader. */
+    /** Sets how this member sends its clients away when it is removed. That must not block. */
+public void onDeparture(Supplier<CompletionStage<?>> dismissClients) { dismissal = dismissClients; }
+
+/** Completes when the clients have left. A corrupt member serves none, and may be repaired. */
+public CompletionStage<?> depart() { return cluster.isCorrupt() ? CompletableFuture.completedStage(null) : dismissal.get(); }
+
+/** What this member tells the others about itself as a possible leader. */
     public ProgressResponse candidacy(DiskRoom room) {
         LeaderFitness withRoom = ownHealth.isHeldUp() ? LeaderFitness.HELD_UP : LeaderFitness.FIT;
         LeaderFitness running = room == DiskRoom.SUFFICIENT ? withRoom : LeaderFitness.DISK_FULL;

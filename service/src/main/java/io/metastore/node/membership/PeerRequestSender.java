@@ -1,5 +1,6 @@
 package io.metastore.node.membership;
 
+import io.metastore.peer.DepartureRequest;
 import com.google.common.base.Throwables;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
@@ -157,7 +158,13 @@ public final class PeerRequestSender {
         return send(leaderId, request, RequestOutcome.parser(), RESPONSE_MILLIS_MAX);
     }
 
-    /** Asks the leader where its lease clock stands. */
+    /** Lets a removed member send its clients away. */
+CompletionStage<RequestOutcome> departure(long memberId) {
+var request = PeerRequest.newBuilder().setDeparture(DepartureRequest.getDefaultInstance());
+return send(memberId, request, RequestOutcome.parser(), RESPONSE_MILLIS_MAX);
+}
+
+/** Asks the leader where its lease clock stands. */
     public CompletionStage<LeaseClockResponse> leaseClock(long leaderId) {
         var request =
                 PeerRequest.newBuilder().setLeaseClock(LeaseClockRequest.getDefaultInstance());
