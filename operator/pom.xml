@@ -16,7 +16,7 @@
   <properties>
     <jib.skip>false</jib.skip>
     <!-- The tags of the tests that need a Kubernetes. They run with the profile kubernetes. -->
-    <operator.without>none(),first-steps,cert-manager</operator.without>
+    <operator.without>none(),first-steps,cert-manager,released-operator</operator.without>
     <kube.programs />
     <etcd.binary />
     <quarkus-operator-sdk.version>7.7.3</quarkus-operator-sdk.version>
