@@ -3,6 +3,8 @@ package io.metastore.operator.kube;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -11,6 +13,7 @@ import org.junit.jupiter.api.Test;
 @Tag("released-operator")
 final class ReleasedOperatorIT {
     private static final String NAME = "old";
+    private static final String VALUE = "kept";
 
     @Test
     void an_expanded_cluster_goes_on_untouched_and_can_be_recovered() throws Exception {
@@ -22,7 +25,7 @@ final class ReleasedOperatorIT {
                 assertThat(released.terminate()).isTrue();
             }
             var cluster = new SecureCluster(lab, NAME);
-            Kv.put(cluster.channel(1, "root"), "key", "kept");
+            lab.await("a write", () -> stores(cluster));
             lab.awaitSizeOfNewClaims(NAME, "1Gi");
             String before = identities(lab);
             assertThat(before).contains("data-old-2", "acme.tenant.root");
@@ -35,8 +38,21 @@ final class ReleasedOperatorIT {
                 assertThat(operator.metrics()).containsPattern("cluster_ready\\{.*} 1.0");
 
                 recover(lab);
-                assertThat(Kv.get(cluster.channel(1, "root"), "key")).isEqualTo("kept");
+                lab.await("the key", () -> Kv.get(cluster.channel(1, "root"), "key").equals(VALUE));
             }
+        }
+    }
+
+    /** The first call loads gRPC and TLS, which can outlast its deadline on a busy machine. */
+    private static boolean stores(SecureCluster cluster) {
+        try {
+            Kv.put(cluster.channel(1, "root"), "key", VALUE);
+            return true;
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.DEADLINE_EXCEEDED) {
+                throw e;
+            }
+            return false;
         }
     }
 
