@@ -127,12 +127,13 @@ def _power_off_with_operator(fixture, store, nodes):
     last = store.status()["observedAt"]
     store.witness.excused_observations.add(last)
     await_true("a new replica", lambda: {pod["metadata"]["name"] for pod in store.operator_pods()} - replicas,
-               SUCCESSOR_SECONDS)
+               OLD_STATUS_SECONDS)
     created = time.time() - began
     assert store.status()["observedAt"] == last
     store.await_condition("Available", "False")
     reported = time.time() - began
     print(f"    a new replica after {created:.0f} s, and a true status after {reported:.0f} s")
+    assert created <= SUCCESSOR_SECONDS, created
     assert reported < OLD_STATUS_SECONDS and store.status()["observedAt"] != last
 
 
