@@ -53,7 +53,7 @@ public final class MembershipController {
     private final LeaderPlacement placement;
     private final MemberHealth ownHealth;
     private final StepAside stepAside;
-    private volatile boolean stopping; private volatile Supplier<CompletionStage<?>> dismissal = () -> CompletableFuture.completedStage(null);
+    private volatile boolean stopping; private volatile Supplier<CompletionStage<Void>> dismissal = () -> CompletableFuture.completedStage(null);
 
     public MembershipController(
             ClusterView cluster,
@@ -210,10 +210,10 @@ public final class MembershipController {
     }
 
     /** Sets how this member sends its clients away when it is removed. That must not block. */
-public void onDeparture(Supplier<CompletionStage<?>> dismissClients) { dismissal = dismissClients; }
+public void onDeparture(Supplier<CompletionStage<Void>> dismissClients) { dismissal = dismissClients; }
 
 /** Completes when the clients have left. A corrupt member serves none, and may be repaired. */
-public CompletionStage<?> depart() { return cluster.isCorrupt() ? CompletableFuture.completedStage(null) : dismissal.get(); }
+public CompletionStage<Void> depart() { return consensus.readBarrier().thenCompose(upToDate -> cluster.isRemoved() && !cluster.isCorrupt() ? dismissal.get() : CompletableFuture.completedStage(null)); }
 
 /** What this member tells the others about itself as a possible leader. */
     public ProgressResponse candidacy(DiskRoom room) {
