@@ -1,7 +1,5 @@
 package io.metastore.app;
 
-import java.util.concurrent.CompletableFuture;
-import io.metastore.jdk.Threads;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.config.UnixSocket;
 import io.metastore.app.reload.ReloadSignal;
@@ -14,6 +12,7 @@ import io.metastore.app.stop.StopSignals;
 import io.metastore.connection.ConnectionExtension;
 import io.metastore.grpc.interceptor.CallRules;
 import io.metastore.jdk.Background;
+import io.metastore.jdk.Threads;
 import io.metastore.log.LogLine;
 import io.metastore.log.LogOutputs;
 import io.metastore.message.VertxInternals;
@@ -25,6 +24,7 @@ import io.quarkus.runtime.QuarkusApplication;
 import io.vertx.core.Vertx;
 import java.lang.management.ManagementFactory;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
@@ -94,7 +94,13 @@ public final class NodeApplication implements QuarkusApplication {
         try (listeners) {
             listeners.start();
             VertxInternals.eventLoops(vertx).forEach(node.health()::watch);
-            node.membership().onDeparture(() -> CompletableFuture.runAsync(stop::run, task -> Threads.start("metastore-departure", task))); reloads.start();
+            node.membership()
+                    .onDeparture(
+                            () ->
+                                    CompletableFuture.runAsync(
+                                            stop::run,
+                                            task -> Threads.start("metastore-departure", task)));
+            reloads.start();
             ReloadSignal.passTo(reloads::reloadUnasked);
             if (LaunchMode.current() == LaunchMode.NORMAL) {
                 StopSignals.handle(this::stop);

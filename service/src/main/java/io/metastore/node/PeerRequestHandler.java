@@ -94,8 +94,9 @@ final class PeerRequestHandler implements PeerHandler {
                 yield CompletableFuture.completedStage(RequestOutcome.getDefaultInstance());
             }
             case STANDING -> histories.answer(request.getStanding());
-            case DEPARTURE -> membership.depart().thenApply(left -> RequestOutcome.getDefaultInstance());
-case LEASE_CLOCK -> log.standingClock();
+            case DEPARTURE ->
+                    membership.depart().thenApply(left -> RequestOutcome.getDefaultInstance());
+            case LEASE_CLOCK -> log.standingClock();
             case REPAIR -> repair.answer(request.getRepair());
             case TOP ->
                     inTenant(request, tenant -> tenant.member().top().measure(request.getTop()));

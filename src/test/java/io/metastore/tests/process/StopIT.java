@@ -1,12 +1,12 @@
 package io.metastore.tests.process;
 
-import io.metastore.api.etcdserverpb.MemberRemoveRequest;
 import static io.metastore.tests.client.Requests.put;
 import static io.metastore.tests.client.Requests.watchPrefix;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.metastore.api.etcdserverpb.MemberRemoveRequest;
 import io.metastore.tests.client.Await;
 import io.metastore.tests.client.WatchStream;
 import io.metastore.tests.cluster.Cluster;
@@ -17,6 +17,7 @@ import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.junit.OnCluster;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,23 +69,35 @@ final class StopIT {
     }
 
     @Test
-void a_removed_member_finishes_each_call_that_it_has_taken() {
-try (Cluster cluster = launcher.steady().start("--strict-reconfig-check=false")) { // No wait for five healthy seconds.
-Member leaving = cluster.followers().get(0);
-var removal = MemberRemoveRequest.newBuilder().setID(leaving.client().memberId());
-var writer = CompletableFuture.runAsync(() -> {
-while (!enough) { leaving.client().kv().put(put("key", "v")); written.incrementAndGet(); }
-});
-awaitWrites();
+    void a_removed_member_finishes_each_call_that_it_has_taken() {
+        try (Cluster cluster =
+                launcher.steady()
+                        .start("--strict-reconfig-check=false")) { // No wait for five healthy
+            // seconds.
+            Member leaving = cluster.followers().get(0);
+            var removal = MemberRemoveRequest.newBuilder().setID(leaving.client().memberId());
+            var writer =
+                    CompletableFuture.runAsync(
+                            () -> {
+                                while (!enough) {
+                                    leaving.client().kv().put(put("key", "v"));
+                                    written.incrementAndGet();
+                                }
+                            });
+            awaitWrites();
 
-cluster.leader().client().cluster().memberRemove(removal.build());
+            cluster.leader().client().cluster().memberRemove(removal.build());
 
-assertThat(writer).failsWithin(WRITES_MAX).withThrowableThat().withRootCauseInstanceOf(ConnectException.class);
-leaving.awaitExit();
-}
-}
+            assertThat(writer)
+                    .failsWithin(WRITES_MAX)
+                    .withThrowableThat()
+                    .withRootCauseInstanceOf(ConnectException.class);
+            leaving.awaitExit();
+        }
+    }
 
-@Test void a_watch_that_arrives_during_the_stop_does_not_hold_it_up() throws Exception {
+    @Test
+    void a_watch_that_arrives_during_the_stop_does_not_hold_it_up() throws Exception {
         try (Cluster cluster = launcher.steady().start();
                 var client = new LingeringClient(cluster.member(0).clientPort())) {
             Member member = cluster.member(0);

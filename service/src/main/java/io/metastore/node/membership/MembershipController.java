@@ -1,6 +1,5 @@
 package io.metastore.node.membership;
 
-import java.util.concurrent.CompletableFuture;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.jdk.Background;
 import io.metastore.metrics.Meters;
@@ -25,6 +24,7 @@ import io.metastore.raft.Role;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -53,7 +53,9 @@ public final class MembershipController {
     private final LeaderPlacement placement;
     private final MemberHealth ownHealth;
     private final StepAside stepAside;
-    private volatile boolean stopping; private volatile Supplier<CompletionStage<Void>> dismissal = () -> CompletableFuture.completedStage(null);
+    private volatile boolean stopping;
+    private volatile Supplier<CompletionStage<Void>> dismissal =
+            () -> CompletableFuture.completedStage(null);
 
     public MembershipController(
             ClusterView cluster,
@@ -210,12 +212,22 @@ public final class MembershipController {
     }
 
     /** Sets how this member sends its clients away when it is removed. That must not block. */
-public void onDeparture(Supplier<CompletionStage<Void>> dismissClients) { dismissal = dismissClients; }
+    public void onDeparture(Supplier<CompletionStage<Void>> dismissClients) {
+        dismissal = dismissClients;
+    }
 
-/** Completes when the clients have left. A corrupt member serves none, and may be repaired. */
-public CompletionStage<Void> depart() { return consensus.readBarrier().thenCompose(upToDate -> cluster.isRemoved() && !cluster.isCorrupt() ? dismissal.get() : CompletableFuture.completedStage(null)); }
+    /** Completes when the clients have left. A corrupt member serves none, and may be repaired. */
+    public CompletionStage<Void> depart() {
+        return consensus
+                .readBarrier()
+                .thenCompose(
+                        upToDate ->
+                                cluster.isRemoved() && !cluster.isCorrupt()
+                                        ? dismissal.get()
+                                        : CompletableFuture.completedStage(null));
+    }
 
-/** What this member tells the others about itself as a possible leader. */
+    /** What this member tells the others about itself as a possible leader. */
     public ProgressResponse candidacy(DiskRoom room) {
         LeaderFitness withRoom = ownHealth.isHeldUp() ? LeaderFitness.HELD_UP : LeaderFitness.FIT;
         LeaderFitness running = room == DiskRoom.SUFFICIENT ? withRoom : LeaderFitness.DISK_FULL;

@@ -1,6 +1,5 @@
 package io.metastore.node.membership;
 
-import io.metastore.peer.DepartureRequest;
 import com.google.common.base.Throwables;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
@@ -11,6 +10,7 @@ import io.metastore.peer.BackupsResponse;
 import io.metastore.peer.ClusterRequest;
 import io.metastore.peer.ClusterResponse;
 import io.metastore.peer.DefragmentationRequest;
+import io.metastore.peer.DepartureRequest;
 import io.metastore.peer.HistoryHashRequest;
 import io.metastore.peer.HistoryHashResponse;
 import io.metastore.peer.LeaderHoldRequest;
@@ -159,12 +159,12 @@ public final class PeerRequestSender {
     }
 
     /** Lets a removed member send its clients away. */
-CompletionStage<RequestOutcome> departure(long memberId) {
-var request = PeerRequest.newBuilder().setDeparture(DepartureRequest.getDefaultInstance());
-return send(memberId, request, RequestOutcome.parser(), RESPONSE_MILLIS_MAX);
-}
+    CompletionStage<RequestOutcome> departure(long memberId) {
+        var request = PeerRequest.newBuilder().setDeparture(DepartureRequest.getDefaultInstance());
+        return send(memberId, request, RequestOutcome.parser(), RESPONSE_MILLIS_MAX);
+    }
 
-/** Asks the leader where its lease clock stands. */
+    /** Asks the leader where its lease clock stands. */
     public CompletionStage<LeaseClockResponse> leaseClock(long leaderId) {
         var request =
                 PeerRequest.newBuilder().setLeaseClock(LeaseClockRequest.getDefaultInstance());

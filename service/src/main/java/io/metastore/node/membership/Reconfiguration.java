@@ -39,8 +39,8 @@ public final class Reconfiguration {
     private @Nullable Settled settled;
     private boolean busy;
 
-/** The removed member that has last been told to send its clients away. */
-private volatile long departedId;
+    /** The removed member that has last been told to send its clients away. */
+    private volatile long departedId;
 
     Reconfiguration(
             ClusterView cluster,
@@ -117,11 +117,11 @@ private volatile long departedId;
     /** A promotion is two changes, because a voter cannot be added while it is a learner. */
     private CompletionStage<Void> take(Step step) {
         long id = step.memberId();
-if (cluster.member(id).isEmpty() && id != departedId) {
-// Its calls can finish only while it gets the log. The next comparison removes it.
-departedId = id;
-return new PeerRequestSender(consensus).departure(id).thenAccept(left -> {});
-}
+        if (cluster.member(id).isEmpty() && id != departedId) {
+            // Its calls can finish only while it gets the log. The next comparison removes it.
+            departedId = id;
+            return new PeerRequestSender(consensus).departure(id).thenAccept(left -> {});
+        }
         return switch (step.action()) {
             case ADD_LEARNER -> change(GroupChange.Kind.ADD_LEARNER, id);
             case REMOVE_LEARNER -> change(GroupChange.Kind.REMOVE_LEARNER, id);

@@ -1,6 +1,5 @@
 package io.metastore.node.membership;
 
-import java.util.concurrent.CompletableFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
@@ -16,6 +15,7 @@ import io.metastore.node.ReplicaFixture;
 import io.metastore.raft.GroupConfiguration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,26 +63,33 @@ final class ReconfigurationTest {
         look();
         assertThat(consensus.group.learners()).containsExactly(id);
 
-        remove(id); look(); look();
+        remove(id);
+        look();
+        look();
 
         assertThat(consensus.group).isEqualTo(ALONE);
     }
 
     @Test
-void a_removed_member_gets_the_log_until_its_clients_have_left() {
-long id = add(true);
-look();
-var left = new CompletableFuture<byte[]>();
-consensus.memberCalls = (memberId, request) -> left;
+    void a_removed_member_gets_the_log_until_its_clients_have_left() {
+        long id = add(true);
+        look();
+        var left = new CompletableFuture<byte[]>();
+        consensus.memberCalls = (memberId, request) -> left;
 
-remove(id); look(); look();
-assertThat(consensus.group.learners()).containsExactly(id);
+        remove(id);
+        look();
+        look();
+        assertThat(consensus.group.learners()).containsExactly(id);
 
-left.complete(new byte[0]); look(); look();
-assertThat(consensus.group).isEqualTo(ALONE);
-}
+        left.complete(new byte[0]);
+        look();
+        look();
+        assertThat(consensus.group).isEqualTo(ALONE);
+    }
 
-@Test void nothing_is_asked_while_list_and_group_agree() {
+    @Test
+    void nothing_is_asked_while_list_and_group_agree() {
         look();
         consensus.group = null;
         look();
