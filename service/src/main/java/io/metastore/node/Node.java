@@ -8,6 +8,7 @@ import io.metastore.apply.Applier;
 import io.metastore.engine.StateStorage;
 import io.metastore.jdk.Background;
 import io.metastore.level.Level;
+import io.metastore.log.LogLine;
 import io.metastore.member.Identity;
 import io.metastore.metrics.Meters;
 import io.metastore.node.access.UnavailableException;
@@ -218,9 +219,13 @@ public final class Node implements AutoCloseable {
     }
 
     private CompletionStage<?> bumpRevisions() {
-        boolean requested =
-                shared.settings.consensus().forceNewCluster()
-                        && shared.settings.values().flag("force-new-cluster-bump");
+        boolean set = shared.settings.values().flag("force-new-cluster-bump");
+        boolean requested = set && shared.settings.consensus().forceNewCluster();
+        if (set && !requested) {
+            String text =
+                    "ignoring --force-new-cluster-bump: it raises revisions only at the start at which --force-new-cluster takes effect. See \"Raise the revision\" in lost.md";
+            shared.environment.events().happened(LogLine.warn(text));
+        }
         return new ForcedBump(proposals(), shared.environment).run(tenants().all(), requested);
     }
 

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.StatusRuntimeException;
+import io.metastore.api.etcdserverpb.LeaseGrantRequest;
+import io.metastore.api.etcdserverpb.LeaseKeepAliveRequest;
+import io.metastore.api.etcdserverpb.LeaseRevokeRequest;
 import io.metastore.api.etcdserverpb.MemberRemoveRequest;
 import io.metastore.api.etcdserverpb.RequestOp;
 import io.metastore.api.etcdserverpb.TxnRequest;
@@ -152,6 +155,37 @@ final class SickMemberIT {
             assertRejectsClients(sick);
         }
         Await.answer(() -> sick.client().kv().put(put("sick", "well again")));
+    }
+
+    @Test
+    void a_lease_outlives_a_stall_of_all_disks_behind_one_that_gets_no_promise() {
+        Leaders.appoint(cluster, cluster.member(1));
+        Client client = cluster.member(0).client();
+        long lasting = grant(client, 5);
+        long brief = grant(client, 2);
+        Await.pause(Duration.ofMillis(600));
+        disks.forEach(LoopDisk::freeze);
+        try (var stream = client.keepAlive()) {
+            stream.send(LeaseKeepAliveRequest.newBuilder().setID(brief).build());
+            for (int renewal = 0; renewal < 4; renewal++) {
+                Await.pause(Duration.ofMillis(1100));
+                stream.send(LeaseKeepAliveRequest.newBuilder().setID(lasting).build());
+                var response = stream.next();
+                assertThat(response.getID()).isEqualTo(lasting);
+                assertThat(response.getTTL()).isBetween(1L, 3L);
+            }
+        } finally {
+            disks.forEach(LoopDisk::thaw);
+        }
+
+        var revocation = LeaseRevokeRequest.newBuilder().setID(lasting).build();
+        assertThat(client.lease().leaseRevoke(revocation).hasHeader()).isTrue();
+    }
+
+    private static long grant(Client client, long seconds) {
+        return client.lease()
+                .leaseGrant(LeaseGrantRequest.newBuilder().setTTL(seconds).build())
+                .getID();
     }
 
     @Test

@@ -55,6 +55,7 @@ final class ForcedBumpIT {
             force(member);
             assertThat(Await.answer(member.client()::revision)).isEqualTo(RAISED + 1);
             assertThat(member.client().inTenant("acme").revision()).isEqualTo(RAISED + 1);
+            assertThat(member.log().sinceMark()).contains("ignoring --force-new-cluster-bump");
             awaitTimeline(agent, 2);
         }
 

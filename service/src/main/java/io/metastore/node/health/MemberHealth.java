@@ -275,7 +275,10 @@ public final class MemberHealth {
         boolean runsAhead =
                 sync.mayRunAhead() && !isHindered() && troubles.keySet().equals(Set.of(Cause.DISK));
         if (runsAhead) {
-            troubles.merge(Cause.DISK, ", but it still serves its clients", String::concat);
+            troubles.merge(
+                    Cause.DISK,
+                    ", but it still serves its clients; stop no other member, and do not move the lead",
+                    String::concat);
         }
         boolean mayRefuse = !runsAhead && (around.othersSuffice() || !before.refusal().isEmpty());
         if (isShortOfSpace()) {

@@ -559,7 +559,7 @@ final class StepAsideTest {
         run(30_000);
         assertThat(health.troubles())
                 .containsExactly(
-                        "its disk has not finished a write for 30 s, but it still serves its clients");
+                        "its disk has not finished a write for 30 s, but it still serves its clients; stop no other member, and do not move the lead");
         assertThat(health.isHeldUp()).isTrue();
         assertThat(health.isLeftBehind()).isFalse();
         assertThat(refusal).isEmpty();
