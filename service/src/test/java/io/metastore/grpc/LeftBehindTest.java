@@ -31,6 +31,9 @@ final class LeftBehindTest {
     private static final Caller STAYING = Caller.ofMember(Runnable::run);
     private static final ByteString KEY = ByteString.copyFromUtf8("k");
 
+    /** An observer stops watching while the backups leave no room to report a leader. */
+    private static final ByteString VACANT = ByteString.copyFromUtf8("vacant");
+
     /** More than the client takes at once and the member prepares. */
     private static final int STATE_BYTES = 1_500_000;
 
@@ -89,7 +92,7 @@ final class LeftBehindTest {
                 call(
                         client,
                         "v3electionpb.Election/Observe",
-                        LeaderRequest.newBuilder().setName(KEY).build()));
+                        LeaderRequest.newBuilder().setName(VACANT).build()));
         calls.add(call(client, "v3lockpb.Lock/Lock", lock()));
         // Those who wait for a lock or a leader have watchers, too.
         Eventually.until("three watch", () -> node.tenant().watches().stats().streams() == 3);
