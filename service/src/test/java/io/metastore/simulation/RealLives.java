@@ -86,6 +86,7 @@ public final class RealLives {
         518127891, // Only the voter that is being removed has its removal in the log.
         1042, // A new leader confirms a read while two voters become one.
         1054,
+        740000119, // A candidate forgets its term at a late request, and leads without commits.
         730000122, // A removed tenant tells a keepalive that its lease is gone.
         1_000_000_000,
         1_000_000_001,

@@ -316,7 +316,8 @@ public final class LineageStore {
      * @param leader has no terms if the leader's program is below level 9
      */
     public synchronized void follow(long term, Lineage leader) throws IOException {
-        if (term < followed.getTerm()) {
+        // A late request of the last leader must not drop the term of this candidate.
+        if (term < followed.getTerm() || term < own.getTerm()) {
             return;
         }
         metOlderProgram |= leader.record().getMetOlderProgram();

@@ -264,4 +264,16 @@ final class LineageStoreTest {
 
         assertThat(b.withAppended().last()).isEqualTo(new EntryId(1, 101));
     }
+
+    @Test
+    void a_candidate_keeps_its_term_when_the_last_leader_calls_late() throws IOException {
+        LineageStore old = open("old");
+        LineageStore candidate = open("candidate");
+        lead(1, 10, old, candidate);
+        candidate.campaign(2, new EntryId(1, 10));
+
+        candidate.follow(1, old.current());
+
+        assertThat(candidate.current().term(2)).contains(candidate.own());
+    }
 }
