@@ -172,7 +172,8 @@ final class Start {
                 waiting.isEmpty() ? "" : "pods that run and wait for it: " + waiting + "; ";
         String text =
                 "the members have no majority; %sunresponsive"
-                        + " pods, by number: %s. If that lasts, restore them with their volumes. If the"
+                        + " pods, by number: %s. If one refuses a setting, correct the spec."
+                        + " If the outage has another cause and lasts, restore them with their volumes. If the"
                         + " volumes are lost, continue from a member that is left with spec.recover,"
                         + " or create a new cluster from a backup"
                         + " with spec.restore";

@@ -248,7 +248,8 @@ final class PlannerTest {
 
         assertThat(waits(scene)).isEqualTo(Reason.QuorumLost);
         assertThat(scene.next().text())
-                .contains("wait for it: 0; unresponsive pods, by number: 1, 2.");
+                .contains("wait for it: 0; unresponsive pods, by number: 1, 2.")
+                .containsSubsequence("correct the spec", "spec.recover");
     }
 
     @Test
