@@ -27,6 +27,7 @@ import io.metastore.node.Tenant;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.peer.PeerLevels;
 import io.metastore.peer.PeerLimits;
+import io.metastore.raft.FeatureLevels;
 import io.metastore.raft.jraft.JRaftConsensus;
 import io.metastore.raft.jraft.network.PeerAccess;
 import io.metastore.settings.SettingException;
@@ -43,6 +44,7 @@ import org.jboss.logging.Logger;
 /** Makes the node from the configuration: the only place where core objects are created. */
 @Singleton
 final class NodeProducer {
+
     private static final Logger LOG = Logger.getLogger(NodeProducer.class);
 
     @Produces
@@ -175,7 +177,8 @@ final class NodeProducer {
                 addresses.subList(1, addresses.size()),
                 config.security().peerOrigins(),
                 peerLimits(config),
-                new PeerLevels(Level.HIGHEST.number(), level::current));
+                new PeerLevels(Level.HIGHEST.number(), level::current),
+                new FeatureLevels(Level.LOG_SEGMENTS.number(), Level.HISTORIES.number()));
     }
 
     static PeerLimits peerLimits(NodeConfig config) {

@@ -13,7 +13,6 @@ import io.metastore.member.MemberRows;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.TimeWriter;
 import io.metastore.mvcc.hash.RunningHash;
-import jakarta.ws.rs.PUT;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;

@@ -5,7 +5,6 @@ import io.metastore.api.EtcdException;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.command.Command;
 import io.metastore.command.TenantOutcome;
-import io.metastore.datadir.CheckReport.Part;
 import io.metastore.engine.TenantRows;
 import io.metastore.engine.WriteBatch;
 import io.metastore.mvcc.AnswerRoom;

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.mvccpb.KeyValue;
-import io.metastore.datadir.MemberFiles;
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Engine;
@@ -20,6 +19,7 @@ import io.metastore.engine.rocksdb.RocksDbEngine;
 import io.metastore.engine.rocksdb.RocksDbInspection;
 import io.metastore.mvcc.row.ChangeKind;
 import io.metastore.mvcc.row.HistoryKey;
+import io.metastore.mvcc.row.KeyMetadata;
 import io.metastore.mvcc.row.Records;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -50,7 +50,7 @@ final class SharedValuesTest {
 
     @BeforeEach
     void open() {
-        engine = RocksDbEngine.open(directory.resolve("state"), MEMORY_BYTES, MemberFiles.METADATA);
+        engine = RocksDbEngine.open(directory.resolve("state"), MEMORY_BYTES, KeyMetadata::ofRow);
         store = new MvccStore(engine, () -> atLevel);
     }
 
@@ -109,7 +109,7 @@ final class SharedValuesTest {
         engine.snapshots().begin(snapshot).run();
         engine.close();
         try (var check = RocksDbInspection.open(directory.resolve("state"), MEMORY_BYTES)) {
-            check.verifyMetadata(MemberFiles.METADATA);
+            check.verifyMetadata(KeyMetadata::ofRow);
         }
         open();
         var copy = new MemoryEngine();

@@ -1,7 +1,6 @@
 package io.metastore.raft.jraft;
 
 import com.alipay.sofa.jraft.entity.Task;
-import io.metastore.level.Level;
 import io.metastore.raft.Activity;
 import io.metastore.raft.Consensus;
 import io.metastore.raft.ConsensusConfig;
@@ -89,7 +88,7 @@ public final class JRaftConsensus implements Consensus {
                 config,
                 access,
                 SILENCE_MILLIS + 2 * config.heartbeatIntervalMillis(),
-                () -> access.levels().required().getAsInt() >= Level.LOG_SEGMENTS.number(),
+                () -> access.levels().required().getAsInt() >= access.features().logSegments(),
                 observer);
         beginsInSegments = !config.voters().isEmpty();
     }

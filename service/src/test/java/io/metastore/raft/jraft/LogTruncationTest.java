@@ -1,13 +1,15 @@
 package io.metastore.raft.jraft;
 
+import static com.google.common.io.Files.fileTraverser;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Streams;
 import io.metastore.Eventually;
-import io.metastore.node.disk.DirectoryFigures;
 import io.metastore.raft.ConsensusConfig;
 import io.metastore.raft.LogDrop;
 import io.metastore.raft.Peer;
 import io.metastore.raft.ReadMode;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,9 +27,11 @@ final class LogTruncationTest {
     @TempDir Path directory;
 
     private static long logBytes(TestMember member) {
-        var files = new DirectoryFigures(member.config().directory(), Path.of("no state"), () -> 0);
-        files.refresh();
-        return files.log().bytes();
+        File log = member.config().directory().resolve("log").toFile();
+        return Streams.stream(fileTraverser().breadthFirst(log))
+                .filter(File::isFile)
+                .mapToLong(File::length)
+                .sum();
     }
 
     /** The response to a proposal comes before its entry counts as applied. */

@@ -33,6 +33,7 @@ import io.metastore.raft.Consensus;
 import io.metastore.raft.ConsensusConfig;
 import io.metastore.raft.ConsensusObserver;
 import io.metastore.raft.ConsensusStatus;
+import io.metastore.raft.FeatureLevels;
 import io.metastore.raft.OtherHistoryException;
 import io.metastore.raft.Peer;
 import io.metastore.raft.ReadMode;
@@ -259,7 +260,8 @@ final class Machine {
                         false,
                         PeerLimits.NONE,
                         new PeerLevels(
-                                oldRelease ? OldRelease.LEVEL : Level.HIGHEST.number(), () -> 0));
+                                oldRelease ? OldRelease.LEVEL : Level.HIGHEST.number(), () -> 0),
+                        new FeatureLevels(Level.LOG_SEGMENTS.number(), Level.HISTORIES.number()));
         var storage =
                 new StateStorage(
                         engine,

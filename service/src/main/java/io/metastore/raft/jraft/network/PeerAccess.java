@@ -3,6 +3,7 @@ package io.metastore.raft.jraft.network;
 import io.metastore.address.PeerAddress;
 import io.metastore.peer.PeerLevels;
 import io.metastore.peer.PeerLimits;
+import io.metastore.raft.FeatureLevels;
 import io.metastore.tls.member.Certificates;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param originChecked whether certificates of other members must be for their addresses
  * @param limits for others than members
  * @param levels which programs other members must have
+ * @param features what the levels mean for Raft
  */
 public record PeerAccess(
         Optional<Certificates> certificates,
@@ -23,10 +25,17 @@ public record PeerAccess(
         List<PeerAddress> further,
         boolean originChecked,
         PeerLimits limits,
-        PeerLevels levels) {
+        PeerLevels levels,
+        FeatureLevels features) {
     public static final PeerAccess NONE =
             new PeerAccess(
-                    Optional.empty(), false, List.of(), false, PeerLimits.NONE, PeerLevels.NONE);
+                    Optional.empty(),
+                    false,
+                    List.of(),
+                    false,
+                    PeerLimits.NONE,
+                    PeerLevels.NONE,
+                    FeatureLevels.NEVER);
 
     public PeerAccess {
         further = List.copyOf(further);

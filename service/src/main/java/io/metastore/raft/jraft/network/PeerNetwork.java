@@ -4,7 +4,6 @@ import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
 import io.metastore.address.PeerAddress;
-import io.metastore.level.Level;
 import io.metastore.peer.OriginCheck;
 import io.metastore.peer.PeerIdentity;
 import io.metastore.peer.PeerLevels;
@@ -86,7 +85,7 @@ public final class PeerNetwork implements AutoCloseable {
                         access.levels().highest(),
                         access.levels().required(),
                         (id, level) -> {
-                            lineage.noteProgram(id, level >= Level.HISTORIES.number());
+                            lineage.noteProgram(id, level >= access.features().lineages());
                             return !lineage.refuses(id);
                         });
         PeerSettings settings =
@@ -143,7 +142,7 @@ public final class PeerNetwork implements AutoCloseable {
         return new PeerTraffic() {
             @Override
             public void met(int highestLevel) {
-                if (highestLevel < Level.HISTORIES.number()) {
+                if (highestLevel < access.features().lineages()) {
                     olderProgramMet.run();
                 }
             }
