@@ -22,6 +22,9 @@
     <module>client</module>
     <module>common</module>
     <module>cli</module>
+    <module>store</module>
+    <module>consensus</module>
+    <module>recovery</module>
     <module>service</module>
     <module>operator</module>
     <module>quarkus/runtime</module>
@@ -75,7 +78,6 @@
     <image.options>@/app/jvm.options</image.options>
     <image.prefix>metastore/</image.prefix>
 
-    <jraft.version>1.4.1</jraft.version>
     <disruptor.version>3.4.4</disruptor.version>
     <jctools.version>4.0.7</jctools.version>
     <metrics-core.version>4.2.40</metrics-core.version>
@@ -246,16 +248,19 @@
         <version>${project.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.alipay.sofa</groupId>
-        <artifactId>jraft-core</artifactId>
-        <version>${jraft.version}</version>
-        <exclusions>
-          <!-- Every dependency of the library is named with a version of our own; its transport stays out. -->
-          <exclusion>
-            <groupId>*</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
+        <groupId>io.metastore</groupId>
+        <artifactId>metastore-store</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.metastore</groupId>
+        <artifactId>metastore-consensus</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.metastore</groupId>
+        <artifactId>metastore-recovery</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>com.lmax</groupId>
@@ -373,7 +378,7 @@
 
   <repositories>
     <repository>
-      <!-- Holds only a stand-in for the parent POM of jraft-core: docs/adr/0001. -->
+      <!-- Holds only a stand-in for the parent POM of the consensus library: docs/adr/0001. -->
       <id>project</id>
       <url>file://${maven.multiModuleProjectDirectory}/.mvn/repository</url>
       <snapshots>

@@ -11,7 +11,7 @@
 
   <artifactId>metastore-common</artifactId>
   <name>MetaStore common</name>
-  <description>What members and client commands both need</description>
+  <description>What several modules need: files, certificates, the log, and the values of Kubernetes</description>
 
   <properties>
     <!-- Tests that do not run need not be compiled. -->
@@ -49,6 +49,28 @@
       <!-- Reads keys and writes certificates in PEM format, which Java cannot (docs/adr/0030). -->
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
+    </dependency>
+
+    <!-- For the packages log and disk.library. A module that uses them names these itself; the client commands do without. -->
+    <dependency>
+      <groupId>org.jboss.logging</groupId>
+      <artifactId>jboss-logging</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.jboss.logmanager</groupId>
+      <artifactId>jboss-logmanager</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.rocksdb</groupId>
+      <artifactId>rocksdbjni</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>net.java.dev.jna</groupId>
+      <artifactId>jna</artifactId>
+      <optional>true</optional>
     </dependency>
 
     <dependency>

@@ -11,7 +11,7 @@
 
   <artifactId>metastore-service</artifactId>
   <name>MetaStore service</name>
-  <description>The node and its tools: one Quarkus application, one runnable</description>
+  <description>The member and its interfaces; it packages all commands with them as one Quarkus application</description>
 
   <properties>
     <tests.directory>src/test/java</tests.directory>
@@ -29,6 +29,18 @@
     <dependency>
       <groupId>io.metastore</groupId>
       <artifactId>metastore-cli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.metastore</groupId>
+      <artifactId>metastore-store</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.metastore</groupId>
+      <artifactId>metastore-consensus</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.metastore</groupId>
+      <artifactId>metastore-recovery</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quarkus</groupId>
@@ -54,36 +66,6 @@
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java-util</artifactId>
-    </dependency>
-    <dependency>
-      <!-- Backups in S3, for the tools alone (docs/adr/0023). -->
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>s3</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>url-connection-client</artifactId>
-    </dependency>
-    <!-- The SDK loads these by name, for roles, web identities and SSO. -->
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>sts</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>sso</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>ssooidc</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <!-- Encrypts continuous backups. Members do not load it (docs/adr/0058). -->
-      <groupId>com.google.crypto.tink</groupId>
-      <artifactId>tink</artifactId>
     </dependency>
     <dependency>
       <!-- Calls execv. A member loads it only to start again after a repair (docs/adr/0062). -->
@@ -112,27 +94,6 @@
       <scope>runtime</scope>
     </dependency>
 
-    <!-- Consensus: the library and, by name, what it needs (docs/adr/0001). -->
-    <dependency>
-      <groupId>com.alipay.sofa</groupId>
-      <artifactId>jraft-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.lmax</groupId>
-      <artifactId>disruptor</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.jctools</groupId>
-      <artifactId>jctools-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.dropwizard.metrics</groupId>
-      <artifactId>metrics-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.rocksdb</groupId>
-      <artifactId>rocksdbjni</artifactId>
-    </dependency>
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-classes-epoll</artifactId>
@@ -154,14 +115,6 @@
       <!-- Signs and verifies JSON Web Tokens (docs/adr/0031). -->
       <groupId>org.bitbucket.b_c</groupId>
       <artifactId>jose4j</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-lang3</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>commons-io</groupId>
-      <artifactId>commons-io</artifactId>
     </dependency>
 
     <dependency>
@@ -189,28 +142,15 @@
 
   <build>
     <testSourceDirectory>${tests.directory}</testSourceDirectory>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-        <excludes>
-          <exclude>**/build.properties</exclude>
-        </excludes>
-      </resource>
-      <resource>
-        <!-- Only this file: it tells the program its own version. -->
-        <directory>src/main/resources</directory>
-        <filtering>true</filtering>
-        <includes>
-          <include>**/build.properties</include>
-        </includes>
-      </resource>
-    </resources>
     <testResources>
       <testResource>
         <directory>src/test/resources</directory>
       </testResource>
       <testResource>
         <directory>../common/src/fixtures/resources</directory>
+      </testResource>
+      <testResource>
+        <directory>../store/src/fixtures/resources</directory>
       </testResource>
     </testResources>
     <plugins>
@@ -220,6 +160,9 @@
         <configuration>
           <sources combine.children="append">
             <source>../cli/src/fixtures/java</source>
+            <source>../store/src/fixtures/java</source>
+            <source>../consensus/src/fixtures/java</source>
+            <source>../recovery/src/fixtures/java</source>
           </sources>
         </configuration>
       </plugin>
@@ -230,11 +173,6 @@
           <protocVersion>${protobuf.version}</protocVersion>
         </configuration>
         <executions>
-          <execution>
-            <goals>
-              <goal>generate</goal>
-            </goals>
-          </execution>
           <execution>
             <!-- Base classes for our own gRPC services. Their messages and plain stubs are in api. -->
             <id>mutiny-services</id>

@@ -6,9 +6,12 @@ built=$root/service/target/built
 outdated() {
     [ -f "$jar" ] || return 0
     [ -f "$built" ] || built=$jar
-    [ -n "$(cd "$root" && find pom.xml api/pom.xml api/src/main client/pom.xml client/src/main common/pom.xml \
-        common/src/main cli/pom.xml cli/src/main service/pom.xml service/src/main \
-        -newer "$jar" -newer "$built" -type f | head -n 1)" ]
+    inputs=pom.xml
+    for module in api client common cli store consensus recovery service; do
+        inputs="$inputs $module/pom.xml $module/src/main"
+    done
+    # shellcheck disable=SC2086 # the inputs are words
+    [ -n "$(cd "$root" && find $inputs -newer "$jar" -newer "$built" -type f | head -n 1)" ]
 }
 
 # Turns Maven's output into short progress messages. Fails if the build failed.

@@ -65,7 +65,7 @@ check_java() {
     new_files '[.]java$' "$tests|/src/jmh/" >"$work/source"
     new_files "$tests.*[.]java$" >"$work/tests"
     git ls-files | grep -E '(^|/)src/(main|test|fixtures)/java/.*[.]java$' | grep -vxFf "$work/new" |
-        grep -vx 'service/src/test/.*/rocksdb/package-info.java' >"$work/older" # The sources have that package, too.
+        grep -vx 'store/src/test/.*/rocksdb/package-info.java' >"$work/older" # The sources have that package, too.
 
     plugins=$cache/plugins-$({ cat "$here/checkers.xml"; grep '<error-prone.version>' pom.xml; } | git hash-object --stdin)
     [[ -s $plugins && -f $(cut -d : -f 1 "$plugins") ]] ||

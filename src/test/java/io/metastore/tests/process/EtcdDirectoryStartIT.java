@@ -28,7 +28,7 @@ final class EtcdDirectoryStartIT {
     private static final Path FIXTURES =
             Path.of(
                     System.getProperty("basedir", "."),
-                    "../../service/src/test/resources/io/metastore/migration");
+                    "../../store/src/fixtures/resources/io/metastore/migration");
 
     private final Launcher launcher;
 

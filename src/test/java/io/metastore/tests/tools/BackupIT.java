@@ -39,7 +39,7 @@ final class BackupIT {
     private static final Path ETCD_SNAPSHOT =
             Path.of(
                     System.getProperty("basedir", "."),
-                    "../../service/src/test/resources/io/metastore/backup/etcd-3.5.db.gz");
+                    "../../store/src/fixtures/resources/io/metastore/backup/etcd-3.5.db.gz");
 
     private static final String TOKEN = "e2e";
 

@@ -28,10 +28,19 @@ final class ToolLibraries {
     /** The dependencies of the module {@code cli}, as Maven lists them. */
     private static final String DECLARED = "/io/metastore/cli/libraries.txt";
 
+    /** The tables of commands and of settings name classes of all these. */
+    private static final Set<String> MODULES =
+            Set.of(
+                    "io.metastore.metastore-cli",
+                    "io.metastore.metastore-store",
+                    "io.metastore.metastore-consensus",
+                    "io.metastore.metastore-recovery");
+
     private ToolLibraries() {}
 
     /**
-     * The part of the program's class path that commands need: its own JAR, and the declared ones.
+     * The part of the program's class path that commands need: our modules, and the declared
+     * libraries.
      */
     static List<String> among(List<String> classPath) throws IOException {
         Set<String> declared = declared();
@@ -40,9 +49,9 @@ final class ToolLibraries {
                 .toList();
     }
 
-    /** The module and its libraries, each as {@code GROUP.ARTIFACT}. */
+    /** The modules and the libraries of {@code cli}, each as {@code GROUP.ARTIFACT}. */
     static Set<String> declared() throws IOException {
-        Set<String> declared = new HashSet<>(Set.of("io.metastore.metastore-cli"));
+        Set<String> declared = new HashSet<>(MODULES);
         try (InputStream list =
                 Objects.requireNonNull(ToolLibraries.class.getResourceAsStream(DECLARED))) {
             for (String line :

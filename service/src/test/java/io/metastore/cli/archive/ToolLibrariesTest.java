@@ -11,16 +11,18 @@ class ToolLibrariesTest {
     void commands_have_the_program_and_what_their_module_declares() throws IOException {
         String program = "app/metastore-service-1.0.jar";
         String commands = "lib/main/io.metastore.metastore-cli-1.0-SNAPSHOT.jar";
+        String tools = "lib/main/io.metastore.metastore-recovery-1.0.jar";
         String indirect = "lib/main/org.bouncycastle.bcprov-jdk18on-1.84.jar";
         List<String> all =
                 List.of(
                         "quarkus/generated-bytecode.jar",
                         program,
                         commands,
+                        tools,
                         "lib/main/org.rocksdb.rocksdbjni-11.1.2.jar",
                         "lib/main/io.netty.netty-codec-dns-4.1.133.Final.jar",
                         indirect);
 
-        assertThat(ToolLibraries.among(all)).containsExactly(program, commands, indirect);
+        assertThat(ToolLibraries.among(all)).containsExactly(program, commands, tools, indirect);
     }
 }
