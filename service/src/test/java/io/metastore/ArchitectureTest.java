@@ -31,7 +31,7 @@ import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Route;
 
-/** The structure of the service, as docs/developing/ARCHITECTURE.md draws it. */
+/** The rules of docs/developing/ARCHITECTURE.md that the POMs of the modules cannot enforce. */
 @AnalyzeClasses(packages = "io.metastore", importOptions = DoNotIncludeTests.class)
 @ArchTag("any-java")
 @ArchTag("slow")
@@ -224,38 +224,24 @@ final class ArchitectureTest {
                     .that()
                     .resideInAnyPackage(
                             "io.metastore.node..",
-                            "io.metastore.raft..",
-                            "io.metastore.apply..",
                             "io.metastore.watch..",
-                            "io.metastore.mvcc..",
-                            "io.metastore.lease..",
-                            "io.metastore.member..",
-                            "io.metastore.alarm..",
-                            "io.metastore.standby..",
-                            "io.metastore.tenant..",
-                            "io.metastore.level..",
-                            "io.metastore.auth..",
-                            "io.metastore.verification..",
-                            "io.metastore.engine..",
-                            "io.metastore.backup..",
-                            "io.metastore.continuous..",
-                            "io.metastore.bbolt..",
-                            "io.metastore.disk..",
-                            "io.metastore.s3..",
-                            "io.metastore.etcdwal..",
-                            "io.metastore.migration..",
                             "io.metastore.events..",
-                            "io.metastore.kubernetes..",
-                            "io.metastore.undo..",
-                            "io.metastore.query..",
-                            "io.metastore.log..",
-                            "io.metastore.tls..",
                             "io.metastore.tracing..",
                             "io.metastore.metrics..",
                             "io.metastore.datadir..")
                     .should()
                     .dependOnClassesThat()
-                    .resideInAnyPackage("io.quarkus..", "jakarta..", "io.vertx..", "io.grpc..");
+                    .resideInAnyPackage("io.quarkus..", "jakarta..", "io.vertx..");
+
+    /** Every module gets this library with the generated stubs. */
+    @ArchTest
+    static final ArchRule only_clients_and_interfaces_name_grpc =
+            noClasses()
+                    .that()
+                    .resideOutsideOfPackages("io.metastore.[api|client|cli|copy|app|grpc|http]..")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAPackage("io.grpc..");
 
     @ArchTest
     static final ArchRule no_writer_is_called_from_inside_a_write =
@@ -361,33 +347,6 @@ final class ArchitectureTest {
                                     .and(resideOutsideOfPackage("io.metastore.etcdwal..")));
 
     @ArchTest
-    static final ArchRule the_transport_between_members_does_not_know_raft =
-            noClasses()
-                    .that()
-                    .resideInAPackage("io.metastore.peer..")
-                    .should()
-                    .dependOnClassesThat(
-                            resideInAPackage("io.metastore..")
-                                    .and(
-                                            resideOutsideOfPackages(
-                                                    "io.metastore.peer..",
-                                                    "io.metastore.address..",
-                                                    "io.metastore.tls..",
-                                                    "io.metastore.log..",
-                                                    "io.metastore.jdk..",
-                                                    "io.metastore.api..")));
-
-    @ArchTest
-    static final ArchRule kubernetes_knows_values_only =
-            noClasses()
-                    .that()
-                    .resideInAPackage("io.metastore.kubernetes..")
-                    .should()
-                    .dependOnClassesThat(
-                            resideInAPackage("io.metastore..")
-                                    .and(resideOutsideOfPackage("io.metastore.kubernetes..")));
-
-    @ArchTest
     static final ArchRule s3_knows_objects_only =
             noClasses()
                     .that()
@@ -439,23 +398,6 @@ final class ArchitectureTest {
                     .should()
                     .dependOnClassesThat()
                     .resideInAPackage("com.alipay..");
-
-    @ArchTest
-    static final ArchRule tls_knows_certificates_only =
-            noClasses()
-                    .that()
-                    .resideInAPackage("io.metastore.tls..")
-                    .should()
-                    .dependOnClassesThat(
-                            resideInAPackage("io.metastore..")
-                                    .and(
-                                            resideOutsideOfPackages(
-                                                    "io.metastore.tls..",
-                                                    "io.metastore.sharing..",
-                                                    "io.metastore.log..",
-                                                    "io.metastore.jdk..",
-                                                    "io.metastore.api.tls..",
-                                                    "io.metastore.disk..")));
 
     @ArchTest
     static final ArchRule only_storage_names_rocksdb =
