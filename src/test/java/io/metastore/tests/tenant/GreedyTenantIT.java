@@ -23,6 +23,7 @@ import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.junit.OnCluster;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -81,12 +82,12 @@ final class GreedyTenantIT {
         long seed = Long.getLong("e2e.seed", 1);
         var random = new Random(seed);
         List<MethodDescriptor<?, ?>> methods = new ArrayList<>(Greed.methods());
-        assertThat(methods.stream().map(method -> RequestRow.of(Greed.prototype(method)).name()))
+        assertThat(methods.stream().map(method -> RequestRow.of(Greed.prototype(method))))
                 .containsAll(
-                        RequestRow.all().stream()
+                        Arrays.stream(RequestRow.values())
                                 .filter(row -> row.isOfTenant(false))
-                                .map(RequestRow::name)
-                                .filter(name -> !name.matches("Empty|WatchCreateRequest"))
+                                .filter(row -> row != RequestRow.LISTING)
+                                .filter(row -> row != RequestRow.WATCH_CREATE)
                                 .toList());
         Collections.shuffle(methods, random);
         methods.removeIf(

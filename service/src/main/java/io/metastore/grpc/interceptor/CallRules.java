@@ -2,6 +2,7 @@ package io.metastore.grpc.interceptor;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import grpc.reflection.v1alpha.Reflection;
 import io.grpc.Contexts;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -9,6 +10,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
+import io.grpc.reflection.v1.ServerReflectionRequest;
 import io.metastore.api.EtcdError;
 import io.metastore.api.OwnHeaders;
 import io.metastore.api.admin.StandbyState;
@@ -106,7 +108,11 @@ public final class CallRules implements ServerInterceptor {
     /** The row of a method's request. */
     public static RequestRow typeOf(MethodDescriptor<?, ?> method) {
         var requests = (MethodDescriptor.PrototypeMarshaller<?>) method.getRequestMarshaller();
-        return RequestRow.of((Message) Objects.requireNonNull(requests.getMessagePrototype()));
+        var request = (Message) Objects.requireNonNull(requests.getMessagePrototype());
+        boolean reflects =
+                request instanceof ServerReflectionRequest
+                        || request instanceof Reflection.ServerReflectionRequest;
+        return reflects ? RequestRow.SERVER_REFLECTION : RequestRow.of(request);
     }
 
     /**

@@ -33,7 +33,7 @@ final class StandbyRules {
         if (state.getMode() == Mode.PRIMARY
                 || (request == null
                         ? kind == RequestKind.STATUS
-                        : RequestRow.of(request).atStandby())) {
+                        : RequestRow.of(request).atStandby() == RequestRow.AtStandby.ALWAYS)) {
             return;
         }
         if (request instanceof SnapshotRequest && acceptsStandby && state.getLastRow().isEmpty()) {
