@@ -91,22 +91,22 @@ ETCD_MAX_REQUEST_BYTES=104857600
 
 
 def rows() -> dict[str, list[str]]:
-    """The type and the default of each setting in MetaStore's table."""
-    files = (ROOT / "service/src/main/java/io/metastore/settings").glob("*Rows.java")
-    lines = [line.strip().split("|") for file in files for line in file.read_text().splitlines()]
-    return {cells[0]: cells[1:3] for cells in lines}
+    """What each setting allows, and its default, from the manual's generated tables."""
+    page = (ROOT / "docs/running/configuration.md").read_text()
+    found = re.findall(r"^\| `([a-z0-9-]+)` \| (.*?) \| (.*?) \| .*? \| .* \|$", page, re.MULTILINE)
+    return {name: [allowed, default.strip("`")] for name, default, allowed in found}
 
 
-def cases_of(name: str, kind: str, default: str) -> Iterator[str]:
+def cases_of(name: str, allowed: str, default: str) -> Iterator[str]:
     """The bounds and spellings of one setting. Programs that write a whole file give most keys their zero."""
-    if kind.startswith("int"):
+    if allowed.startswith("a whole number"):
         flags, in_file = ["0", "-1", "1", "0x10", "4294967296"], "0"
-    elif kind == "duration":
+    elif allowed.startswith("a duration"):
         flags, in_file = ["0", "-1s", "500us"], "0"
-    elif kind == "bool":
+    elif allowed == "true or false":
         flags, in_file = ["T"], "no"
-    elif kind.startswith("choice"):
-        words = kind.split()[1].split("/")
+    elif allowed.startswith("one of "):
+        words = allowed.removeprefix("one of ").split(", ")
         flags, in_file = [*words, words[0].swapcase(), "other", ""], '""'
     else:
         flags, in_file = [""], '""'
@@ -120,7 +120,7 @@ def cases(etcd: str) -> list[str]:
     usage = subprocess.run([etcd, "--help"], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
     known = rows()
     names = sorted(set(re.findall(r"^ +--([a-z0-9-]+)", usage.stdout, re.MULTILINE)))
-    generated = [case for name in names for case in cases_of(name, *known.get(name, ["text", ""]))]
+    generated = [case for name in names for case in cases_of(name, *known.get(name, ["any text", ""]))]
     return generated + BY_HAND.strip().splitlines()
 
 

@@ -1,5 +1,8 @@
 package io.metastore.app;
 
+import static io.metastore.settings.HttpFlags.ENABLE_PPROF;
+import static io.metastore.settings.OwnFlags.ENABLE_STORE_API;
+
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.tenants.TenantEdge;
 import io.metastore.app.tenants.TenantMetrics;
@@ -68,12 +71,12 @@ final class ClientRoutes {
                     TenantEdge edge = TenantRouter.edgeOf(routing);
                     return edge == null ? own : edge.gateway();
                 });
-        router.route("/debug/*").handler(rest.debug(config.values().flag("enable-pprof")));
+        router.route("/debug/*").handler(rest.debug(config.values().get(ENABLE_PPROF)));
         ConsoleRoutes.mount(router, config.console()); // /console, and / for browsers
         // Then Quarkus REST, at /api/v1, for the requests that rest.paths() hands over.
 
         // What nobody else has answered.
-        var root = config.values().flag("enable-store-api") ? router.route() : router.route("/");
+        var root = config.values().get(ENABLE_STORE_API) ? router.route() : router.route("/");
         root.last().handler(TenantRouter.either(rest.root(), TenantEdge::root));
     }
 

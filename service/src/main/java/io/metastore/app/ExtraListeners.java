@@ -1,5 +1,9 @@
 package io.metastore.app;
 
+import static io.metastore.settings.HttpFlags.LISTEN_CLIENT_HTTP_URLS;
+import static io.metastore.settings.HttpFlags.LISTEN_METRICS_URLS;
+import static io.metastore.settings.MemberFlags.LISTEN_CLIENT_URLS;
+
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.config.UnixSocket;
 import io.metastore.message.VertxInternals;
@@ -68,9 +72,9 @@ final class ExtraListeners implements AutoCloseable {
      */
     void start() {
         List<URI> listenClient = urls.listenClient();
-        listen("listen-client-urls", listenClient.subList(1, listenClient.size()), clients);
-        listen("listen-client-http-urls", urls.listenHttp(), SeparateHttp.only(clients));
-        listen("listen-metrics-urls", urls.listenMetrics(), monitoring());
+        listen(LISTEN_CLIENT_URLS.name(), listenClient.subList(1, listenClient.size()), clients);
+        listen(LISTEN_CLIENT_HTTP_URLS.name(), urls.listenHttp(), SeparateHttp.only(clients));
+        listen(LISTEN_METRICS_URLS.name(), urls.listenMetrics(), monitoring());
     }
 
     /** Whether a request has arrived at a metrics URL. */

@@ -1,5 +1,14 @@
 package io.metastore.app;
 
+import static io.metastore.settings.HistoryFlags.WARNING_UNARY_REQUEST_DURATION;
+import static io.metastore.settings.HttpFlags.CORS;
+import static io.metastore.settings.HttpFlags.ENABLE_GRPC_GATEWAY;
+import static io.metastore.settings.HttpFlags.HOST_WHITELIST;
+import static io.metastore.settings.HttpFlags.METRICS;
+import static io.metastore.settings.LimitFlags.GRPC_KEEPALIVE_INTERVAL;
+import static io.metastore.settings.LimitFlags.GRPC_KEEPALIVE_TIMEOUT;
+import static io.metastore.settings.LimitFlags.MAX_REQUEST_BYTES;
+
 import io.metastore.api.EtcdVersion;
 import io.metastore.app.config.CurrentConfig;
 import io.metastore.app.config.NodeConfig;
@@ -35,6 +44,7 @@ import io.metastore.message.MessageWork;
 import io.metastore.metrics.Meters;
 import io.metastore.node.Node;
 import io.metastore.node.access.Callers;
+import io.metastore.settings.HttpFlags.MetricsDetail;
 import io.metastore.tls.member.Certificates;
 import io.micrometer.prometheus.PrometheusMeterRegistry;
 import io.quarkus.grpc.GlobalInterceptor;
@@ -61,8 +71,8 @@ final class HttpProducer {
     ClientConnections connections(NodeConfig config, Provider<Node> node, Meters meters) {
         var silence =
                 new SilenceLimits(
-                        config.values().millis("grpc-keepalive-interval"),
-                        config.values().millis("grpc-keepalive-timeout"));
+                        config.values().get(GRPC_KEEPALIVE_INTERVAL).toMillis(),
+                        config.values().get(GRPC_KEEPALIVE_TIMEOUT).toMillis());
         var clients =
                 new ClientConnections(
                         config.connections(),
@@ -123,7 +133,7 @@ final class HttpProducer {
         var served =
                 services.all().stream()
                         .map(service -> service.bindService().getServiceDescriptor());
-        boolean extensive = config.get().values().text("metrics").equals("extensive");
+        boolean extensive = config.get().values().get(METRICS) == MetricsDetail.EXTENSIVE;
         var timing = new RpcMetrics.Timing(histograms, System::nanoTime, warn);
         return new RpcMetrics(registry, served.toList(), extensive, timing);
     }
@@ -134,7 +144,7 @@ final class HttpProducer {
                 "the disk, the network to the other members or the processor is busy",
                 () ->
                         TimeUnit.MILLISECONDS.toNanos(
-                                config.values().millis("warning-unary-request-duration")),
+                                config.values().get(WARNING_UNARY_REQUEST_DURATION).toMillis()),
                 System::nanoTime);
     }
 
@@ -178,7 +188,7 @@ final class HttpProducer {
             NodeConfig config, GatewayMethods methods, Provider<Node> node, MessageWork work) {
         return new GatewayHandler(
                 methods,
-                GatewayLimits.ofRequestBytesMax(config.values().count("max-request-bytes")),
+                GatewayLimits.ofRequestBytesMax(config.values().get(MAX_REQUEST_BYTES)),
                 () -> node.get().messages().open(),
                 work);
     }
@@ -186,10 +196,10 @@ final class HttpProducer {
     @Produces
     @Singleton
     HttpRoutes routes(NodeConfig config, HealthRoutes health, GatewayHandler gateway, Node node) {
-        var origins = Set.copyOf(config.values().list("cors"));
-        boolean served = config.values().flag("enable-grpc-gateway");
+        var origins = Set.copyOf(config.values().get(CORS));
+        boolean served = config.values().get(ENABLE_GRPC_GATEWAY);
         return new HttpRoutes(
-                new HttpAccess(origins, Set.copyOf(config.values().list("host-whitelist"))),
+                new HttpAccess(origins, Set.copyOf(config.values().get(HOST_WHITELIST))),
                 health,
                 served ? Optional.of(gateway) : Optional.empty(),
                 new VersionHandler(EtcdVersion.RELEASE, EtcdVersion.CLUSTER),

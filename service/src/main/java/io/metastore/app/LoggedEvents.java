@@ -1,5 +1,7 @@
 package io.metastore.app;
 
+import static io.metastore.settings.OwnFlags.AUTO_REPAIR;
+
 import io.metastore.app.config.NodeConfig;
 import io.metastore.datadir.DirectoryLevel;
 import io.metastore.events.Timeline;
@@ -35,7 +37,7 @@ final class LoggedEvents implements NodeEvents {
         if (cause instanceof MemberRemovedException) {
             MemberIdentity.removed(config);
         }
-        FatalFailure.stop(cause, config.values().flag("auto-repair"));
+        FatalFailure.stop(cause, config.values().get(AUTO_REPAIR));
     }
 
     @Override

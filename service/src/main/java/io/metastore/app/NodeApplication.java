@@ -1,5 +1,10 @@
 package io.metastore.app;
 
+import static io.metastore.settings.LimitFlags.QUOTA_BACKEND_BYTES;
+import static io.metastore.settings.MemberFlags.ELECTION_TIMEOUT;
+import static io.metastore.settings.MemberFlags.HEARTBEAT_INTERVAL;
+import static io.metastore.settings.OwnFlags.SHUTDOWN_TIMEOUT;
+
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.config.UnixSocket;
 import io.metastore.app.reload.ReloadSignal;
@@ -106,10 +111,9 @@ public final class NodeApplication implements QuarkusApplication {
                 StopSignals.handle(this::stop);
             }
             if (config.member().storage() == NodeConfig.Storage.MEMORY) {
-                warnOfQuota(config.values().whole("quota-backend-bytes"));
+                warnOfQuota(config.values().get(QUOTA_BACKEND_BYTES));
             }
-            vertx.setPeriodic(
-                    config.values().count("election-timeout"), tick -> calls.checkLeader());
+            vertx.setPeriodic(config.values().get(ELECTION_TIMEOUT), tick -> calls.checkLeader());
             node.ready().thenRun(Background.vital(this::announce));
             UnixSocket.ofServiceManager().map(ServiceManager::new).ifPresent(this::report);
             vertx.setTimer(StartMemory.DELAY_MILLIS, done -> releaseMemory());
@@ -122,7 +126,7 @@ public final class NodeApplication implements QuarkusApplication {
     private void report(ServiceManager manager) {
         long timer =
                 vertx.setPeriodic(
-                        config.values().count("heartbeat-interval"),
+                        config.values().get(HEARTBEAT_INTERVAL),
                         tick -> {
                             if (!node.leadership().isKnown()) {
                                 manager.withoutLeader();
@@ -141,7 +145,7 @@ public final class NodeApplication implements QuarkusApplication {
     }
 
     private void stop() {
-        StopDeadline.start(config.values().millis("shutdown-timeout"), node.health());
+        StopDeadline.start(config.values().get(SHUTDOWN_TIMEOUT).toMillis(), node.health());
         LOG.infof("%s is stopping after a signal", config.member().name());
         LogOutputs.ending();
         try {

@@ -1,5 +1,11 @@
 package io.metastore.app;
 
+import static io.metastore.settings.LimitFlags.QUOTA_BACKEND_BYTES;
+import static io.metastore.settings.OwnFlags.MAX_NON_MEMBER_CONNECTIONS;
+import static io.metastore.settings.OwnFlags.MAX_WAITING_SEARCHES;
+import static io.metastore.settings.OwnFlags.ROCKSDB_MEMORY_BYTES;
+import static io.metastore.settings.OwnFlags.SHUTDOWN_TIMEOUT;
+
 import io.metastore.address.PeerAddress;
 import io.metastore.app.config.CurrentConfig;
 import io.metastore.app.config.NodeConfig;
@@ -63,7 +69,7 @@ final class NodeProducer {
         keepEtcdOut(config.member().dataDirectory());
         // Most machines are too small for the default quota, which is no reason for a warning.
         boolean expected =
-                config.values().whole("quota-backend-bytes") == 0
+                config.values().get(QUOTA_BACKEND_BYTES) == 0
                         && NodeSettingsMapping.quotaBytes(config) >= 1 << 20;
         NodeSettingsMapping.quotaReduction(config).ifPresent(expected ? LOG::info : LOG::warn);
         return NodeSettingsMapping.from(current, identity, forceNewCluster);
@@ -111,7 +117,7 @@ final class NodeProducer {
                                 peerAccess(config, certificates, level),
                                 measured),
                         NodeEnvironment.ofThisMachine(
-                                settings.values().count("max-waiting-searches"),
+                                settings.values().get(MAX_WAITING_SEARCHES),
                                 meters,
                                 new LoggedEvents(config, auditLog, level)));
         node.ready().thenRunAsync(Background.vital(forcedNewCluster(config)::done));
@@ -183,7 +189,7 @@ final class NodeProducer {
 
     static PeerLimits peerLimits(NodeConfig config) {
         return new PeerLimits(
-                config.values().count("max-non-member-connections"),
+                config.values().get(MAX_NON_MEMBER_CONNECTIONS),
                 config.connections().waitingPerAddressMax());
     }
 
@@ -206,7 +212,7 @@ final class NodeProducer {
                 RocksDbEngine engine =
                         RocksDbEngine.open(
                                 config.member().stateDirectory(),
-                                config.values().whole("rocksdb-memory-bytes"),
+                                config.values().get(ROCKSDB_MEMORY_BYTES),
                                 MemberFiles.METADATA);
                 HeapMarking.regularly(HeapMarking.PERIOD);
                 yield new StateStorage(engine, engine.snapshots(), false, MemberFiles.SNAPSHOTS);
@@ -218,7 +224,8 @@ final class NodeProducer {
     @Singleton
     OrderlyStop orderlyStop(
             Node node, NodeConfig config, ClientConnections clients, CallRules calls) {
-        return new OrderlyStop(node, clients, calls, config.values().millis("shutdown-timeout"));
+        return new OrderlyStop(
+                node, clients, calls, config.values().get(SHUTDOWN_TIMEOUT).toMillis());
     }
 
     void close(@Disposes Node node, ExpandedSizeRecorder sizes) {

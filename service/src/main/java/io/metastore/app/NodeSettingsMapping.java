@@ -1,5 +1,26 @@
 package io.metastore.app;
 
+import static io.metastore.settings.ClusterFlags.MAX_LEARNERS;
+import static io.metastore.settings.ClusterFlags.STRICT_RECONFIG_CHECK;
+import static io.metastore.settings.HistoryFlags.WATCH_PROGRESS_NOTIFY_INTERVAL;
+import static io.metastore.settings.LimitFlags.MAX_REQUEST_BYTES;
+import static io.metastore.settings.LimitFlags.QUOTA_BACKEND_BYTES;
+import static io.metastore.settings.MemberFlags.ELECTION_TIMEOUT;
+import static io.metastore.settings.MemberFlags.HEARTBEAT_INTERVAL;
+import static io.metastore.settings.MemberFlags.SNAPSHOT_COUNT;
+import static io.metastore.settings.OwnFlags.AUTO_REPAIR;
+import static io.metastore.settings.OwnFlags.CATCH_UP_LOG_BYTES;
+import static io.metastore.settings.OwnFlags.DISK_RESERVE_BYTES;
+import static io.metastore.settings.OwnFlags.LARGE_WRITE_BYTES;
+import static io.metastore.settings.OwnFlags.LEADER_PRIORITY;
+import static io.metastore.settings.OwnFlags.LEARNER_SERVES_CLIENTS;
+import static io.metastore.settings.OwnFlags.MAX_WAITING_WRITES;
+import static io.metastore.settings.OwnFlags.MAX_WATCHERS;
+import static io.metastore.settings.OwnFlags.MAX_WATCHERS_PER_STREAM;
+import static io.metastore.settings.OwnFlags.MESSAGE_MEMORY_BYTES;
+import static io.metastore.settings.OwnFlags.READ_MODE;
+import static io.metastore.settings.OwnFlags.WATCH_BUFFER_BYTES;
+
 import io.metastore.app.config.CurrentConfig;
 import io.metastore.app.config.InitialMember;
 import io.metastore.app.config.NodeConfig;
@@ -17,7 +38,6 @@ import io.metastore.settings.SettingValues;
 import io.metastore.sharing.HeapShares;
 import io.metastore.watch.WatchLimits;
 import java.net.URI;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,8 +63,9 @@ public final class NodeSettingsMapping {
     static NodeSettings from(CurrentConfig current, Identity identity, boolean forceNewCluster) {
         NodeConfig config = current.get();
         SettingValues values = config.values();
-        int requestBytesMax = values.count("max-request-bytes");
-        long timeoutMillis = NodeSettings.requestTimeoutMillis(values.count("election-timeout"));
+        int requestBytesMax = values.get(MAX_REQUEST_BYTES);
+        long timeoutMillis =
+                NodeSettings.requestTimeoutMillis(Math.toIntExact(values.get(ELECTION_TIMEOUT)));
         return new NodeSettings(
                 identity,
                 consensus(config, identity, forceNewCluster),
@@ -53,22 +74,21 @@ public final class NodeSettingsMapping {
                         requestBytesMax,
                         timeoutMillis,
                         messageBytes(config),
-                        values.count("max-waiting-writes"),
-                        values.count("large-write-bytes")),
+                        values.get(MAX_WAITING_WRITES),
+                        values.get(LARGE_WRITE_BYTES)),
                 WatchLimits.defaults()
                         .with(
-                                values.whole("max-watchers"),
-                                values.count("max-watchers-per-stream"),
-                                values.whole("watch-buffer-bytes"),
+                                values.get(MAX_WATCHERS),
+                                values.get(MAX_WATCHERS_PER_STREAM),
+                                values.get(WATCH_BUFFER_BYTES),
                                 requestBytesMax,
                                 progressIntervalNanos(values)),
                 new ReconfigurationRules(
-                        values.flag("strict-reconfig-check"),
-                        values.count("max-learners"),
+                        values.get(STRICT_RECONFIG_CHECK),
+                        values.get(MAX_LEARNERS),
                         timeoutMillis,
-                        values.flag("auto-repair")),
-                new Placement(
-                        values.count("leader-priority"), values.flag("learner-serves-clients")),
+                        values.get(AUTO_REPAIR)),
+                new Placement(values.get(LEADER_PRIORITY), values.get(LEARNER_SERVES_CLIENTS)),
                 config.compaction(),
                 config.verification(),
                 new SpaceLimits(quotaBytes(config), diskReserveBytes(config), messageBytes(config)),
@@ -77,13 +97,13 @@ public final class NodeSettingsMapping {
     }
 
     static OptionalLong diskReserveBytes(NodeConfig config) {
-        return config.values().given("disk-reserve-bytes").stream()
-                .mapToLong(Long::parseLong)
+        return config.values().get(DISK_RESERVE_BYTES).stream()
+                .mapToLong(Long::longValue)
                 .findAny();
     }
 
     private static long messageBytes(NodeConfig config) {
-        long configured = config.values().whole("message-memory-bytes");
+        long configured = config.values().get(MESSAGE_MEMORY_BYTES);
         return configured > 0
                 ? configured
                 : HeapShares.messageBytes(Runtime.getRuntime().maxMemory(), isStateOnHeap(config));
@@ -104,13 +124,13 @@ public final class NodeSettingsMapping {
 
     /** The quota before a small heap lowers it. Negative for no limit. */
     public static long configuredQuotaBytes(NodeConfig config) {
-        long given = config.values().whole("quota-backend-bytes");
+        long given = config.values().get(QUOTA_BACKEND_BYTES);
         return given == 0 ? SpaceLimits.QUOTA_BYTES_DEFAULT : given;
     }
 
     /** As in etcd, zero or less stands for the default. */
     private static long progressIntervalNanos(SettingValues values) {
-        long nanos = Duration.parse(values.text("watch-progress-notify-interval")).toNanos();
+        long nanos = values.get(WATCH_PROGRESS_NOTIFY_INTERVAL).toNanos();
         return nanos > 0
                 ? Math.max(nanos, TimeUnit.MILLISECONDS.toNanos(1))
                 : WatchLimits.defaults().progressIntervalNanos();
@@ -181,19 +201,22 @@ public final class NodeSettingsMapping {
                 listen.getHost(),
                 listen.getPort(),
                 config.member().walDirectory(),
-                config.values().count("election-timeout"),
-                config.values().count("heartbeat-interval"),
-                config.values().choice("read-mode", ReadMode.class),
+                Math.toIntExact(config.values().get(ELECTION_TIMEOUT)),
+                config.values().get(HEARTBEAT_INTERVAL),
+                switch (config.values().get(READ_MODE)) {
+                    case INDEX -> ReadMode.INDEX;
+                    case LEASE -> ReadMode.LEASE;
+                },
                 forceNewCluster,
                 absenceBytesMax(config));
     }
 
     /** The memory engine would have to apply all of a long log at its next start. */
     private static long absenceBytesMax(NodeConfig config) {
-        boolean wantsShortLog = config.values().whole("snapshot-count") < SHORT_LOG_ENTRIES;
+        boolean wantsShortLog = config.values().get(SNAPSHOT_COUNT) < SHORT_LOG_ENTRIES;
         return wantsShortLog || config.member().storage() != NodeConfig.Storage.ROCKSDB
                 ? 0
-                : config.values().whole("catch-up-log-bytes");
+                : config.values().get(CATCH_UP_LOG_BYTES);
     }
 
     private static List<String> texts(List<URI> urls) {

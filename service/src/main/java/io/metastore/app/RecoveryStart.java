@@ -1,5 +1,7 @@
 package io.metastore.app;
 
+import static io.metastore.settings.OwnFlags.SKIP_RECOVERY_CHECKS;
+
 import io.metastore.app.config.NodeConfig;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Snapshot;
@@ -52,7 +54,7 @@ public final class RecoveryStart {
                         settings.identity(),
                         own,
                         named.get(),
-                        settings.values().flag("skip-recovery-checks"),
+                        settings.values().get(SKIP_RECOVERY_CHECKS),
                         line -> line.to(LOG));
         if (!config.forceNewCluster()) {
             check.beforeRestoredStart();

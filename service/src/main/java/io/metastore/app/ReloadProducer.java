@@ -1,5 +1,7 @@
 package io.metastore.app;
 
+import static io.metastore.settings.LimitFlags.QUOTA_BACKEND_BYTES;
+
 import io.metastore.app.config.CurrentConfig;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.reload.LogLevel;
@@ -60,8 +62,9 @@ final class ReloadProducer {
                                     + " stop all writes; compact and defragment first")
                             .formatted(dataBytes, after));
         }
-        String name = "quota-backend-bytes";
-        return running.values().whole(name) == next.values().whole(name)
+        return running.values()
+                        .get(QUOTA_BACKEND_BYTES)
+                        .equals(next.values().get(QUOTA_BACKEND_BYTES))
                 ? List.of()
                 : NodeSettingsMapping.quotaReduction(next).stream().toList();
     }

@@ -1,5 +1,11 @@
 package io.metastore.app;
 
+import static io.metastore.settings.HttpFlags.CORS;
+import static io.metastore.settings.HttpFlags.HOST_WHITELIST;
+import static io.metastore.settings.LimitFlags.MAX_REQUEST_BYTES;
+import static io.metastore.settings.OwnFlags.ENABLE_STORE_API;
+import static io.metastore.settings.OwnFlags.MAX_EVENT_STREAMS;
+
 import io.metastore.address.UrlHosts;
 import io.metastore.app.config.CurrentConfig;
 import io.metastore.app.config.NodeConfig;
@@ -70,17 +76,17 @@ final class RestProducer {
     @Singleton
     static RestSettings settings(CurrentConfig current) {
         NodeConfig config = current.get();
-        Set<String> hosts = new HashSet<>(config.values().list("host-whitelist"));
+        Set<String> hosts = new HashSet<>(config.values().get(HOST_WHITELIST));
         config.urls().advertiseClient().stream()
                 .map(UrlHosts::host)
                 .filter(host -> !host.isEmpty())
                 .forEach(hosts::add);
         return new RestSettings(
-                Set.copyOf(config.values().list("cors")),
+                Set.copyOf(config.values().get(CORS)),
                 hosts,
                 config.security().certificateUsers(),
-                config.values().count("max-request-bytes"),
-                () -> current.get().values().count("max-event-streams"),
-                config.values().flag("enable-store-api"));
+                config.values().get(MAX_REQUEST_BYTES),
+                () -> current.get().values().get(MAX_EVENT_STREAMS),
+                config.values().get(ENABLE_STORE_API));
     }
 }

@@ -1,5 +1,7 @@
 package io.metastore.app;
 
+import static io.metastore.settings.OwnFlags.AUTO_REPAIR;
+
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.stop.ProcessRestart;
 import io.metastore.app.stop.StopSignals;
@@ -63,7 +65,7 @@ public final class StoppedRepair {
      */
     public static boolean run(NodeConfig config, @Nullable Throwable startFailure) {
         List<Throwable> causes = causes(startFailure, FatalFailure.cause());
-        if (!config.values().flag("auto-repair") || causes.isEmpty()) {
+        if (!config.values().get(AUTO_REPAIR) || causes.isEmpty()) {
             return false;
         }
         try {

@@ -1,5 +1,7 @@
 package io.metastore.app;
 
+import static io.metastore.settings.HttpFlags.HOST_WHITELIST;
+
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.tenants.TenantEdge;
 import io.metastore.app.tenants.TenantRouter;
@@ -25,7 +27,7 @@ final class TenantProducer {
     @Produces
     @Singleton
     TenantTrust trust(Node node, NodeConfig config, MemberCertificates certificates) {
-        List<String> allowed = config.values().list("host-whitelist");
+        List<String> allowed = config.values().get(HOST_WHITELIST);
         var trust = new TenantTrust(node, certificates.clients(), certificates.peers(), allowed);
         certificates.clients().ifPresent(own -> own.admit(trust::clients));
         Runnable warnAll = () -> trust.chains().forEach(warning -> warn(node, warning));

@@ -64,7 +64,7 @@ final class ServerHelp {
     }
 
     private static void topic(Topic topic, StringBuilder text) {
-        List<Setting> settings =
+        List<Setting<?>> settings =
                 SettingsTable.all().stream()
                         .filter(setting -> setting.topic() == topic)
                         .filter(setting -> setting.status().works())
@@ -73,7 +73,7 @@ final class ServerHelp {
             return;
         }
         text.append("\n").append(topic.title()).append(":\n");
-        for (Setting setting : settings) {
+        for (Setting<?> setting : settings) {
             text.append("  --").append(setting.name());
             text.append(setting.defaultText().isEmpty() ? "" : " '" + setting.defaultText() + "'");
             text.append(setting.isReloadable() ? " (reloadable)\n" : "\n");
@@ -83,7 +83,7 @@ final class ServerHelp {
 
     private static void names(String title, SettingStatus status, StringBuilder text) {
         List<String> names = new ArrayList<>();
-        for (Setting setting : SettingsTable.all()) {
+        for (Setting<?> setting : SettingsTable.all()) {
             if (setting.status() == status) {
                 names.add("--" + setting.name());
             }

@@ -1,5 +1,10 @@
 package io.metastore.node;
 
+import static io.metastore.settings.ClusterFlags.INITIAL_ADVERTISE_PEER_URLS;
+import static io.metastore.settings.HistoryFlags.WARNING_APPLY_DURATION;
+import static io.metastore.settings.MemberFlags.SNAPSHOT_COUNT;
+import static io.metastore.settings.UnsafeFlags.FORCE_NEW_CLUSTER_BUMP;
+
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.AlarmType;
@@ -41,6 +46,7 @@ import io.metastore.node.state.Stores;
 import io.metastore.peer.ProgressResponse;
 import io.metastore.raft.Consensus;
 import io.metastore.raft.ConsensusStatus;
+import java.net.URI;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
@@ -114,12 +120,12 @@ public final class Node implements AutoCloseable {
                 new ApplyMeter(
                         shared.stats,
                         environment,
-                        () -> settings.values().millis("warning-apply-duration") * 1_000_000);
+                        () -> settings.values().get(WARNING_APPLY_DURATION).toMillis() * 1_000_000);
         var snapshots =
                 new StateSnapshots(
                         stores,
                         shared.snapshots,
-                        settings.values().whole("snapshot-count"),
+                        settings.values().get(SNAPSHOT_COUNT),
                         shared.spaceRecovery::hasRoomForSnapshot,
                         shared.consensus,
                         shared.stats,
@@ -210,7 +216,9 @@ public final class Node implements AutoCloseable {
         shared.membership.watchDisks(shared.replication.disk());
         shared.membership.watchAddress(
                 OwnAddress.of(
-                        shared.settings.values().list("initial-advertise-peer-urls"),
+                        shared.settings.values().get(INITIAL_ADVERTISE_PEER_URLS).stream()
+                                .map(URI::toString)
+                                .toList(),
                         shared.settings.consensus()),
                 this::explainRecovery);
         shared.histories.start(publisher.published());
@@ -219,7 +227,7 @@ public final class Node implements AutoCloseable {
     }
 
     private CompletionStage<?> bumpRevisions() {
-        boolean set = shared.settings.values().flag("force-new-cluster-bump");
+        boolean set = shared.settings.values().get(FORCE_NEW_CLUSTER_BUMP);
         boolean requested = set && shared.settings.consensus().forceNewCluster();
         if (set && !requested) {
             String text =

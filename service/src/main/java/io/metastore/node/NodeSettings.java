@@ -1,5 +1,7 @@
 package io.metastore.node;
 
+import static io.metastore.settings.LimitFlags.MAX_TXN_OPS;
+
 import io.metastore.member.Identity;
 import io.metastore.node.auth.AuthSettings;
 import io.metastore.node.kv.KvLimits;
@@ -11,6 +13,7 @@ import io.metastore.node.membership.Placement;
 import io.metastore.node.membership.ReconfigurationRules;
 import io.metastore.node.replication.ProposalLimits;
 import io.metastore.raft.ConsensusConfig;
+import io.metastore.settings.Setting;
 import io.metastore.settings.SettingValues;
 import io.metastore.watch.WatchLimits;
 import java.nio.file.Path;
@@ -63,12 +66,12 @@ public record NodeSettings(
     }
 
     /** Tells the value of a setting each time that it is asked. */
-    IntSupplier count(String name) {
-        return () -> values().count(name);
+    IntSupplier count(Setting<Integer> setting) {
+        return () -> values().get(setting);
     }
 
     KvLimits kvLimits() {
-        return new KvLimits(proposals.requestBytesMax(), values().count("max-txn-ops"));
+        return new KvLimits(proposals.requestBytesMax(), values().get(MAX_TXN_OPS));
     }
 
     MemberLimits.Settings limits() {

@@ -1,5 +1,7 @@
 package io.metastore.node;
 
+import static io.metastore.settings.OwnFlags.MAX_WAITING_READS;
+
 import io.metastore.api.EtcdError;
 import io.metastore.level.CommandFields;
 import io.metastore.level.Level;
@@ -82,7 +84,7 @@ record Replication(
                         environment.timer(),
                         stats,
                         timeoutMillis,
-                        settings.count("max-waiting-reads"));
+                        settings.count(MAX_WAITING_READS));
         var keepAlives = new WaitingKeepAlives(() -> leaderClock(consensus, leadership), reads);
         return new Replication(
                 leadership, clock, disk, leaderDisk, log, proposals, keepAlives, reads);

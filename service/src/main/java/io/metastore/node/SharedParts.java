@@ -1,5 +1,7 @@
 package io.metastore.node;
 
+import static io.metastore.settings.OwnFlags.MAX_CONCURRENT_SNAPSHOTS;
+
 import io.metastore.engine.StateStorage;
 import io.metastore.metrics.Meters;
 import io.metastore.node.access.AuditTrail;
@@ -113,7 +115,7 @@ final class SharedParts {
                         environment);
         spaceRecovery =
                 new SpaceRecovery(replication.disk(), files, new Ballast(directory), environment);
-        backups = new BackupService.Permits(settings.values().count("max-concurrent-snapshots"));
+        backups = new BackupService.Permits(settings.values().get(MAX_CONCURRENT_SNAPSHOTS));
     }
 
     void measure(Meters meters) {

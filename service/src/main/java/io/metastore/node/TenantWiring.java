@@ -1,5 +1,8 @@
 package io.metastore.node;
 
+import static io.metastore.settings.OwnFlags.MAX_CONCURRENT_SNAPSHOTS;
+import static io.metastore.settings.OwnFlags.MAX_INDEXES;
+
 import io.metastore.api.TenantPhase;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.apply.CommandApplier;
@@ -212,7 +215,7 @@ final class TenantWiring {
     }
 
     IndexService indexService(Indexes indexes) {
-        return new IndexService(indexes, proposer, reads, shared.settings.count("max-indexes"));
+        return new IndexService(indexes, proposer, reads, shared.settings.count(MAX_INDEXES));
     }
 
     BrowseService browsing(KvService kv, Indexes indexes) {
@@ -335,7 +338,7 @@ final class TenantWiring {
 
     /** A backup of "default" is one of the whole cluster, and waits for no other tenant. */
     private BackupService backups() {
-        int atOnce = profile.isDefault() ? settings.values().count("max-concurrent-snapshots") : 1;
+        int atOnce = profile.isDefault() ? settings.values().get(MAX_CONCURRENT_SNAPSHOTS) : 1;
         BackupService.Permits turns =
                 profile.isDefault() ? new BackupService.Permits(atOnce) : shared.backups;
         return new BackupService(

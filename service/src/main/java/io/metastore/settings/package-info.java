@@ -1,7 +1,7 @@
 /**
- * The table of all settings, and their values by name. To add a setting, write its row in {@code
- * ServingRows} or {@code StartingRows}, and read it by its name where it is used. Flags, variables,
- * configuration file, help, manual and reload follow from the row.
+ * All settings as typed constants, and their values. To add a setting, define its constant in the
+ * class of its topic, such as {@link OwnFlags}, and pass that to {@link SettingValues#get} where it
+ * is used. Flags, variables, configuration file, help, manual and reload follow from the constant.
  */
 @NullMarked
 package io.metastore.settings;

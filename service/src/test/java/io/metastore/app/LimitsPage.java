@@ -204,7 +204,7 @@ final class LimitsPage {
 
     /** Some defaults depend on the machine; the meaning of the setting then says how. */
     private static String preset(String name) {
-        Setting setting = SettingsTable.named(name);
+        Setting<?> setting = SettingsTable.find(name).orElseThrow();
         Matcher dynamic = DYNAMIC_DEFAULT.matcher(setting.meaning());
         boolean fixed = !setting.defaultText().matches("0?") || !dynamic.find();
         return fixed ? setting.defaultText() : dynamic.group(1);

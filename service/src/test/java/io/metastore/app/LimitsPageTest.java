@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -85,12 +86,18 @@ final class LimitsPageTest {
     @ParameterizedTest
     @MethodSource("limits")
     void every_limit_has_a_setting_that_reaches_its_place(String name) {
-        boolean time = SettingsTable.named(name).type() instanceof ValueType.Span;
+        boolean time = SettingsTable.find(name).orElseThrow().type() instanceof ValueType.Span;
         String other = time ? "PT7S" : "7";
 
         if (settings(Map.of(name, other)).equals(settings(Map.of()))) {
-            assertThat(node(Map.of(name, other)).values().text(name)).isEqualTo(other);
-            assertThat(NODE).as("it is read by its name").contains("(\"" + name + "\")");
+            assertThat(
+                            node(Map.of(name, other))
+                                    .values()
+                                    .get(SettingsTable.find(name).orElseThrow())
+                                    .toString())
+                    .isEqualTo(other);
+            String constant = name.toUpperCase(Locale.ROOT).replace('-', '_');
+            assertThat(NODE).as("its constant is read").contains("(" + constant + ")");
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** The flags of the server, with their variables, properties and keys in a configuration file. */
+@SuppressWarnings("rawtypes") // also compiled against releases whose Setting has no type parameter
 final class SettingSurface {
     private final Internals variables = Internals.of("app.sources.Variables");
     private final Internals fileKeys = Internals.of("app.sources.FileKeys");

@@ -1,5 +1,11 @@
 package io.metastore.app.config;
 
+import static io.metastore.settings.AuthFlags.AUTH_TOKEN;
+import static io.metastore.settings.AuthFlags.AUTH_TOKEN_TTL;
+import static io.metastore.settings.AuthFlags.BCRYPT_COST;
+import static io.metastore.settings.OwnFlags.AUDIT_LOG;
+import static io.metastore.settings.OwnFlags.MAX_WAITING_PASSWORDS;
+
 import io.metastore.node.auth.AuthSettings;
 import io.metastore.node.auth.JwtSettings;
 import io.metastore.settings.SettingException;
@@ -22,14 +28,14 @@ final class AccessMapping {
 
     static AuthSettings auth(SettingValues values) {
         return new AuthSettings(
-                1000 * tokenTtlSeconds(values.whole("auth-token-ttl")),
-                bcryptCost(values.whole("bcrypt-cost")),
-                jwt(values.text("auth-token")),
-                values.count("max-waiting-passwords"));
+                1000 * tokenTtlSeconds(values.get(AUTH_TOKEN_TTL)),
+                bcryptCost(values.get(BCRYPT_COST)),
+                jwt(values.get(AUTH_TOKEN)),
+                values.get(MAX_WAITING_PASSWORDS));
     }
 
     static NodeConfig.@Nullable Audit audit(SettingValues values) {
-        return values.given("audit-log")
+        return values.get(AUDIT_LOG)
                 .map(file -> new NodeConfig.Audit(file, LoggingMapping.rotation(values)))
                 .orElse(null);
     }

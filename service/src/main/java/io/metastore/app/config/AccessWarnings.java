@@ -1,5 +1,9 @@
 package io.metastore.app.config;
 
+import static io.metastore.settings.AuthFlags.AUTH_TOKEN;
+import static io.metastore.settings.AuthFlags.AUTH_TOKEN_TTL;
+import static io.metastore.settings.AuthFlags.BCRYPT_COST;
+
 import io.metastore.settings.SettingValues;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,13 +21,13 @@ public final class AccessWarnings {
     public static List<String> of(Map<String, String> given) {
         var values = new SettingValues(given);
         List<String> warnings = new ArrayList<>();
-        for (String option : TokenOptions.parse(values.text("auth-token")).unknown()) {
+        for (String option : TokenOptions.parse(values.get(AUTH_TOKEN)).unknown()) {
             warnings.add("auth-token: there is no option %s; it has no effect".formatted(option));
         }
-        long ttl = values.whole("auth-token-ttl");
-        replaced("auth-token-ttl", ttl, AccessMapping.tokenTtlSeconds(ttl), warnings);
-        long cost = values.whole("bcrypt-cost");
-        replaced("bcrypt-cost", cost, AccessMapping.bcryptCost(cost), warnings);
+        long ttl = values.get(AUTH_TOKEN_TTL);
+        replaced(AUTH_TOKEN_TTL.name(), ttl, AccessMapping.tokenTtlSeconds(ttl), warnings);
+        long cost = values.get(BCRYPT_COST);
+        replaced(BCRYPT_COST.name(), cost, AccessMapping.bcryptCost(cost), warnings);
         return warnings;
     }
 

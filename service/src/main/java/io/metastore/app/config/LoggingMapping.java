@@ -1,10 +1,17 @@
 package io.metastore.app.config;
 
+import static io.metastore.settings.LoggingFlags.ENABLE_LOG_ROTATION;
+import static io.metastore.settings.LoggingFlags.LOG_FORMAT;
+import static io.metastore.settings.LoggingFlags.LOG_LEVEL;
+import static io.metastore.settings.LoggingFlags.LOG_OUTPUTS;
+import static io.metastore.settings.LoggingFlags.LOG_ROTATION_CONFIG_JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.metastore.log.LogSettings;
 import io.metastore.log.Rotation;
+import io.metastore.settings.LoggingFlags.LogFormat;
 import io.metastore.settings.SettingException;
 import io.metastore.settings.SettingValues;
 import java.nio.file.Path;
@@ -22,7 +29,7 @@ final class LoggingMapping {
         boolean stdout = false;
         boolean stderr = false;
         Set<Path> files = new HashSet<>();
-        for (String output : values.list("log-outputs")) {
+        for (String output : values.get(LOG_OUTPUTS)) {
             switch (output.trim()) {
                 case "default", "stderr", "/dev/stderr" -> stderr = true;
                 case "stdout", "/dev/stdout" -> stdout = true;
@@ -32,12 +39,12 @@ final class LoggingMapping {
             }
         }
         return new LogSettings(
-                values.text("log-level"),
-                values.text("log-format").equals("json"),
+                values.get(LOG_LEVEL),
+                values.get(LOG_FORMAT) == LogFormat.JSON,
                 stdout,
                 stderr,
                 List.copyOf(files),
-                values.flag("enable-log-rotation") ? logRotation(values, files.size()) : null);
+                values.get(ENABLE_LOG_ROTATION) ? logRotation(values, files.size()) : null);
     }
 
     private static Rotation logRotation(SettingValues values, int files) {
@@ -51,7 +58,7 @@ final class LoggingMapping {
     /** When log files are replaced by new ones. */
     static Rotation rotation(SettingValues values) {
         try {
-            JsonNode json = new ObjectMapper().readTree(values.text("log-rotation-config-json"));
+            JsonNode json = new ObjectMapper().readTree(values.get(LOG_ROTATION_CONFIG_JSON));
             int size = json.path("maxsize").asInt();
             return new Rotation(
                     size > 0 ? size : SIZE_MEGABYTES,

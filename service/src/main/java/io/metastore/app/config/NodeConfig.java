@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * All settings of one member, checked. Immutable. {@link NodeConfigMapping} makes it.
  *
- * <p>Most settings are read by their names, from {@link #values()}. The components are those that
- * depend on each other, or need more checks than their rows in the table.
+ * <p>Most settings are read from {@link #values()}. The components are those that depend on each
+ * other, or need more checks than their definitions have.
  *
  * @param audit null for no audit log
  * @param changed the values that are not the defaults, by the names of their settings
@@ -46,7 +46,7 @@ public record NodeConfig(
         changed = Map.copyOf(changed);
     }
 
-    /** The value of every setting, by its name in the table. */
+    /** The value of every setting. */
     public SettingValues values() {
         return new SettingValues(changed);
     }

@@ -1,15 +1,48 @@
 package io.metastore.app.config;
 
+import static io.metastore.settings.ClusterFlags.INITIAL_ADVERTISE_PEER_URLS;
+import static io.metastore.settings.ClusterFlags.INITIAL_CLUSTER;
+import static io.metastore.settings.ClusterFlags.INITIAL_CLUSTER_STATE;
+import static io.metastore.settings.ClusterFlags.INITIAL_CLUSTER_TOKEN;
+import static io.metastore.settings.DiscoveryFlags.DISCOVERY_SRV;
+import static io.metastore.settings.DiscoveryFlags.DISCOVERY_SRV_NAME;
+import static io.metastore.settings.HistoryFlags.AUTO_COMPACTION_MODE;
+import static io.metastore.settings.HistoryFlags.AUTO_COMPACTION_RETENTION;
+import static io.metastore.settings.HistoryFlags.COMPACTION_BATCH_LIMIT;
+import static io.metastore.settings.HistoryFlags.COMPACTION_SLEEP_INTERVAL;
+import static io.metastore.settings.HistoryFlags.COMPACT_HASH_CHECK_TIME;
+import static io.metastore.settings.HistoryFlags.CORRUPT_CHECK_TIME;
+import static io.metastore.settings.HttpFlags.LISTEN_CLIENT_HTTP_URLS;
+import static io.metastore.settings.HttpFlags.LISTEN_METRICS_URLS;
+import static io.metastore.settings.MemberFlags.ADVERTISE_CLIENT_URLS;
+import static io.metastore.settings.MemberFlags.DATA_DIR;
+import static io.metastore.settings.MemberFlags.LISTEN_CLIENT_URLS;
+import static io.metastore.settings.MemberFlags.LISTEN_PEER_URLS;
+import static io.metastore.settings.MemberFlags.NAME;
+import static io.metastore.settings.MemberFlags.WAL_DIR;
+import static io.metastore.settings.OwnFlags.CONNECTION_OVERHEAD_BYTES;
+import static io.metastore.settings.OwnFlags.CONNECTION_START_TIMEOUT;
+import static io.metastore.settings.OwnFlags.CONSOLE;
+import static io.metastore.settings.OwnFlags.CONSOLE_COLOR;
+import static io.metastore.settings.OwnFlags.CONSOLE_LABEL;
+import static io.metastore.settings.OwnFlags.MAX_CONNECTIONS;
+import static io.metastore.settings.OwnFlags.MAX_CONNECTIONS_PER_ADDRESS;
+import static io.metastore.settings.OwnFlags.MAX_OPEN_CALLS;
+import static io.metastore.settings.OwnFlags.MAX_WAITING_CONNECTIONS_PER_ADDRESS;
+import static io.metastore.settings.OwnFlags.STORAGE;
+import static io.metastore.settings.TuningFlags.FEATURE_GATES;
+import static io.metastore.settings.UnsafeFlags.FORCE_NEW_CLUSTER;
+
 import io.metastore.app.config.NodeConfig.Storage;
 import io.metastore.connection.ConnectionLimits;
 import io.metastore.console.ConsoleSettings;
 import io.metastore.node.maintenance.CompactionSettings;
 import io.metastore.node.maintenance.VerificationSettings;
+import io.metastore.settings.ClusterFlags.ClusterState;
 import io.metastore.settings.Setting;
 import io.metastore.settings.SettingException;
 import io.metastore.settings.SettingValues;
 import io.metastore.settings.SettingsTable;
-import io.metastore.settings.UrlList;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -17,14 +50,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Makes the {@link NodeConfig} from the values of the settings.
  *
- * <p>A setting is read here only if a value that its row allows can still be wrong, so that the
- * member does not start.
+ * <p>A setting is read here only if a value that its definition allows can still be wrong, so that
+ * the member does not start.
  */
 public final class NodeConfigMapping {
     private static final String ETCD_CLUSTER_DEFAULT = "default=http://localhost:2380";
@@ -67,7 +98,7 @@ public final class NodeConfigMapping {
      */
     public static NodeConfig reloaded(NodeConfig running, NodeConfig read) {
         Map<String, String> changed = new HashMap<>(running.changed());
-        for (Setting setting : SettingsTable.all()) {
+        for (Setting<?> setting : SettingsTable.all()) {
             if (setting.isReloadable()) {
                 changed.compute(setting.name(), (name, old) -> read.changed().get(name));
             }
@@ -89,98 +120,104 @@ public final class NodeConfigMapping {
     }
 
     private static Map<String, String> changed(Map<String, String> given) {
-        return given.entrySet().stream()
-                .filter(value -> !SettingsTable.named(value.getKey()).isDefault(value.getValue()))
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        Map<String, String> changed = new HashMap<>(given);
+        changed.entrySet()
+                .removeIf(
+                        value ->
+                                SettingsTable.find(value.getKey())
+                                        .orElseThrow()
+                                        .isDefault(value.getValue()));
+        return changed;
     }
 
     private static NodeConfig.Member member(SettingValues values) {
-        String name = values.text("name");
-        Path data = Path.of(values.given("data-dir").orElse(name + ".etcd"));
+        String name = values.get(NAME);
+        Path data = values.get(DATA_DIR).orElseGet(() -> Path.of(name + ".etcd"));
         return new NodeConfig.Member(
                 name,
                 data,
-                values.given("wal-dir").map(Path::of).orElse(data.resolve("member")),
-                values.choice("storage", Storage.class));
+                values.get(WAL_DIR).orElse(data.resolve("member")),
+                switch (values.get(STORAGE)) {
+                    case MEMORY -> Storage.MEMORY;
+                    case ROCKSDB -> Storage.ROCKSDB;
+                });
     }
 
     private static NodeConfig.Urls urls(SettingValues values) {
         return new NodeConfig.Urls(
-                urls(values, "listen-client-urls"),
-                urls(values, "listen-client-http-urls"),
-                urls(values, "advertise-client-urls"),
-                urls(values, "listen-peer-urls"),
-                urls(values, "initial-advertise-peer-urls"),
-                urls(values, "listen-metrics-urls"));
-    }
-
-    private static List<URI> urls(SettingValues values, String name) {
-        String text = values.text(name);
-        return text.isEmpty() ? List.of() : ordered(UrlList.parse(text).stream());
+                ordered(values.get(LISTEN_CLIENT_URLS)),
+                ordered(values.get(LISTEN_CLIENT_HTTP_URLS)),
+                ordered(values.get(ADVERTISE_CLIENT_URLS)),
+                ordered(values.get(LISTEN_PEER_URLS)),
+                ordered(values.get(INITIAL_ADVERTISE_PEER_URLS)),
+                ordered(values.get(LISTEN_METRICS_URLS)));
     }
 
     /** The first is the platform's own port, which is to be one of TCP when there is any. */
-    private static List<URI> ordered(Stream<URI> urls) {
-        return urls.distinct().sorted(Comparator.comparing(UnixSocket::is)).toList();
+    private static List<URI> ordered(List<URI> urls) {
+        return urls.stream().distinct().sorted(Comparator.comparing(UnixSocket::is)).toList();
     }
 
     /** Like etcd, takes its default text for "not given", so that the name alone is enough. */
     private static NodeConfig.Cluster cluster(SettingValues values, NodeConfig.Urls urls) {
-        var self = new InitialMember(values.text("name"), urls.advertisePeer());
+        var self = new InitialMember(values.get(NAME), urls.advertisePeer());
         Optional<String> listed =
-                values.given("initial-cluster").filter(text -> !text.equals(ETCD_CLUSTER_DEFAULT));
-        String srvName = values.text("discovery-srv-name");
+                values.get(INITIAL_CLUSTER).filter(text -> !text.equals(ETCD_CLUSTER_DEFAULT));
+        String srvName = values.get(DISCOVERY_SRV_NAME);
         Optional<NodeConfig.Srv> srv =
-                values.given("discovery-srv").map(domain -> new NodeConfig.Srv(domain, srvName));
+                values.get(DISCOVERY_SRV).map(domain -> new NodeConfig.Srv(domain, srvName));
         if (listed.isPresent() && srv.isPresent()) {
             throw new SettingException(
                     "discovery-srv: DNS names the members, so it cannot be combined with"
                             + " initial-cluster or cluster");
         }
         return new NodeConfig.Cluster(
-                values.text("initial-cluster-token"),
+                values.get(INITIAL_CLUSTER_TOKEN),
                 listed.map(InitialMember::parse).orElse(List.of(self)),
                 srv,
-                values.text("initial-cluster-state").equals("existing"),
-                values.flag("force-new-cluster"));
+                values.get(INITIAL_CLUSTER_STATE) == ClusterState.EXISTING,
+                values.get(FORCE_NEW_CLUSTER));
     }
 
     private static ConnectionLimits connections(SettingValues values) {
-        int calls = values.count("max-open-calls");
+        int calls = values.get(MAX_OPEN_CALLS);
         int usual = ConnectionLimits.connectionsMax(Runtime.getRuntime().maxMemory());
-        int connections = values.count("max-connections");
-        int perAddress = values.count("max-connections-per-address");
+        int connections = values.get(MAX_CONNECTIONS);
+        int perAddress = values.get(MAX_CONNECTIONS_PER_ADDRESS);
         return new ConnectionLimits(
                 connections > 0 ? connections : usual,
                 perAddress > 0 ? perAddress : usual / 2,
-                values.count("max-waiting-connections-per-address"),
+                values.get(MAX_WAITING_CONNECTIONS_PER_ADDRESS),
                 calls > 0 ? calls : ConnectionLimits.openCallsMax(Runtime.getRuntime().maxMemory()),
-                values.millis("connection-start-timeout", 1),
-                values.count("connection-overhead-bytes"));
+                values.millisAtLeast(CONNECTION_START_TIMEOUT, 1),
+                values.get(CONNECTION_OVERHEAD_BYTES));
     }
 
     private static CompactionSettings compaction(SettingValues values) {
         return new CompactionSettings(
-                values.count("compaction-batch-limit"),
-                values.millis("compaction-sleep-interval"),
+                values.get(COMPACTION_BATCH_LIMIT),
+                values.get(COMPACTION_SLEEP_INTERVAL).toMillis(),
                 CompactionRetention.parse(
-                        values.text("auto-compaction-mode"),
-                        values.text("auto-compaction-retention")));
+                        values.get(AUTO_COMPACTION_MODE), values.get(AUTO_COMPACTION_RETENTION)));
     }
 
     private static VerificationSettings verification(SettingValues values) {
-        var gates = FeatureGates.parse(values.text("feature-gates"), "feature-gates");
+        var gates = FeatureGates.parse(values.get(FEATURE_GATES), FEATURE_GATES.name());
         return new VerificationSettings(
                 gates.isOn("InitialCorruptCheck", false),
                 gates.isOn("CompactHashCheck", true),
-                values.millis("corrupt-check-time", 0),
-                values.millis("compact-hash-check-time", 1));
+                values.millisAtLeast(CORRUPT_CHECK_TIME, 0),
+                values.millisAtLeast(COMPACT_HASH_CHECK_TIME, 1));
     }
 
     private static ConsoleSettings console(SettingValues values) {
         return new ConsoleSettings(
-                values.choice("console", ConsoleSettings.Mode.class),
-                values.text("console-label"),
-                values.text("console-color"));
+                switch (values.get(CONSOLE)) {
+                    case ON -> ConsoleSettings.Mode.ON;
+                    case READ_ONLY -> ConsoleSettings.Mode.READ_ONLY;
+                    case OFF -> ConsoleSettings.Mode.OFF;
+                },
+                values.get(CONSOLE_LABEL),
+                values.get(CONSOLE_COLOR));
     }
 }

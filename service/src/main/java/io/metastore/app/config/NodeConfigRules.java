@@ -1,5 +1,16 @@
 package io.metastore.app.config;
 
+import static io.metastore.settings.ClusterFlags.INITIAL_ADVERTISE_PEER_URLS;
+import static io.metastore.settings.ClusterFlags.INITIAL_CLUSTER;
+import static io.metastore.settings.HttpFlags.LISTEN_CLIENT_HTTP_URLS;
+import static io.metastore.settings.HttpFlags.LISTEN_METRICS_URLS;
+import static io.metastore.settings.MemberFlags.ADVERTISE_CLIENT_URLS;
+import static io.metastore.settings.MemberFlags.ELECTION_TIMEOUT;
+import static io.metastore.settings.MemberFlags.HEARTBEAT_INTERVAL;
+import static io.metastore.settings.MemberFlags.LISTEN_CLIENT_URLS;
+import static io.metastore.settings.MemberFlags.LISTEN_PEER_URLS;
+import static io.metastore.settings.OwnFlags.CONNECTION_STALL_TIMEOUT;
+
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.metastore.address.PeerAddress;
 import io.metastore.address.UrlHosts;
@@ -30,28 +41,27 @@ final class NodeConfigRules {
     private NodeConfigRules() {}
 
     static void check(SettingValues values, NodeConfig node) {
-        checkElection(values.whole("election-timeout"), values.count("heartbeat-interval"));
-        if (values.given("listen-client-urls").isPresent()
-                && values.given("advertise-client-urls").isEmpty()) {
+        checkElection(values.get(ELECTION_TIMEOUT), values.get(HEARTBEAT_INTERVAL));
+        if (values.isGiven(LISTEN_CLIENT_URLS) && !values.isGiven(ADVERTISE_CLIENT_URLS)) {
             throw new SettingException(
                     "--advertise-client-urls is required when --listen-client-urls is set"
                             + " explicitly; clients use it to reach this member, for example"
                             + " --advertise-client-urls "
                             + UrlList.join(node.urls().listenClient()));
         }
-        bindable("listen-client-urls", node.urls().listenClient());
-        bindable("listen-client-http-urls", node.urls().listenHttp());
-        bindable("listen-peer-urls", node.urls().listenPeer());
-        bindable("listen-metrics-urls", node.urls().listenMetrics());
-        reachable("listen-peer-urls", node.urls().listenPeer());
-        reachable("initial-advertise-peer-urls", node.urls().advertisePeer());
+        bindable(LISTEN_CLIENT_URLS.name(), node.urls().listenClient());
+        bindable(LISTEN_CLIENT_HTTP_URLS.name(), node.urls().listenHttp());
+        bindable(LISTEN_PEER_URLS.name(), node.urls().listenPeer());
+        bindable(LISTEN_METRICS_URLS.name(), node.urls().listenMetrics());
+        reachable(LISTEN_PEER_URLS.name(), node.urls().listenPeer());
+        reachable(INITIAL_ADVERTISE_PEER_URLS.name(), node.urls().advertisePeer());
         distinctListeners(node.urls());
         oneSchemePerPort(node.urls().listenClient());
         httpApart(node.urls());
         metricsApart(node.urls());
         SecurityRules.check(node);
         checkCluster(node);
-        var unusedStall = values.millis("connection-stall-timeout", STALL_MILLIS_MIN);
+        var unusedStall = values.millisAtLeast(CONNECTION_STALL_TIMEOUT, STALL_MILLIS_MIN);
         // For its errors, which should come before the member opens its data.
         var unused = TracingMapping.from(values, System.getenv());
     }
@@ -177,7 +187,7 @@ final class NodeConfigRules {
                                     UrlList.join(node.urls().advertisePeer())));
         }
         different(
-                "initial-cluster",
+                INITIAL_CLUSTER.name(),
                 node.cluster().members().stream().flatMap(m -> m.peerUrls().stream()).toList());
     }
 

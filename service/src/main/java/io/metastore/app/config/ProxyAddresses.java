@@ -1,5 +1,7 @@
 package io.metastore.app.config;
 
+import static io.metastore.settings.OwnFlags.PROXY_PROTOCOL_FROM;
+
 import io.metastore.settings.SettingException;
 import io.metastore.settings.SettingValues;
 import io.metastore.text.ControlCharacters;
@@ -13,8 +15,6 @@ import java.util.function.Predicate;
 
 /** The setting {@code proxy-protocol-from}. */
 public final class ProxyAddresses {
-    private static final String NAME = "proxy-protocol-from";
-
     private ProxyAddresses() {}
 
     /**
@@ -24,7 +24,7 @@ public final class ProxyAddresses {
      */
     public static Predicate<InetAddress> of(SettingValues values) {
         List<IpSubnetFilterRule> networks =
-                values.list(NAME).stream().map(ProxyAddresses::network).toList();
+                values.get(PROXY_PROTOCOL_FROM).stream().map(ProxyAddresses::network).toList();
         return address ->
                 networks.stream()
                         .anyMatch(network -> network.matches(new InetSocketAddress(address, 0)));
@@ -41,7 +41,8 @@ public final class ProxyAddresses {
         if (address == null || prefix < 0 || prefix > bits) {
             throw new SettingException(
                     "%s: \"%s\" is no IP address, and no network such as 10.0.0.0/24"
-                            .formatted(NAME, ControlCharacters.escaped(text)));
+                            .formatted(
+                                    PROXY_PROTOCOL_FROM.name(), ControlCharacters.escaped(text)));
         }
         return new IpSubnetFilterRule(address, prefix, IpFilterRuleType.ACCEPT);
     }

@@ -1,5 +1,7 @@
 package io.metastore.app.config;
 
+import static io.metastore.settings.LimitFlags.MAX_CONCURRENT_STREAMS;
+
 import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,7 +19,7 @@ public final class QuarkusProperties {
         address(node.urls(), properties);
         properties.put(
                 "quarkus.http.limits.max-concurrent-streams",
-                node.values().text("max-concurrent-streams"));
+                node.values().get(MAX_CONCURRENT_STREAMS).toString());
         properties.put("quarkus.log.level", level(node.logging().level()));
         // A member has one certificate, whatever name a client asks for. Java would reject a name
         // with an underscore.

@@ -1,5 +1,12 @@
 package io.metastore.app.config;
 
+import static io.metastore.settings.LoggingFlags.DISTRIBUTED_TRACING_ADDRESS;
+import static io.metastore.settings.LoggingFlags.DISTRIBUTED_TRACING_INSTANCE_ID;
+import static io.metastore.settings.LoggingFlags.DISTRIBUTED_TRACING_SAMPLING_RATE;
+import static io.metastore.settings.LoggingFlags.DISTRIBUTED_TRACING_SERVICE_NAME;
+import static io.metastore.settings.LoggingFlags.ENABLE_DISTRIBUTED_TRACING;
+import static io.metastore.settings.MemberFlags.NAME;
+
 import io.metastore.settings.SettingException;
 import io.metastore.settings.SettingValues;
 import io.metastore.tracing.TracingSettings;
@@ -13,7 +20,6 @@ import java.util.Optional;
 
 /** Reads the settings about tracing. */
 public final class TracingMapping {
-    private static final String ADDRESS = "distributed-tracing-address";
     private static final String ATTRIBUTES = "OTEL_RESOURCE_ATTRIBUTES";
     private static final int PORT_MAX = 65_535;
 
@@ -27,16 +33,16 @@ public final class TracingMapping {
      */
     public static Optional<TracingSettings> from(
             SettingValues values, Map<String, String> environment) {
-        if (!values.flag("enable-distributed-tracing")) {
+        if (!values.get(ENABLE_DISTRIBUTED_TRACING)) {
             return Optional.empty();
         }
         Map<String, String> resource = attributes(environment.getOrDefault(ATTRIBUTES, ""));
-        resource.put("service.name", values.text("distributed-tracing-service-name"));
-        values.given("distributed-tracing-instance-id")
+        resource.put("service.name", values.get(DISTRIBUTED_TRACING_SERVICE_NAME));
+        values.get(DISTRIBUTED_TRACING_INSTANCE_ID)
                 .ifPresent(id -> resource.put("service.instance.id", id));
-        var collector = collector(values.text(ADDRESS));
-        var rate = values.count("distributed-tracing-sampling-rate");
-        return Optional.of(new TracingSettings(collector, resource, values.text("name"), rate));
+        var collector = collector(values.get(DISTRIBUTED_TRACING_ADDRESS));
+        int rate = values.get(DISTRIBUTED_TRACING_SAMPLING_RATE);
+        return Optional.of(new TracingSettings(collector, resource, values.get(NAME), rate));
     }
 
     private static URI collector(String address) {
@@ -52,7 +58,7 @@ public final class TracingMapping {
             // The same error as for a missing port.
         }
         throw new SettingException(
-                ADDRESS
+                DISTRIBUTED_TRACING_ADDRESS.name()
                         + ": must be a host without underscores and a port, such as"
                         + " localhost:4317, where a collector serves OTLP over gRPC without TLS");
     }

@@ -1,10 +1,11 @@
 package io.metastore.app.reload;
 
+import static io.metastore.settings.LoggingFlags.LOG_LEVEL;
+
 import io.metastore.api.admin.LogLevelResponse;
 import io.metastore.jdk.Background;
 import io.metastore.log.LogLine;
 import io.metastore.node.runtime.RejectedException;
-import io.metastore.settings.SettingsTable;
 import io.metastore.text.GoDuration;
 import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
@@ -86,7 +87,7 @@ public final class LogLevel {
 
     private static void check(String wanted, Duration duration) {
         try {
-            SettingsTable.named("log-level").type().canonical(wanted);
+            LOG_LEVEL.type().canonical(wanted);
         } catch (IllegalArgumentException unknown) {
             throw new RejectedException("the log level must be " + unknown.getMessage());
         }

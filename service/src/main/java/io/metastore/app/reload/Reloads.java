@@ -1,5 +1,9 @@
 package io.metastore.app.reload;
 
+import static io.metastore.settings.LoggingFlags.LOG_LEVEL;
+import static io.metastore.settings.MemberFlags.DATA_DIR;
+import static io.metastore.settings.MemberFlags.NAME;
+
 import io.metastore.api.admin.ChangedSetting;
 import io.metastore.api.admin.LogLevelRequest;
 import io.metastore.api.admin.LogLevelResponse;
@@ -94,10 +98,9 @@ public final class Reloads implements RunningSettings, AutoCloseable {
     @Override
     public Map<String, String> changed() {
         Map<String, String> changed = new TreeMap<>(current.get().changed());
-        Setting setting = SettingsTable.named("log-level");
         String inEffect = level.describe().getLogLevel();
         changed.compute(
-                setting.name(), (name, old) -> setting.isDefault(inEffect) ? null : inEffect);
+                LOG_LEVEL.name(), (name, old) -> LOG_LEVEL.isDefault(inEffect) ? null : inEffect);
         return changed;
     }
 
@@ -213,10 +216,10 @@ public final class Reloads implements RunningSettings, AutoCloseable {
     }
 
     private void requireSameMember(NodeConfig.Member running, NodeConfig.Member read) {
-        requireSame("name", running.name(), read.name());
+        requireSame(NAME.name(), running.name(), read.name());
         Path was = running.dataDirectory().toAbsolutePath().normalize();
         Path now = read.dataDirectory().toAbsolutePath().normalize();
-        requireSame("data-dir", was, now);
+        requireSame(DATA_DIR.name(), was, now);
     }
 
     private void requireSame(String setting, Object running, Object read) {
@@ -231,16 +234,16 @@ public final class Reloads implements RunningSettings, AutoCloseable {
     private static ReloadSettingsResponse.Builder differences(
             SettingValues old, SettingValues read) {
         var response = ReloadSettingsResponse.newBuilder();
-        for (Setting setting : SettingsTable.all()) {
+        for (Setting<?> setting : SettingsTable.all()) {
             String name = setting.name();
-            if (!setting.status().works() || old.given(name).equals(read.given(name))) {
+            if (!setting.status().works() || old.agreesWith(read, setting)) {
                 continue;
             }
             if (setting.isReloadable()) {
                 response.addChangedBuilder()
                         .setName(name)
-                        .setPrevious(old.written(name))
-                        .setValue(read.written(name));
+                        .setPrevious(old.written(setting))
+                        .setValue(read.written(setting));
             } else {
                 response.addNeedRestart(name);
             }

@@ -1,5 +1,7 @@
 package io.metastore.app.sources;
 
+import static io.metastore.settings.MemberFlags.CONFIG_FILE;
+
 import io.metastore.input.YamlFile;
 import io.metastore.input.YamlFile.Scalar;
 import io.metastore.settings.Setting;
@@ -86,8 +88,8 @@ final class ConfigFile {
 
     private void put(String key, int line, Object value) {
         String name = FileKeys.setting(key);
-        Optional<Setting> setting = SettingsTable.find(name);
-        if (setting.isEmpty() || name.equals("config-file")) {
+        Optional<Setting<?>> setting = SettingsTable.find(name);
+        if (setting.isEmpty() || name.equals(CONFIG_FILE.name())) {
             warnings.add(unknown(key));
             return;
         }

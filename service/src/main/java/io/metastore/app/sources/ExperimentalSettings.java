@@ -28,7 +28,7 @@ final class ExperimentalSettings {
 
     /** Returns the end of the warning. */
     private static String replace(GivenSetting old, Map<String, GivenSetting> settings) {
-        Setting successor = ExperimentalNames.successor(old.setting().name());
+        Setting<?> successor = ExperimentalNames.successor(old.setting().name());
         Optional<String> gate = ExperimentalNames.gate(old.setting().name());
         GivenSetting given = settings.get(successor.name());
         if (given != null && gate.map(name -> gates(given).contains(name)).orElse(true)) {

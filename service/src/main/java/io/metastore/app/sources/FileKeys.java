@@ -1,5 +1,11 @@
 package io.metastore.app.sources;
 
+import static io.metastore.settings.DiscoveryFlags.DISCOVERY_USER;
+import static io.metastore.settings.OwnFlags.CLIENT_CERT_ALLOWED_CN;
+import static io.metastore.settings.SecurityFlags.CLIENT_CERT_ALLOWED_HOSTNAME;
+import static io.metastore.settings.SecurityFlags.PEER_CERT_ALLOWED_CN;
+import static io.metastore.settings.SecurityFlags.PEER_CERT_ALLOWED_HOSTNAME;
+
 import java.util.Locale;
 import java.util.Map;
 
@@ -19,11 +25,12 @@ final class FileKeys {
     /** Keys in sections that differ from the flag's name. */
     private static final Map<String, String> RENAMED =
             Map.of(
-                    "client-transport-security.allowed-cn", "client-cert-allowed-cn",
-                    "client-transport-security.allowed-hostname", "client-cert-allowed-hostname",
-                    "peer-transport-security.allowed-cn", "peer-cert-allowed-cn",
-                    "peer-transport-security.allowed-hostname", "peer-cert-allowed-hostname",
-                    "discovery-config.client.auth.username", "discovery-user");
+                    "client-transport-security.allowed-cn", CLIENT_CERT_ALLOWED_CN.name(),
+                    "client-transport-security.allowed-hostname",
+                            CLIENT_CERT_ALLOWED_HOSTNAME.name(),
+                    "peer-transport-security.allowed-cn", PEER_CERT_ALLOWED_CN.name(),
+                    "peer-transport-security.allowed-hostname", PEER_CERT_ALLOWED_HOSTNAME.name(),
+                    "discovery-config.client.auth.username", DISCOVERY_USER.name());
 
     private FileKeys() {}
 

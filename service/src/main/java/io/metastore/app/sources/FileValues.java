@@ -36,7 +36,7 @@ final class FileValues {
      *
      * @throws IllegalArgumentException if lists or maps are nested
      */
-    static String text(Setting setting, Object value) {
+    static String text(Setting<?> setting, Object value) {
         if (value instanceof List<?> list) {
             return list.stream().map(each -> scalar(each).text()).collect(Collectors.joining(","));
         }

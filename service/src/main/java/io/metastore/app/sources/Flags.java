@@ -39,7 +39,7 @@ final class Flags {
         String body = withoutDashes(argument);
         int equals = body.indexOf('=');
         String name = equals < 0 ? body : body.substring(0, equals);
-        Setting setting = setting(name);
+        Setting<?> setting = setting(name);
         String origin = "flag --" + name;
         if (equals >= 0) {
             return GivenSetting.of(setting, body.substring(equals + 1), origin);
@@ -63,7 +63,7 @@ final class Flags {
         return body;
     }
 
-    private static Setting setting(String name) {
+    private static Setting<?> setting(String name) {
         return SettingsTable.find(name).orElseThrow(() -> unknown(name));
     }
 

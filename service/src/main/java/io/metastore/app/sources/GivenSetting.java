@@ -1,5 +1,7 @@
 package io.metastore.app.sources;
 
+import static io.metastore.settings.LoggingFlags.LOG_LEVEL;
+
 import io.metastore.settings.Setting;
 import io.metastore.settings.SettingException;
 import io.metastore.text.ByteSize;
@@ -14,8 +16,8 @@ import java.util.Optional;
  * @param origin source of the value, as shown to the user
  * @param warning says that the value is one of the {@link Substitutes}
  */
-record GivenSetting(Setting setting, String value, String origin, Optional<String> warning) {
-    GivenSetting(Setting setting, String value, String origin) {
+record GivenSetting(Setting<?> setting, String value, String origin, Optional<String> warning) {
+    GivenSetting(Setting<?> setting, String value, String origin) {
         this(setting, value, origin, Optional.empty());
     }
 
@@ -24,7 +26,7 @@ record GivenSetting(Setting setting, String value, String origin, Optional<Strin
      *
      * @throws SettingException naming the setting, value, source and allowed values
      */
-    static GivenSetting of(Setting setting, String text, String origin) {
+    static GivenSetting of(Setting<?> setting, String text, String origin) {
         String plain = plain(setting, text);
         try {
             return new GivenSetting(setting, setting.type().canonical(plain), origin);
@@ -48,8 +50,8 @@ record GivenSetting(Setting setting, String value, String origin, Optional<Strin
     }
 
     /** Replaces the spellings that only some settings have. */
-    private static String plain(Setting setting, String text) {
-        if (setting.name().equals("log-level")) {
+    private static String plain(Setting<?> setting, String text) {
+        if (setting == LOG_LEVEL) {
             return text.equalsIgnoreCase("warning") ? "warn" : text.toLowerCase(Locale.ROOT);
         }
         return setting.name().endsWith("-bytes") ? ByteSize.inBytes(text) : text;

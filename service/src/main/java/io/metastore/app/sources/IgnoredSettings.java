@@ -1,7 +1,14 @@
 package io.metastore.app.sources;
 
+import static io.metastore.settings.MemberFlags.CONFIG_FILE;
+import static io.metastore.settings.MemberFlags.DATA_DIR;
+import static io.metastore.settings.MemberFlags.NAME;
+import static io.metastore.settings.MemberFlags.WAL_DIR;
+import static io.metastore.settings.OwnFlags.ID;
+
 import io.metastore.app.config.NodeConfig;
 import io.metastore.datadir.StartDirectory;
+import io.metastore.settings.Setting;
 import io.metastore.settings.SettingException;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -23,7 +30,7 @@ final class IgnoredSettings {
         this.file = file;
         this.ignored =
                 others.stream()
-                        .filter(given -> !given.setting().name().equals("config-file"))
+                        .filter(given -> given.setting() != CONFIG_FILE)
                         .filter(given -> !given.value().isEmpty() && !isIn(content, given))
                         .sorted(Comparator.comparing(GivenSetting::origin))
                         .toList();
@@ -59,7 +66,7 @@ final class IgnoredSettings {
         for (GivenSetting given : ignored) {
             Optional<Path> meant = directoryOf(given).filter(StartDirectory::mayHoldData);
             if (meant.isPresent()) {
-                String key = given.setting().name().equals("wal-dir") ? "wal-dir" : "data-dir";
+                String key = (given.setting() == WAL_DIR ? WAL_DIR : DATA_DIR).name();
                 throw new SettingException(
                         "%s has data, but the %s is ignored because of %s, so this member would begin empty in %s. Set \"%s: %s\" in that file, or start without the %2$s to begin empty"
                                 .formatted(
@@ -74,11 +81,15 @@ final class IgnoredSettings {
     }
 
     private static Optional<Path> directoryOf(GivenSetting given) {
-        return switch (given.setting().name()) {
-            case "data-dir", "wal-dir" -> Optional.of(Path.of(given.value()));
-            case "name" -> Optional.of(Path.of(given.value() + ".etcd"));
-            case "id" -> Optional.of(Path.of("node" + given.value() + ".etcd"));
-            default -> Optional.empty();
-        };
+        Setting<?> setting = given.setting();
+        if (setting == DATA_DIR || setting == WAL_DIR) {
+            return Optional.of(Path.of(given.value()));
+        }
+        if (setting == NAME) {
+            return Optional.of(Path.of(given.value() + ".etcd"));
+        }
+        return setting == ID
+                ? Optional.of(Path.of("node" + given.value() + ".etcd"))
+                : Optional.empty();
     }
 }

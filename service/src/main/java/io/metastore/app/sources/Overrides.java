@@ -1,5 +1,7 @@
 package io.metastore.app.sources;
 
+import static io.metastore.settings.OwnFlags.OVERRIDE_FILE;
+
 import io.metastore.settings.Setting;
 import io.metastore.settings.SettingException;
 import io.metastore.settings.SettingsTable;
@@ -11,7 +13,7 @@ import java.util.Map;
 
 /** Reads the override file. It has only reloadable settings, so all of it is always in effect. */
 final class Overrides {
-    static final String FILE = "override-file";
+    private static final String FILE = OVERRIDE_FILE.name();
 
     private Overrides() {}
 
@@ -34,7 +36,7 @@ final class Overrides {
         return reloadable(new SettingSource(given, List.of()));
     }
 
-    private static Setting known(String name) {
+    private static Setting<?> known(String name) {
         return SettingsTable.find(name)
                 .orElseThrow(() -> new SettingException("unknown setting " + name));
     }

@@ -1,8 +1,10 @@
 package io.metastore.app.sources;
 
+import static io.metastore.settings.ClusterFlags.INITIAL_ADVERTISE_PEER_URLS;
+import static io.metastore.settings.MemberFlags.LISTEN_PEER_URLS;
+
 import io.metastore.address.UrlHosts;
 import io.metastore.app.config.UnixSocket;
-import io.metastore.settings.SettingsTable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -19,16 +21,14 @@ import java.util.stream.Collectors;
  * this machine has it, and otherwise on all interfaces at that port.
  */
 final class PeerListenUrls {
-    private static final String LISTEN = "listen-peer-urls";
-    private static final String ADVERTISE = "initial-advertise-peer-urls";
     private static final Pattern ADDRESS = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}|\\[.*]");
 
     private PeerListenUrls() {}
 
     /** Adds the setting, or a warning if the given settings do not match. */
     static void complete(Map<String, GivenSetting> settings, List<String> warnings) {
-        GivenSetting advertised = settings.get(ADVERTISE);
-        GivenSetting listen = settings.get(LISTEN);
+        GivenSetting advertised = settings.get(INITIAL_ADVERTISE_PEER_URLS.name());
+        GivenSetting listen = settings.get(LISTEN_PEER_URLS.name());
         if (advertised == null || advertised.value().isEmpty()) {
             return;
         }
@@ -39,8 +39,8 @@ final class PeerListenUrls {
                             .distinct()
                             .collect(Collectors.joining(","));
             settings.put(
-                    LISTEN,
-                    GivenSetting.of(SettingsTable.named(LISTEN), urls, advertised.origin()));
+                    LISTEN_PEER_URLS.name(),
+                    GivenSetting.of(LISTEN_PEER_URLS, urls, advertised.origin()));
         } else if (!ports(listen).stream().anyMatch(ports(advertised)::contains)) {
             warnings.add(
                     ("other members connect to %s (from %s), but this one listens on %s (from %s);"

@@ -1,5 +1,9 @@
 package io.metastore.app.sources;
 
+import static io.metastore.settings.SecurityFlags.AUTO_TLS;
+import static io.metastore.settings.SecurityFlags.CERT_FILE;
+import static io.metastore.settings.SecurityFlags.CIPHER_SUITES;
+
 import io.metastore.app.config.AccessWarnings;
 import io.metastore.app.config.CipherSuiteNames;
 import io.metastore.app.config.NodeConfig;
@@ -56,9 +60,9 @@ public record ServerSettings(
     private static List<String> withUnserved(
             NodeConfig node, Map<String, String> values, List<String> warnings) {
         List<String> all = new ArrayList<>(warnings);
-        CipherSuiteNames.disabled(List.of(values.getOrDefault("cipher-suites", "").split(",")))
+        CipherSuiteNames.disabled(List.of(values.getOrDefault(CIPHER_SUITES.name(), "").split(",")))
                 .forEach(suite -> all.add("cipher-suites: this Java has disabled " + suite));
-        if (values.containsKey("cert-file") || values.containsKey("auto-tls")) {
+        if (values.containsKey(CERT_FILE.name()) || values.containsKey(AUTO_TLS.name())) {
             node.urls().listenClientOrHttp().stream()
                     .filter(url -> !UrlList.isSecure(url))
                     .map(

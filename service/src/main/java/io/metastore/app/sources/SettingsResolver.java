@@ -1,5 +1,12 @@
 package io.metastore.app.sources;
 
+import static io.metastore.settings.LoggingFlags.LOGGER;
+import static io.metastore.settings.LoggingFlags.LOG_FORMAT;
+import static io.metastore.settings.MemberFlags.ADVERTISE_CLIENT_URLS;
+import static io.metastore.settings.MemberFlags.CONFIG_FILE;
+import static io.metastore.settings.OwnFlags.OVERRIDE_FILE;
+import static io.metastore.settings.TuningFlags.FEATURE_GATES;
+
 import io.metastore.app.config.FeatureGates;
 import io.metastore.app.reload.SettingsFiles;
 import io.metastore.settings.Setting;
@@ -19,8 +26,6 @@ import org.jspecify.annotations.Nullable;
  * {@code ETCD_*} variables. The override file comes before all of them.
  */
 public final class SettingsResolver {
-    private static final String FILE = "config-file";
-
     private final boolean reloading;
     private final List<String> warnings = new ArrayList<>();
     private @Nullable Path configFile;
@@ -79,8 +84,7 @@ public final class SettingsResolver {
                 });
         if (configFile != null) {
             // As in etcd, a file with listen addresses does not need advertised ones.
-            Setting advertised = SettingsTable.named("advertise-client-urls");
-            values.putIfAbsent(advertised.name(), advertised.defaultText());
+            values.putIfAbsent(ADVERTISE_CLIENT_URLS.name(), ADVERTISE_CLIENT_URLS.defaultText());
         }
         return ServerSettings.of(values, origins, warnings)
                 .from(
@@ -97,7 +101,7 @@ public final class SettingsResolver {
     /** An empty value stays, so that the default replaces a flag, and an experimental one too. */
     private void override(
             Map<String, GivenSetting> merged, @Nullable Map<String, String> overrides) {
-        GivenSetting file = merged.get(Overrides.FILE);
+        GivenSetting file = merged.get(OVERRIDE_FILE.name());
         if (file != null && !file.value().isEmpty()) {
             overrideFile = Path.of(file.value());
             SettingSource content =
@@ -112,13 +116,13 @@ public final class SettingsResolver {
             Map<String, String> environment,
             Map<String, String> properties) {
         SettingSource flags = Flags.parse(arguments);
-        GivenSetting file = flags.settings().get(FILE);
+        GivenSetting file = flags.settings().get(CONFIG_FILE.name());
         if (file == null) {
             file = fileVariable(environment);
         }
         if (file != null && !file.value().isEmpty()) {
             configFile = Path.of(file.value());
-            SettingSource content = ConfigFile.read(FILE, configFile);
+            SettingSource content = ConfigFile.read(CONFIG_FILE.name(), configFile);
             // A failed template leaves such a file, which would reset all settings.
             if (reloading
                     && content.settings().values().stream()
@@ -144,20 +148,19 @@ public final class SettingsResolver {
 
     /** Users who choose etcd's logger expect its default format, which is JSON. */
     private static void linesForPrograms(Map<String, GivenSetting> merged) {
-        GivenSetting logger = merged.get("logger");
+        GivenSetting logger = merged.get(LOGGER.name());
         if (logger != null) {
-            Setting format = SettingsTable.named("log-format");
-            merged.putIfAbsent(format.name(), GivenSetting.of(format, "json", logger.origin()));
+            merged.putIfAbsent(
+                    LOG_FORMAT.name(), GivenSetting.of(LOG_FORMAT, "json", logger.origin()));
         }
     }
 
     private static GivenSetting fileVariable(Map<String, String> environment) {
-        Setting setting = SettingsTable.named(FILE);
         for (String prefix : List.of(Variables.OWN_PREFIX, Variables.ETCD_PREFIX)) {
-            String variable = setting.variable(prefix);
+            String variable = CONFIG_FILE.variable(prefix);
             String value = environment.getOrDefault(variable, "");
             if (!value.isEmpty()) {
-                return GivenSetting.of(setting, value, "environment variable " + variable);
+                return GivenSetting.of(CONFIG_FILE, value, "environment variable " + variable);
             }
         }
         return null;
@@ -175,7 +178,7 @@ public final class SettingsResolver {
 
     private static List<GivenSetting> uncheckedProperties(Map<String, String> properties) {
         List<GivenSetting> given = new ArrayList<>();
-        for (Setting setting : SettingsTable.all()) {
+        for (Setting<?> setting : SettingsTable.all()) {
             String value = properties.get(setting.property());
             if (value != null) {
                 given.add(
@@ -186,8 +189,8 @@ public final class SettingsResolver {
     }
 
     private void judge(GivenSetting given) {
-        Setting setting = given.setting();
-        if (setting.name().equals("feature-gates")) {
+        Setting<?> setting = given.setting();
+        if (setting == FEATURE_GATES) {
             FeatureGates.parse(given.value(), given.origin());
         }
         if (setting.isDefault(given.value())) {
@@ -206,7 +209,7 @@ public final class SettingsResolver {
         }
     }
 
-    private static String missing(Setting setting) {
+    private static String missing(Setting<?> setting) {
         return switch (setting.topic()) {
             case DISCOVERY ->
                     "this version cannot use a discovery service; use --initial-cluster or"

@@ -1,9 +1,23 @@
 package io.metastore.app.sources;
 
+import static io.metastore.settings.ClusterFlags.INITIAL_ADVERTISE_PEER_URLS;
+import static io.metastore.settings.ClusterFlags.INITIAL_CLUSTER;
+import static io.metastore.settings.MemberFlags.ADVERTISE_CLIENT_URLS;
+import static io.metastore.settings.MemberFlags.LISTEN_CLIENT_URLS;
+import static io.metastore.settings.MemberFlags.LISTEN_PEER_URLS;
+import static io.metastore.settings.MemberFlags.NAME;
+import static io.metastore.settings.OwnFlags.CLUSTER;
+import static io.metastore.settings.OwnFlags.GRPC_ADDR;
+import static io.metastore.settings.OwnFlags.ID;
+import static io.metastore.settings.OwnFlags.PORT;
+import static io.metastore.settings.OwnFlags.ROCKSDB;
+import static io.metastore.settings.OwnFlags.STORAGE;
+import static io.metastore.settings.SecurityFlags.AUTO_TLS;
+import static io.metastore.settings.SecurityFlags.CERT_FILE;
+
 import io.metastore.address.UrlHosts;
 import io.metastore.settings.Setting;
 import io.metastore.settings.SettingException;
-import io.metastore.settings.SettingsTable;
 import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -49,20 +63,20 @@ final class ShortForms {
     }
 
     private void storage() {
-        GivenSetting rocksdb = settings.remove("rocksdb");
-        GivenSetting storage = settings.get("storage");
+        GivenSetting rocksdb = settings.remove(ROCKSDB.name());
+        GivenSetting storage = settings.get(STORAGE.name());
         if (rocksdb != null
                 && Boolean.parseBoolean(rocksdb.value())
                 && (storage == null || !storage.value().equals("rocksdb"))) {
-            conflicts(rocksdb, "storage");
-            set("storage", "rocksdb", rocksdb);
+            conflicts(rocksdb, STORAGE);
+            set(STORAGE, "rocksdb", rocksdb);
         }
     }
 
     /** Expands id and cluster. Returns the host of this member's peer URL. */
     private String cluster() {
-        GivenSetting cluster = settings.remove("cluster");
-        GivenSetting id = settings.remove("id");
+        GivenSetting cluster = settings.remove(CLUSTER.name());
+        GivenSetting id = settings.remove(ID.name());
         if (cluster == null) {
             if (id != null) {
                 throw new SettingException(
@@ -71,7 +85,7 @@ final class ShortForms {
             }
             return "localhost";
         }
-        conflicts(cluster, "name", "initial-cluster", "initial-advertise-peer-urls");
+        conflicts(cluster, NAME, INITIAL_CLUSTER, INITIAL_ADVERTISE_PEER_URLS);
         String[] urls = cluster.value().split(",", -1);
         int own = position(id, urls.length);
         var initialCluster = new StringBuilder();
@@ -80,15 +94,15 @@ final class ShortForms {
             initialCluster.append(separator + "node" + position + "=" + urls[position - 1]);
         }
         String ownUrl = urls[own - 1];
-        set("name", "node" + own, cluster);
-        set("initial-cluster", initialCluster.toString(), cluster);
-        set("initial-advertise-peer-urls", ownUrl, cluster);
+        set(NAME, "node" + own, cluster);
+        set(INITIAL_CLUSTER, initialCluster.toString(), cluster);
+        set(INITIAL_ADVERTISE_PEER_URLS, ownUrl, cluster);
         URI url = URI.create(ownUrl);
         String host = UrlHosts.host(url);
-        if (!settings.containsKey("listen-peer-urls")) {
+        if (!settings.containsKey(LISTEN_PEER_URLS.name())) {
             String bind = BINDABLE.matcher(host).matches() ? host : "0.0.0.0";
             String listen = "%s://%s:%d".formatted(url.getScheme(), bind, UrlHosts.port(url));
-            set("listen-peer-urls", listen, cluster);
+            set(LISTEN_PEER_URLS, listen, cluster);
         }
         return host;
     }
@@ -113,22 +127,22 @@ final class ShortForms {
     }
 
     private void clients(String host) {
-        GivenSetting port = settings.remove("port");
-        GivenSetting address = settings.remove("grpc-addr");
+        GivenSetting port = settings.remove(PORT.name());
+        GivenSetting address = settings.remove(GRPC_ADDR.name());
         GivenSetting reason = address != null ? address : port;
         if (reason == null) {
             return;
         }
-        conflicts(reason, "listen-client-urls");
+        conflicts(reason, LISTEN_CLIENT_URLS);
         String portUrl =
                 port == null
                         ? null
                         : clientScheme() + "://localhost:" + portNumber(port, port.value());
         String listen = address == null ? portUrl : listenUrl(address);
         boolean both = address != null && port != null && !samePort(listen, portUrl);
-        set("listen-client-urls", both ? listen + "," + portUrl : listen, reason);
-        if (!settings.containsKey("advertise-client-urls")) {
-            set("advertise-client-urls", advertised(listen, host), reason);
+        set(LISTEN_CLIENT_URLS, both ? listen + "," + portUrl : listen, reason);
+        if (!settings.containsKey(ADVERTISE_CLIENT_URLS.name())) {
+            set(ADVERTISE_CLIENT_URLS, advertised(listen, host), reason);
         }
     }
 
@@ -147,9 +161,9 @@ final class ShortForms {
 
     /** A certificate implies TLS. */
     private String clientScheme() {
-        GivenSetting automatic = settings.get("auto-tls");
+        GivenSetting automatic = settings.get(AUTO_TLS.name());
         boolean tls =
-                settings.containsKey("cert-file")
+                settings.containsKey(CERT_FILE.name())
                         || (automatic != null && Boolean.parseBoolean(automatic.value()));
         return tls ? "https" : "http";
     }
@@ -173,9 +187,9 @@ final class ShortForms {
                         .formatted(given.setting().name(), given.value(), given.origin(), allowed));
     }
 
-    private void conflicts(GivenSetting shortForm, String... names) {
-        for (String name : names) {
-            GivenSetting other = settings.get(name);
+    private void conflicts(GivenSetting shortForm, Setting<?>... replaced) {
+        for (Setting<?> setting : replaced) {
+            GivenSetting other = settings.get(setting.name());
             if (other != null) {
                 throw new SettingException(
                         ("%s (from %s) cannot be combined with %s (from %s), because it"
@@ -183,14 +197,13 @@ final class ShortForms {
                                 .formatted(
                                         shortForm.setting().name(),
                                         shortForm.origin(),
-                                        name,
+                                        setting.name(),
                                         other.origin()));
             }
         }
     }
 
-    private void set(String name, String value, GivenSetting reason) {
-        Setting setting = SettingsTable.named(name);
-        settings.put(name, GivenSetting.of(setting, value, reason.origin()));
+    private void set(Setting<?> setting, String value, GivenSetting reason) {
+        settings.put(setting.name(), GivenSetting.of(setting, value, reason.origin()));
     }
 }

@@ -42,12 +42,12 @@ final class Variables {
 
     /** Reads the {@code METASTORE_*} variables. Unknown ones are errors. */
     static SettingSource own(Map<String, String> environment) {
-        Map<String, Setting> settings = byVariable(OWN_PREFIX, setting -> true);
+        Map<String, Setting<?>> settings = byVariable(OWN_PREFIX, setting -> true);
         Map<String, GivenSetting> given = new LinkedHashMap<>();
         relevant(environment, OWN_PREFIX)
                 .forEach(
                         (variable, value) -> {
-                            Setting setting =
+                            Setting<?> setting =
                                     Optional.ofNullable(settings.get(variable))
                                             .orElseThrow(() -> unknown(variable, settings));
                             given.put(setting.name(), of(setting, variable, value));
@@ -57,13 +57,13 @@ final class Variables {
 
     /** Reads the {@code ETCD_*} variables. Unknown ones are warnings. */
     static SettingSource etcd(Map<String, String> environment) {
-        Map<String, Setting> settings = byVariable(ETCD_PREFIX, setting -> !setting.own());
+        Map<String, Setting<?>> settings = byVariable(ETCD_PREFIX, setting -> !setting.own());
         Map<String, GivenSetting> given = new LinkedHashMap<>();
         List<String> warnings = new ArrayList<>();
         relevant(environment, ETCD_PREFIX)
                 .forEach(
                         (variable, value) -> {
-                            Setting setting = settings.get(variable);
+                            Setting<?> setting = settings.get(variable);
                             if (setting == null) {
                                 warnings.add("unrecognized environment variable " + variable);
                             } else {
@@ -75,14 +75,14 @@ final class Variables {
 
     /** The variables of both kinds that name a setting, with their values as they are written. */
     static List<GivenSetting> unchecked(Map<String, String> environment) {
-        Map<String, Setting> settings = new HashMap<>(byVariable(OWN_PREFIX, setting -> true));
+        Map<String, Setting<?>> settings = new HashMap<>(byVariable(OWN_PREFIX, setting -> true));
         settings.putAll(byVariable(ETCD_PREFIX, setting -> !setting.own()));
         Map<String, String> variables = relevant(environment, OWN_PREFIX);
         variables.putAll(relevant(environment, ETCD_PREFIX));
         List<GivenSetting> given = new ArrayList<>();
         variables.forEach(
                 (variable, value) -> {
-                    Setting setting = settings.get(variable);
+                    Setting<?> setting = settings.get(variable);
                     if (setting != null) {
                         given.add(
                                 new GivenSetting(
@@ -92,7 +92,7 @@ final class Variables {
         return given;
     }
 
-    private static GivenSetting of(Setting setting, String variable, String value) {
+    private static GivenSetting of(Setting<?> setting, String variable, String value) {
         return GivenSetting.of(setting, value, "environment variable " + variable);
     }
 
@@ -112,14 +112,14 @@ final class Variables {
         return relevant;
     }
 
-    private static Map<String, Setting> byVariable(
-            String prefix, java.util.function.Predicate<Setting> which) {
+    private static Map<String, Setting<?>> byVariable(
+            String prefix, java.util.function.Predicate<Setting<?>> which) {
         return Stream.concat(SettingsTable.all().stream(), SettingsTable.experimental().stream())
                 .filter(which)
                 .collect(Collectors.toMap(s -> s.variable(prefix), Function.identity()));
     }
 
-    private static SettingException unknown(String variable, Map<String, Setting> settings) {
+    private static SettingException unknown(String variable, Map<String, Setting<?>> settings) {
         String nearest = NearestName.hint(variable, settings.keySet(), "");
         return new SettingException(
                 "unknown environment variable %s%s".formatted(variable, nearest));

@@ -1,5 +1,12 @@
 package io.metastore.app.start;
 
+import static io.metastore.settings.HttpFlags.LISTEN_CLIENT_HTTP_URLS;
+import static io.metastore.settings.HttpFlags.LISTEN_METRICS_URLS;
+import static io.metastore.settings.MemberFlags.DATA_DIR;
+import static io.metastore.settings.MemberFlags.LISTEN_CLIENT_URLS;
+import static io.metastore.settings.MemberFlags.LISTEN_PEER_URLS;
+import static io.metastore.settings.MemberFlags.WAL_DIR;
+
 import io.metastore.app.config.NodeConfig;
 import io.metastore.settings.SettingException;
 import io.metastore.tls.UnusableCertificateException;
@@ -29,13 +36,13 @@ public final class StartChecks {
     public void run(NodeConfig node) {
         NodeConfig.Urls urls = node.urls();
         try (var addresses = new AddressCheck()) {
-            addresses.tryOut(named("listen-peer-urls"), urls.listenPeer());
-            addresses.tryOut(named("listen-client-urls"), urls.listenClient());
-            addresses.tryOut(named("listen-client-http-urls"), urls.listenHttp());
-            addresses.tryOut(named("listen-metrics-urls"), urls.listenMetrics());
+            addresses.tryOut(named(LISTEN_PEER_URLS.name()), urls.listenPeer());
+            addresses.tryOut(named(LISTEN_CLIENT_URLS.name()), urls.listenClient());
+            addresses.tryOut(named(LISTEN_CLIENT_HTTP_URLS.name()), urls.listenHttp());
+            addresses.tryOut(named(LISTEN_METRICS_URLS.name()), urls.listenMetrics());
         }
-        DirectoryCheck.check(named("data-dir"), node.member().dataDirectory());
-        String log = origins.containsKey("wal-dir") ? "wal-dir" : "data-dir";
+        DirectoryCheck.check(named(DATA_DIR.name()), node.member().dataDirectory());
+        String log = origins.containsKey(WAL_DIR.name()) ? WAL_DIR.name() : DATA_DIR.name();
         DirectoryCheck.check(named(log), node.member().walDirectory());
         DirectoryCheck.free(named(log), node.member().walDirectory());
         if (node.security().selfSigned().isEmpty()) {

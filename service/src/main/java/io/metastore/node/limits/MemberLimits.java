@@ -1,5 +1,8 @@
 package io.metastore.node.limits;
 
+import static io.metastore.settings.OwnFlags.CONNECTION_STALL_TIMEOUT;
+import static io.metastore.settings.OwnFlags.INDEX_MEMORY_BYTES;
+
 import io.metastore.metrics.Meters;
 import io.metastore.node.alarms.Alarms;
 import io.metastore.node.disk.DiskSpace;
@@ -113,13 +116,11 @@ public final class MemberLimits {
                 new MessageMemory(
                         settings.space().messageBytes(),
                         timeoutMillis,
-                        values().millis("connection-stall-timeout"),
+                        values().get(CONNECTION_STALL_TIMEOUT).toMillis(),
                         environment.nanoTime());
         indexMemory =
                 new Budget(
-                        () ->
-                                HeapShares.indexBytes(
-                                        values().whole("index-memory-bytes"), heapBytes));
+                        () -> HeapShares.indexBytes(values().get(INDEX_MEMORY_BYTES), heapBytes));
         watchersMax = settings.watchersMax();
         watchers = new Budget(() -> watchersMax);
         ledger = new HeapLedger(heapBytes, this::usedBytes, messages, stores.engine());

@@ -1,5 +1,8 @@
 package io.metastore.node.limits;
 
+import static io.metastore.settings.OwnFlags.MAX_LEASES;
+import static io.metastore.settings.OwnFlags.MAX_LOCK_WAITERS;
+
 import io.metastore.api.tenant.TenantLimits;
 import io.metastore.command.TenantRecord;
 import io.metastore.node.access.RateLimiter;
@@ -133,14 +136,14 @@ public final class TenantShare {
     }
 
     public int lockWaitersMax() {
-        return Math.max(1, member.values().count("max-lock-waiters") / shares);
+        return Math.max(1, member.values().get(MAX_LOCK_WAITERS) / shares);
     }
 
     /** 0 for no limit. */
     public int leasesMax() {
         return hasOwnLimits
                 ? (int) ownLimit(TenantLimits::getLeases)
-                : member.values().count("max-leases");
+                : member.values().get(MAX_LEASES);
     }
 
     /** The largest part of a copy: what its rate allows in a second. */

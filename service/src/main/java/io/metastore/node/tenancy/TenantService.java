@@ -1,5 +1,7 @@
 package io.metastore.node.tenancy;
 
+import static io.metastore.settings.OwnFlags.MAX_TENANTS;
+
 import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdException;
 import io.metastore.api.TenantLimit;
@@ -87,7 +89,7 @@ public final class TenantService {
                         .setAction(Action.ADD)
                         .setAwaitsData(request.getAwaitsData())
                         .setQuotasBytesMax(quotasBytesMax(request.getOvercommit()))
-                        .setTenantsMax(parts.settings().values().count("max-tenants"));
+                        .setTenantsMax(parts.settings().values().get(MAX_TENANTS));
         TenantLimits given = change.getValues().getLimits();
         change.getValuesBuilder()
                 .setIdSeed(newSeed())
@@ -186,7 +188,7 @@ public final class TenantService {
                 request.getPlace() == TenantPlace.COPYING && !request.getDiscard()
                         ? input.copy(request)
                                 .setQuotasBytesMax(quotasBytesMax(request.getOvercommit()))
-                                .setTenantsMax(parts.settings().values().count("max-tenants"))
+                                .setTenantsMax(parts.settings().values().get(MAX_TENANTS))
                         : change(action, request.getName(), 0);
         change.setExpectedPlaceValue(request.getExpectedPlaceValue())
                 .setExpectedGeneration(request.getExpectedGeneration())

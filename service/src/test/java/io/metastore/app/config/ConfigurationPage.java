@@ -143,7 +143,7 @@ final class ConfigurationPage {
     static String text() {
         var page = new StringBuilder(HEAD);
         for (Topic topic : Topic.values()) {
-            List<Setting> settings =
+            List<Setting<?>> settings =
                     SettingsTable.all().stream().filter(row -> row.topic() == topic).toList();
             page.append("\n### ").append(topic.title()).append("\n\n");
             page.append(
@@ -153,7 +153,7 @@ final class ConfigurationPage {
         return page.toString();
     }
 
-    private static String row(Setting setting) {
+    private static String row(Setting<?> setting) {
         String preset = setting.defaultText().isEmpty() ? "" : "`" + setting.defaultText() + "`";
         return "| `%s` | %s | %s | %s | %s |\n"
                 .formatted(

@@ -3,16 +3,18 @@ package io.metastore.app.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.settings.Setting;
+import io.metastore.settings.SettingValues;
 import io.metastore.settings.SettingsTable;
-import io.metastore.settings.ValueType;
 import io.metastore.text.GoDuration;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -69,7 +71,7 @@ class SettingsTableTest {
     @ParameterizedTest
     @MethodSource("etcdFlags")
     void every_flag_of_etcd_has_a_row_with_a_meaning(String flag) {
-        Setting setting = SettingsTable.named(flag);
+        Setting<?> setting = SettingsTable.find(flag).orElseThrow();
 
         assertThat(setting.own()).isFalse();
         assertThat(setting.meaning()).endsWith(".").hasSizeGreaterThan(15);
@@ -89,7 +91,9 @@ class SettingsTableTest {
     @Test
     void every_effective_setting_is_read() throws IOException {
         Set<String> read = new TreeSet<>();
-        readsByName().forEach(call -> read.add(call.group(2)));
+        for (MatchResult call : reads()) {
+            read.add(call.group(1).toLowerCase(Locale.ROOT).replace('_', '-'));
+        }
         NodeConfigMapping.from(
                 new HashMap<>(
                         Map.of(
@@ -119,29 +123,39 @@ class SettingsTableTest {
                                 .toList());
     }
 
-    /** The compiler sees neither the name nor the type. */
     @Test
-    void what_is_read_by_name_is_a_setting_of_that_type() throws IOException {
-        assertThat(readsByName()).isNotEmpty();
-        for (MatchResult call : readsByName()) {
-            Class<? extends ValueType> type =
-                    switch (call.group(1)) {
-                        case "flag" -> ValueType.Flag.class;
-                        case "count", "whole" -> ValueType.Whole.class;
-                        case "millis" -> ValueType.Span.class;
-                        default -> ValueType.class;
-                    };
-            assertThat(SettingsTable.named(call.group(2)).type())
-                    .as(call.group())
-                    .isInstanceOf(type);
+    void every_constant_is_in_the_table_under_its_own_name() throws Exception {
+        List<Setting<?>> constants = new ArrayList<>();
+        try (Stream<Path> files = Files.list(Path.of("src/main/java/io/metastore/settings"))) {
+            for (Path file : files.toList()) {
+                String type = file.getFileName().toString().replace(".java", "");
+                for (Field field : Class.forName("io.metastore.settings." + type).getFields()) {
+                    if (field.get(null) instanceof Setting<?> setting) {
+                        assertThat(field.getName()).isEqualTo(setting.variable(""));
+                        constants.add(setting);
+                    }
+                }
+            }
+        }
+
+        assertThat(SettingsTable.all()).containsExactlyInAnyOrderElementsOf(constants);
+    }
+
+    /** The compiler does not check a default, because it is text as a user would write it. */
+    @Test
+    void every_setting_has_a_value_when_nothing_is_given() {
+        var values = new SettingValues(Map.of());
+
+        for (Setting<?> setting : SettingsTable.all()) {
+            Object value = values.get(setting);
+            assertThat(value).as(setting.name()).isNotNull().isNotEqualTo(Path.of(""));
         }
     }
 
-    /** The calls such as {@code values().flag("name")}: method and name. */
-    private static List<MatchResult> readsByName() throws IOException {
+    /** The calls such as {@code values().get(NAME)}, with the constant as their group. */
+    private static List<MatchResult> reads() throws IOException {
         Pattern call =
-                Pattern.compile(
-                        "(?:values(?:\\(\\))?|settings(?=\\.count))\\s*\\.(\\w+)\\(\"([\\w-]+)\"[,)]");
+                Pattern.compile("(?:values(?:\\(\\))?\\s*\\.get|settings\\.count)\\(([A-Z_]+)\\)");
         List<MatchResult> calls = new ArrayList<>();
         try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {

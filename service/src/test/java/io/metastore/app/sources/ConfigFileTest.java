@@ -1,5 +1,10 @@
 package io.metastore.app.sources;
 
+import static io.metastore.settings.ClusterFlags.STRICT_RECONFIG_CHECK;
+import static io.metastore.settings.HistoryFlags.WATCH_PROGRESS_NOTIFY_INTERVAL;
+import static io.metastore.settings.LimitFlags.GRPC_KEEPALIVE_INTERVAL;
+import static io.metastore.settings.MemberFlags.HEARTBEAT_INTERVAL;
+import static io.metastore.settings.MemberFlags.SNAPSHOT_COUNT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -44,8 +49,8 @@ class ConfigFileTest {
                         "7");
 
         assertThat(settings.node().member().name()).isEqualTo("default");
-        assertThat(settings.node().values().count("heartbeat-interval")).isEqualTo(200);
-        assertThat(settings.node().values().whole("snapshot-count")).isEqualTo(10_000);
+        assertThat(settings.node().values().get(HEARTBEAT_INTERVAL)).isEqualTo(200);
+        assertThat(settings.node().values().get(SNAPSHOT_COUNT)).isEqualTo(10_000);
     }
 
     @Test
@@ -84,8 +89,8 @@ class ConfigFileTest {
 
         var node = read(Map.of("ETCD_CONFIG_FILE", file.toString())).node();
 
-        assertThat(node.values().millis("grpc-keepalive-interval")).isEqualTo(3000);
-        assertThat(node.values().millis("watch-progress-notify-interval")).isEqualTo(60_000);
+        assertThat(node.values().get(GRPC_KEEPALIVE_INTERVAL).toMillis()).isEqualTo(3000);
+        assertThat(node.values().get(WATCH_PROGRESS_NOTIFY_INTERVAL).toMillis()).isEqualTo(60_000);
         assertThat(node.logging().stdout()).isTrue();
     }
 
@@ -228,7 +233,7 @@ class ConfigFileTest {
 
         assertThat(node.urls().listenClient()).hasToString("[http://localhost:1]");
         assertThat(node.urls().advertiseClient()).hasToString("[http://localhost:2379]");
-        assertThat(node.values().flag("strict-reconfig-check")).isFalse();
+        assertThat(node.values().get(STRICT_RECONFIG_CHECK)).isFalse();
         assertThat(node.logging().level()).isEqualTo("debug");
     }
 

@@ -3,6 +3,7 @@ package io.metastore.app.sources;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.settings.SettingException;
+import io.metastore.settings.SettingsTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +71,8 @@ final class EtcdVerdictsTest {
             String given, String name, String value, boolean warned) throws IOException {
         ServerSettings settings = resolve(given);
 
-        assertThat(settings.node().values().text(name)).isEqualTo(value);
+        assertThat(settings.node().values().written(SettingsTable.find(name).orElseThrow()))
+                .isEqualTo(value);
         assertThat(settings.warnings())
                 .filteredOn(warning -> warning.contains(name + ": using " + value))
                 .hasSize(warned ? 1 : 0);

@@ -35,7 +35,7 @@ class EverySettingTest {
 
     @TempDir private Path directory;
 
-    static Stream<Setting> accepted() {
+    static Stream<Setting<?>> accepted() {
         return SettingsTable.all().stream()
                 .filter(setting -> setting.status() != SettingStatus.BLOCKED)
                 .filter(
@@ -43,7 +43,7 @@ class EverySettingTest {
                                 !Set.of("config-file", "initial-cluster").contains(setting.name()));
     }
 
-    static Stream<Setting> blocked() {
+    static Stream<Setting<?>> blocked() {
         return SettingsTable.all().stream()
                 .filter(setting -> setting.status() == SettingStatus.BLOCKED);
     }
@@ -51,12 +51,13 @@ class EverySettingTest {
     @ParameterizedTest
     @MethodSource("accepted")
     @Tag("slow")
-    void a_member_takes_each_setting_by_flag_variable_and_file(Setting setting) throws IOException {
-        List<Setting> given =
-                Stream.concat(
+    void a_member_takes_each_setting_by_flag_variable_and_file(Setting<?> setting)
+            throws IOException {
+        List<Setting<?>> given =
+                Stream.<Setting<?>>concat(
                                 Stream.of(setting),
                                 COMPANIONS.getOrDefault(setting.name(), List.of()).stream()
-                                        .map(SettingsTable::named))
+                                        .map(name -> SettingsTable.find(name).orElseThrow()))
                         .toList();
 
         NodeConfig byFlag =
@@ -72,24 +73,24 @@ class EverySettingTest {
 
     @ParameterizedTest
     @MethodSource("blocked")
-    void what_cannot_be_ignored_is_refused_by_name(Setting setting) {
+    void what_cannot_be_ignored_is_refused_by_name(Setting<?> setting) {
         assertThatThrownBy(() -> Resolving.settings(Map.of(), flag(setting)))
                 .isInstanceOf(SettingException.class)
                 .hasMessageContaining(setting.name() + " (from flag --" + setting.name() + ")");
     }
 
-    private static String flag(Setting setting) {
+    private static String flag(Setting<?> setting) {
         return "--" + setting.name() + "=" + SettingSamples.of(setting);
     }
 
-    private static Map<String, String> variables(List<Setting> settings, String prefix) {
+    private static Map<String, String> variables(List<Setting<?>> settings, String prefix) {
         return settings.stream()
                 .collect(
                         java.util.stream.Collectors.toMap(
                                 setting -> setting.variable(prefix), SettingSamples::of));
     }
 
-    private String file(List<Setting> settings) throws IOException {
+    private String file(List<Setting<?>> settings) throws IOException {
         Path file = directory.resolve("settings.yaml");
         Files.write(
                 file,

@@ -42,8 +42,8 @@ final class ExperimentalSettingsTest {
 
     @Test
     void each_works_as_its_successor_by_flag_variable_and_file() throws IOException {
-        for (Setting old : SettingsTable.experimental()) {
-            Setting successor = ExperimentalNames.successor(old.name());
+        for (Setting<?> old : SettingsTable.experimental()) {
+            Setting<?> successor = ExperimentalNames.successor(old.name());
             String value =
                     SettingSamples.of(old.type() instanceof ValueType.Flag ? old : successor);
             String gate = ExperimentalNames.gate(old.name()).map(name -> name + "=").orElse("");

@@ -33,7 +33,7 @@ final class SettingSamples {
 
     private SettingSamples() {}
 
-    static String of(Setting setting) {
+    static String of(Setting<?> setting) {
         if (TEXTS.containsKey(setting.name())) {
             return TEXTS.get(setting.name());
         }

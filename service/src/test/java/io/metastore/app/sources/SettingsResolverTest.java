@@ -1,5 +1,17 @@
 package io.metastore.app.sources;
 
+import static io.metastore.settings.LimitFlags.GRPC_KEEPALIVE_INTERVAL;
+import static io.metastore.settings.LimitFlags.GRPC_KEEPALIVE_TIMEOUT;
+import static io.metastore.settings.LimitFlags.MAX_CONCURRENT_STREAMS;
+import static io.metastore.settings.LimitFlags.MAX_REQUEST_BYTES;
+import static io.metastore.settings.LimitFlags.MAX_TXN_OPS;
+import static io.metastore.settings.MemberFlags.ELECTION_TIMEOUT;
+import static io.metastore.settings.MemberFlags.HEARTBEAT_INTERVAL;
+import static io.metastore.settings.MemberFlags.SNAPSHOT_COUNT;
+import static io.metastore.settings.OwnFlags.LARGE_WRITE_BYTES;
+import static io.metastore.settings.OwnFlags.MAX_WAITING_WRITES;
+import static io.metastore.settings.OwnFlags.READ_MODE;
+import static io.metastore.settings.OwnFlags.SHUTDOWN_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.app.config.InitialMember;
@@ -7,7 +19,7 @@ import io.metastore.app.config.NodeConfig;
 import io.metastore.log.LogSettings;
 import io.metastore.log.Rotation;
 import io.metastore.node.auth.AuthSettings;
-import io.metastore.raft.ReadMode;
+import io.metastore.settings.OwnFlags.ReadConfirmation;
 import io.metastore.settings.SettingValues;
 import java.net.URI;
 import java.nio.file.Path;
@@ -30,18 +42,18 @@ class SettingsResolverTest {
                 .containsExactly(
                         new InitialMember("default", List.of(URI.create("http://localhost:2380"))));
         SettingValues values = node.values();
-        assertThat(values.count("heartbeat-interval")).isEqualTo(100);
-        assertThat(values.count("election-timeout")).isEqualTo(1000);
-        assertThat(values.whole("snapshot-count")).isEqualTo(10_000);
-        assertThat(values.choice("read-mode", ReadMode.class)).isEqualTo(ReadMode.INDEX);
-        assertThat(values.count("max-request-bytes")).isEqualTo(1_572_864);
-        assertThat(values.count("max-txn-ops")).isEqualTo(128);
-        assertThat(values.whole("max-concurrent-streams")).isEqualTo(4_294_967_295L);
-        assertThat(values.count("max-waiting-writes")).isEqualTo(32_768);
-        assertThat(values.count("large-write-bytes")).isEqualTo(16 << 20);
-        assertThat(values.millis("shutdown-timeout")).isEqualTo(25_000);
-        assertThat(values.millis("grpc-keepalive-interval")).isEqualTo(7_200_000);
-        assertThat(values.millis("grpc-keepalive-timeout")).isEqualTo(20_000);
+        assertThat(values.get(HEARTBEAT_INTERVAL)).isEqualTo(100);
+        assertThat(values.get(ELECTION_TIMEOUT)).isEqualTo(1000);
+        assertThat(values.get(SNAPSHOT_COUNT)).isEqualTo(10_000);
+        assertThat(values.get(READ_MODE)).isEqualTo(ReadConfirmation.INDEX);
+        assertThat(values.get(MAX_REQUEST_BYTES)).isEqualTo(1_572_864);
+        assertThat(values.get(MAX_TXN_OPS)).isEqualTo(128);
+        assertThat(values.get(MAX_CONCURRENT_STREAMS)).isEqualTo(4_294_967_295L);
+        assertThat(values.get(MAX_WAITING_WRITES)).isEqualTo(32_768);
+        assertThat(values.get(LARGE_WRITE_BYTES)).isEqualTo(16 << 20);
+        assertThat(values.get(SHUTDOWN_TIMEOUT).toMillis()).isEqualTo(25_000);
+        assertThat(values.get(GRPC_KEEPALIVE_INTERVAL).toMillis()).isEqualTo(7_200_000);
+        assertThat(values.get(GRPC_KEEPALIVE_TIMEOUT).toMillis()).isEqualTo(20_000);
     }
 
     @ParameterizedTest

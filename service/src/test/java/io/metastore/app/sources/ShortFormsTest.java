@@ -1,5 +1,7 @@
 package io.metastore.app.sources;
 
+import static io.metastore.settings.LimitFlags.MAX_REQUEST_BYTES;
+import static io.metastore.settings.LimitFlags.QUOTA_BACKEND_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -47,8 +49,8 @@ class ShortFormsTest {
                         "--auto-compaction-retention=1d");
 
         assertThat(node.member().storage()).isEqualTo(NodeConfig.Storage.ROCKSDB);
-        assertThat(node.values().whole("quota-backend-bytes")).isEqualTo(8_000_000_000L);
-        assertThat(node.values().whole("max-request-bytes")).isEqualTo(1_572_864);
+        assertThat(node.values().get(QUOTA_BACKEND_BYTES)).isEqualTo(8_000_000_000L);
+        assertThat(node.values().get(MAX_REQUEST_BYTES)).isEqualTo(1_572_864);
         assertThat(node.compaction())
                 .isEqualTo(Resolving.flags("--auto-compaction-retention=24h").compaction());
         assertThatThrownBy(() -> Resolving.flags("--rocksdb", "--storage=memory"))

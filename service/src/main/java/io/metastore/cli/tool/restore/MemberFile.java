@@ -1,5 +1,7 @@
 package io.metastore.cli.tool.restore;
 
+import static io.metastore.settings.MemberFlags.WAL_DIR;
+
 import io.metastore.app.NodeSettingsMapping;
 import io.metastore.app.config.InitialMember;
 import io.metastore.app.config.NodeConfig;
@@ -87,7 +89,7 @@ final class MemberFile {
         take("name", member.name(), Function.identity());
         take("storage", member.storage().name().toLowerCase(Locale.ROOT), Function.identity());
         take("data-dir", member.dataDirectory().toString(), place);
-        if (flags.isGiven("wal-dir") || settings.node().values().given("wal-dir").isPresent()) {
+        if (flags.isGiven("wal-dir") || settings.node().values().get(WAL_DIR).isPresent()) {
             take("wal-dir", member.walDirectory().toString(), place);
         }
         take(

@@ -1,0 +1,30 @@
+package io.metastore.settings;
+
+/** The settings that can lose data. */
+public final class UnsafeFlags {
+    static final Section SECTION = new Section(Topic.UNSAFE);
+
+    public static final Setting<Boolean> FORCE_NEW_CLUSTER =
+            SECTION.bool("force-new-cluster")
+                    .byDefault("false")
+                    .effective(
+                            "Starts a member that has data as the only member of its cluster and"
+                                    + " removes all others. Use it when a majority is permanently"
+                                    + " lost. It takes effect once; to use it again, start once"
+                                    + " without it first.");
+
+    public static final Setting<Boolean> FORCE_NEW_CLUSTER_BUMP =
+            SECTION.bool("force-new-cluster-bump")
+                    .byDefault("false")
+                    .effective(
+                            "Lets force-new-cluster also raise the revision of each tenant by more"
+                                    + " than a billion and compact it, so that watchers start"
+                                    + " over. This drops the history of all keys.");
+
+    public static final Setting<Boolean> UNSAFE_NO_FSYNC =
+            SECTION.bool("unsafe-no-fsync")
+                    .byDefault("false")
+                    .accepted("The log is always synced to disk.");
+
+    private UnsafeFlags() {}
+}
