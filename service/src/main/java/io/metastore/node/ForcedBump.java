@@ -28,8 +28,26 @@ import java.util.concurrent.CompletionStage;
  * finishes an interrupted bump. Runs on the timer.
  */
 final class ForcedBump {
-    static final String RAISING = "(raising its revision)";
-    static final String RAISED = "(has raised its revision)";
+    /** How far the bump of a tenant has come. */
+    enum Step {
+        RAISING("(raising its revision)"),
+        RAISED("(has raised its revision)");
+
+        private final String stored;
+
+        Step(String stored) {
+            this.stored = stored;
+        }
+
+        /** The step as it is stored in place of the primary's name. It must never change. */
+        String stored() {
+            return stored;
+        }
+
+        boolean isOf(StandbyState state) {
+            return state.getPrimary().equals(stored);
+        }
+    }
 
     private final Proposals proposals;
     private final NodeEnvironment environment;
@@ -66,7 +84,7 @@ final class ForcedBump {
     }
 
     private static boolean isUnderWay(StandbyState state) {
-        return state.getPrimary().equals(RAISING) || state.getPrimary().equals(RAISED);
+        return Step.RAISING.isOf(state) || Step.RAISED.isOf(state);
     }
 
     private static String obstacle(Tenant tenant) {
@@ -90,9 +108,10 @@ final class ForcedBump {
 
     private static ChangeModeRequest.Builder next(StandbyState state) {
         var request = ChangeModeRequest.newBuilder();
-        boolean raising = state.getPrimary().equals(RAISING);
+        boolean raising = Step.RAISING.isOf(state);
         return state.getMode() == Mode.PRIMARY
-                ? request.setAction(Action.YIELD).setPrimary(raising ? RAISED : RAISING)
+                ? request.setAction(Action.YIELD)
+                        .setPrimary((raising ? Step.RAISED : Step.RAISING).stored())
                 : request.setAction(raising ? Action.FORCE_PROMOTE : Action.RESUME);
     }
 

@@ -20,7 +20,10 @@ final class ForcedBumpTest {
         try (var member = new SoloMember()) {
             Node node = member.node();
             var promotion = ChangeModeRequest.newBuilder().setAction(Action.FORCE_PROMOTE);
-            List.of(yieldTo(ForcedBump.RAISING), promotion, yieldTo(ForcedBump.RAISED))
+            List.of(
+                            yieldTo("(raising its revision)"),
+                            promotion,
+                            yieldTo("(has raised its revision)"))
                     .subList(0, steps)
                     .forEach(step -> change(node, step));
 
