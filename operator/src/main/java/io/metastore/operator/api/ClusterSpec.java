@@ -9,6 +9,7 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.kubernetes.model.annotation.SpecReplicas;
 import java.time.Duration;
 import java.util.List;
@@ -161,6 +162,16 @@ public record ClusterSpec(
     /** The default number of members. */
     public static final int REPLICAS = 3;
 
+    private static final KubernetesSerialization JSON = new KubernetesSerialization();
+
+    /** The fields that a tenant sets. They become those of the same name in a specification. */
+    record OfTenant(
+            @Nullable String image,
+            String quota,
+            @Nullable PodOverrides pod,
+            TlsSpec tls,
+            @Nullable BackupSchedule backup) {}
+
     /** Has only what the certificates and the backup of a tenant depend on. */
     public static ClusterSpec ofTenant(
             @Nullable String image,
@@ -168,9 +179,7 @@ public record ClusterSpec(
             @Nullable PodOverrides pod,
             @Nullable BackupSchedule backup) {
         var tls = new TlsSpec(null, null, null);
-        return new ClusterSpec(
-                null, image, null, null, null, quota, null, pod, null, null, null, null, tls, null,
-                backup, null, null, null, null, null, null, null, null, null, null);
+        return JSON.convertValue(new OfTenant(image, quota, pod, tls, backup), ClusterSpec.class);
     }
 
     public TenantsSpec tenantsOrDefault() {

@@ -74,30 +74,10 @@ public record ClusterStatus(
             @Nullable Long snapshotBytes,
             @Nullable ContinuousStatus backup,
             @Nullable List<Condition> conditions) {
-        return new ClusterStatus(
-                null,
-                null,
-                null,
-                null,
-                null,
-                snapshotBytes,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                backup,
-                null,
-                null,
-                null,
-                null,
-                null,
-                conditions);
+        return new ClusterStatusBuilder()
+                .snapshotBytes(snapshotBytes)
+                .backup(backup)
+                .conditions(conditions)
+                .build();
     }
 }

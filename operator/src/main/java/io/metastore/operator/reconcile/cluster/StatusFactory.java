@@ -2,6 +2,7 @@ package io.metastore.operator.reconcile.cluster;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.metastore.operator.api.ClusterStatus;
+import io.metastore.operator.api.ClusterStatusBuilder;
 import io.metastore.operator.api.MemberStatus;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.UpgradeFinish;
@@ -76,38 +77,43 @@ public class StatusFactory {
         backups.verified().ifPresent(verdict -> all.add(conditions.of(verdict.finding())));
         around.site().findings().stream().map(conditions::of).forEach(all::add);
         around.others().stream().map(conditions::of).forEach(all::add);
-        return new ClusterStatus(
-                generation,
-                observation.state().pods().size(),
-                (int) members.stream().filter(m -> m.healthy() && !m.learner()).count(),
-                findings.health().expectedVoters(),
-                observation.sizes().largestClaim().orElse(null),
-                snapshotBytes(before, observation),
-                observation.names().selector().entrySet().stream()
-                        .map(label -> label.getKey() + "=" + label.getValue())
-                        .sorted()
-                        .collect(Collectors.joining(",")),
-                clusterId(observation).orElse(before == null ? null : before.clusterId()),
-                oldestVersion(observation).orElse(null),
-                oldestProgram(observation).orElse(null),
-                observation.image().image(),
-                levels.map(Levels::level).orElse(null),
-                levels.map(Levels::target).orElse(null),
-                levels.flatMap(Levels::since).map(Instant::toString).orElse(null),
-                members.stream()
-                        .filter(member -> member.role().equals("Leader"))
-                        .map(MemberStatus::name)
-                        .findFirst()
-                        .orElse(null),
-                findings.outcome().text(),
-                backups.last().orElse(null),
-                backups.status().orElse(null),
-                around.site().standby().orElse(null),
-                around.site().tenants(),
-                observedAt(before, observation),
-                revisions(before, observation),
-                members.isEmpty() && before != null ? silent(before) : members,
-                all);
+        return new ClusterStatusBuilder()
+                .observedGeneration(generation)
+                .replicas(observation.state().pods().size())
+                .readyReplicas(
+                        (int) members.stream().filter(m -> m.healthy() && !m.learner()).count())
+                .expectedVoters(findings.health().expectedVoters())
+                .volumeSize(observation.sizes().largestClaim().orElse(null))
+                .snapshotBytes(snapshotBytes(before, observation))
+                .selector(
+                        observation.names().selector().entrySet().stream()
+                                .map(label -> label.getKey() + "=" + label.getValue())
+                                .sorted()
+                                .collect(Collectors.joining(",")))
+                .clusterId(
+                        clusterId(observation).orElse(before == null ? null : before.clusterId()))
+                .version(oldestVersion(observation).orElse(null))
+                .programVersion(oldestProgram(observation).orElse(null))
+                .image(observation.image().image())
+                .level(levels.map(Levels::level).orElse(null))
+                .targetLevel(levels.map(Levels::target).orElse(null))
+                .upgradedSince(levels.flatMap(Levels::since).map(Instant::toString).orElse(null))
+                .leader(
+                        members.stream()
+                                .filter(member -> member.role().equals("Leader"))
+                                .map(MemberStatus::name)
+                                .findFirst()
+                                .orElse(null))
+                .step(findings.outcome().text())
+                .lastBackup(backups.last().orElse(null))
+                .backup(backups.status().orElse(null))
+                .standby(around.site().standby().orElse(null))
+                .tenants(around.site().tenants())
+                .observedAt(observedAt(before, observation))
+                .revisions(revisions(before, observation))
+                .members(members.isEmpty() && before != null ? silent(before) : members)
+                .conditions(all)
+                .build();
     }
 
     private @Nullable String observedAt(@Nullable ClusterStatus before, Observation observation) {

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.metastore.operator.api.ClusterStatus;
+import io.metastore.operator.api.ClusterStatusBuilder;
 import io.metastore.operator.api.LastBackup;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -63,31 +64,13 @@ final class ClusterGaugesTest {
                 backup == null
                         ? null
                         : new LastBackup("b", "claim", "file", "pvc://claim/file", backup);
-        return new ClusterStatus(
-                1L,
-                healthy,
-                healthy,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                last,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                List.of(condition));
+        return new ClusterStatusBuilder()
+                .observedGeneration(1L)
+                .replicas(healthy)
+                .readyReplicas(healthy)
+                .lastBackup(last)
+                .conditions(List.of(condition))
+                .build();
     }
 
     private double value(String gauge, String cluster) {
