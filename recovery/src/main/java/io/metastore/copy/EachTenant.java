@@ -6,6 +6,7 @@ import io.metastore.api.TenantNames;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.feed.TenantRoll;
 import io.metastore.text.ControlCharacters;
+import io.metastore.text.PrometheusText;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -372,11 +373,11 @@ public final class EachTenant implements Health, AutoCloseable {
     @Override
     public String metrics() {
         return own.metrics(isReady())
-                + Health.metric(
+                + PrometheusText.metric(
                         metricPrefix + "tenants",
                         jobs().size(),
                         "Tenants besides default that it copies.")
-                + Health.metric(
+                + PrometheusText.metric(
                         metricPrefix + "tenants_behind",
                         behind().size(),
                         "Those of them that are not ready.");

@@ -13,10 +13,4 @@ public interface Health {
     boolean isReady();
 
     String readiness();
-
-    /** The lines of one metric. */
-    static String metric(String name, Number value, String help) {
-        return "# HELP %1$s %2$s\n# TYPE %1$s %3$s\n%1$s %4$s\n"
-                .formatted(name, help, name.endsWith("_total") ? "counter" : "gauge", value);
-    }
 }

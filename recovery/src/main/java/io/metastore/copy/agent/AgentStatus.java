@@ -9,6 +9,7 @@ import io.metastore.feed.Base;
 import io.metastore.feed.SegmentHeader;
 import io.metastore.text.ByteSize;
 import io.metastore.text.ControlCharacters;
+import io.metastore.text.PrometheusText;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -224,6 +225,6 @@ public final class AgentStatus implements Health {
     }
 
     private static String metric(String name, Number value, String help) {
-        return Health.metric("metastore_backup_" + name, value, help);
+        return PrometheusText.metric("metastore_backup_" + name, value, help);
     }
 }

@@ -14,6 +14,7 @@ import io.metastore.feed.Position;
 import io.metastore.text.ByteSize;
 import io.metastore.text.ControlCharacters;
 import io.metastore.text.ExplainedFailure;
+import io.metastore.text.PrometheusText;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -191,6 +192,6 @@ public final class FollowerStatus implements Health, Epoch.Observer {
     }
 
     private static String metric(String name, Number value, String help) {
-        return Health.metric("metastore_follower_" + name, value, help);
+        return PrometheusText.metric("metastore_follower_" + name, value, help);
     }
 }

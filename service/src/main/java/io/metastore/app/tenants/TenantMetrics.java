@@ -4,7 +4,10 @@ import static io.metastore.node.TenantState.AWAITING_DATA;
 
 import io.metastore.node.Tenant;
 import io.metastore.node.TenantState;
+import io.metastore.text.PrometheusText;
 import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.function.Function;
 
 /**
@@ -19,9 +22,9 @@ public final class TenantMetrics {
         this.tenants = tenants;
     }
 
-    /** In the text format of Prometheus. No character of a name needs an escape. */
+    /** In the text format of Prometheus. */
     public static String text(Collection<Tenant> tenants) {
-        return tenants.isEmpty() ? "" : new TenantMetrics(tenants).all();
+        return new TenantMetrics(tenants).all();
     }
 
     private String all() {
@@ -50,11 +53,8 @@ public final class TenantMetrics {
     }
 
     private void add(String suffix, String help, Function<Tenant, Number> figure) {
-        String name = "metastore_tenant_" + suffix;
-        String type = name.endsWith("_total") ? "counter" : "gauge";
-        text.append("# HELP %1$s %2$s\n# TYPE %1$s %3$s\n".formatted(name, help, type));
-        for (Tenant tenant : tenants) {
-            text.append(name + "{tenant=\"" + tenant.name() + "\"} " + figure.apply(tenant) + "\n");
-        }
+        Map<String, Number> series = new LinkedHashMap<>();
+        tenants.forEach(tenant -> series.put(tenant.name(), figure.apply(tenant)));
+        text.append(PrometheusText.metric("metastore_tenant_" + suffix, "tenant", series, help));
     }
 }

@@ -3,6 +3,7 @@ package io.metastore.cli.tool.agent;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.copy.Health;
 import io.metastore.s3.StoreSockets;
+import io.metastore.text.PrometheusText;
 import io.metastore.tls.Expiry;
 import java.time.Instant;
 import java.util.Map;
@@ -20,18 +21,10 @@ record CertificateHealth(Health agent, Map<String, ConnectionOptions> connection
         Map<String, Instant> dates = new TreeMap<>();
         connections.forEach((use, connection) -> dates.putAll(connection.expiries(use)));
         StoreSockets.expiry().ifPresent(first -> dates.put("s3-ca", first.date()));
-        var text = new StringBuilder(agent.metrics());
-        if (!dates.isEmpty()) {
-            text.append(
-                    "# HELP %1$s %2$s\n# TYPE %1$s gauge\n".formatted(Expiry.METRIC, Expiry.HELP));
-        }
         Instant now = Instant.now();
-        dates.forEach(
-                (use, end) ->
-                        text.append(
-                                "%s{use=\"%s\"} %s\n"
-                                        .formatted(Expiry.METRIC, use, Expiry.daysLeft(now, end))));
-        return text.toString();
+        Map<String, Number> days = new TreeMap<>();
+        dates.forEach((use, end) -> days.put(use, Expiry.daysLeft(now, end)));
+        return agent.metrics() + PrometheusText.metric(Expiry.METRIC, "use", days, Expiry.HELP);
     }
 
     @Override
