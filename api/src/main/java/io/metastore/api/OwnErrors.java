@@ -5,8 +5,5 @@ public final class OwnErrors {
     /** Is followed by what keeps the member from doing its work. */
     public static final String NOT_READY = "not ready: ";
 
-    /** Begins the one trouble with which a member still stores writes. A duration follows. */
-    public static final String TIMER_BLOCKED = "its timer has been blocked for ";
-
     private OwnErrors() {}
 }

@@ -54,7 +54,7 @@ public final class QuarkusNode {
                     member.dataDirectory(), member.storage() == NodeConfig.Storage.ROCKSDB);
             Threads.start("compiler-priority", CompilerPriority::lower);
         } catch (RuntimeException e) {
-            return failed(StartFailure.explain(e));
+            return failed(e);
         }
         if (!signals && settings.files().configFile() != null && !ReloadSignal.reclaim()) {
             LOG.info("this process does not receive SIGHUP; use metastore settings reload");
@@ -90,12 +90,12 @@ public final class QuarkusNode {
         if (cause == null) {
             exitCode.set(code);
         } else {
-            exitCode.set(failed(StartFailure.explain(cause)));
+            exitCode.set(failed(cause));
         }
     }
 
-    private static int failed(String reason) {
-        LOG.fatal("the server did not start: " + reason);
+    private static int failed(Throwable cause) {
+        StartFailure.line(cause).to(LOG);
         return MemberExitCodes.FAILURE;
     }
 }

@@ -5,8 +5,10 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.metastore.api.ErrorReasons;
 import io.metastore.api.EtcdException;
 import io.metastore.api.GrpcErrors;
+import io.metastore.api.admin.ErrorReason;
 import io.metastore.grpc.interceptor.Presented;
 import io.metastore.input.InvalidInputException;
 import io.metastore.message.EventLoops;
@@ -139,6 +141,12 @@ final class Calls {
 
     static StatusRuntimeException status(Throwable failure) {
         Throwable cause = Failures.cause(failure);
+        if (cause instanceof UnavailableException refusal
+                && refusal.reason() == UnavailableException.Reason.RECOVERING) {
+            return ErrorReasons.failure(
+                    Status.UNAVAILABLE.withDescription(cause.getMessage()),
+                    ErrorReason.MEMBER_RECOVERING);
+        }
         if (cause instanceof UnavailableException || cause instanceof StandbyException) {
             return Status.UNAVAILABLE.withDescription(cause.getMessage()).asRuntimeException();
         }
@@ -158,7 +166,8 @@ final class Calls {
                         case EXISTS -> Status.ALREADY_EXISTS;
                         case CONFLICT, NONE, UNRECOGNIZED -> Status.FAILED_PRECONDITION;
                     };
-            return status.withDescription(cause.getMessage()).asRuntimeException();
+            return ErrorReasons.failure(
+                    status.withDescription(cause.getMessage()), rejected.detail());
         }
         if (!(cause instanceof EtcdException || cause instanceof StatusRuntimeException)) {
             LOG.error("unexpected failure of a call", cause);

@@ -145,6 +145,6 @@ public final class GrpcMethods {
 
     /** Ends a call that no service has seen. */
     public static void refuse(HttpServerRequest request, Throwable failure) {
-        GrpcRoute.refuse(request, Calls.status(failure).getStatus());
+        GrpcRoute.refuse(request, Calls.status(failure));
     }
 }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.metastore.api.EtcdError;
 import io.metastore.api.admin.ChangeModeRequest;
+import io.metastore.api.admin.ErrorReason;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.backup.BackupReader;
 import io.metastore.backup.BackupWriter;
@@ -54,7 +55,8 @@ class TenantsTest {
             member.await(put(tenant, "k", 20_000));
         }
         assertThatThrownBy(() -> member.set(full, limits -> limits.setQuotaBytes(1_000)))
-                .hasMessageStartingWith("quota: the tenant already takes 6.7 kB");
+                .hasMessageStartingWith("quota: the tenant already takes 6.7 kB")
+                .hasFieldOrPropertyWithValue("detail", ErrorReason.BAD_LIMIT);
         member.set(full, limits -> limits.setQuotaBytes(20_000));
         assertThat(member.await(put(full, "k", 6_000)).getHeader().getRevision()).isEqualTo(3);
     }

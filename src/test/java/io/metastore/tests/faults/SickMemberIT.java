@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.StatusRuntimeException;
+import io.metastore.api.MemberTrouble;
 import io.metastore.api.etcdserverpb.LeaseGrantRequest;
 import io.metastore.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.metastore.api.etcdserverpb.LeaseRevokeRequest;
@@ -321,7 +322,11 @@ final class SickMemberIT {
                                 WAIT_MAX,
                                 () -> serveWithout(sickId, others) && isNotReady(sick, reason));
                         assertThat(sick.client().status().getErrorsList())
-                                .anyMatch(error -> error.startsWith("not ready: "));
+                                .anyMatch(
+                                        error ->
+                                                MemberTrouble.parse(error)
+                                                        .map(MemberTrouble::cause)
+                                                        .isPresent());
                         meanwhile.run();
                     }
                     System.out.printf(

@@ -78,6 +78,7 @@ final class TenantApplier {
         } catch (Rejected rejected) {
             return TenantOutcome.newBuilder()
                     .setRejection(rejected.kind())
+                    .setDetail(rejected.detail())
                     .setReason(String.valueOf(rejected.getMessage()))
                     .build();
         }

@@ -2,6 +2,7 @@ package io.metastore.tenant;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.TenantNames;
+import io.metastore.api.admin.ErrorReason;
 import io.metastore.api.tenant.TenantPlace;
 import io.metastore.command.TenantAuthority;
 import io.metastore.command.TenantChange;
@@ -22,10 +23,21 @@ public final class TenantRules {
         private static final long serialVersionUID = 1L;
 
         private final Rejection kind;
+        private final ErrorReason detail;
 
         public Rejected(Rejection kind, String reason) {
+            this(kind, ErrorReason.REASON_UNSPECIFIED, reason);
+        }
+
+        public Rejected(Rejection kind, ErrorReason detail, String reason) {
             super(reason, null, false, false);
             this.kind = kind;
+            this.detail = detail;
+        }
+
+        /** The reason for programs. */
+        public ErrorReason detail() {
+            return detail;
         }
 
         public Rejection kind() {
@@ -79,6 +91,7 @@ public final class TenantRules {
         if (register.all().size() >= change.getTenantsMax()) {
             throw new Rejected(
                     Rejection.CONFLICT,
+                    ErrorReason.TOO_MANY_TENANTS,
                     "the cluster has %d tenants, which is its max-tenants"
                             .formatted(register.all().size()));
         }
@@ -147,6 +160,7 @@ public final class TenantRules {
         if (next.getHostsCount() == 0 || losesClients) {
             throw new Rejected(
                     Rejection.EXISTS,
+                    ErrorReason.AUTHORITY_TAKEN,
                     ("authorities: the tenant %1$s has the same one, and gets its clients that use no host name. Give %2$s a host name and"
                                     + " --by-host-only, or run \"metastore tenant set %1$s --by-host-only\"")
                             .formatted(rival.get().getName(), next.getName()));
@@ -193,6 +207,7 @@ public final class TenantRules {
                         && other.getHostsCount() + tenant.getHostsCount() == 0) {
                     throw new Rejected(
                             Rejection.EXISTS,
+                            ErrorReason.AUTHORITY_TAKEN,
                             "authorities: the tenant %s has the same one; give one of the two a host name"
                                     .formatted(other.getName()));
                 }
@@ -206,6 +221,7 @@ public final class TenantRules {
             String wanted = ByteSize.text(quota(tenant));
             throw new Rejected(
                     Rejection.CONFLICT,
+                    ErrorReason.QUOTA_DOES_NOT_FIT,
                     ("quota: the quotas of the other tenants add up to %s, and this one would have %s, but the cluster has only %s for tenants. Choose less,"
                                     + " raise quota-backend-bytes, or overcommit; a full cluster stops the writes of all tenants")
                             .formatted(ByteSize.text(others), wanted, ByteSize.text(bytesMax)));

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import com.google.protobuf.ByteString;
 import io.metastore.api.EtcdError;
 import io.metastore.api.admin.ChangeModeRequest;
+import io.metastore.api.admin.ErrorReason;
 import io.metastore.api.admin.ImportRequest;
 import io.metastore.api.etcdserverpb.AlarmRequest.AlarmAction;
 import io.metastore.api.etcdserverpb.AlarmType;
@@ -352,6 +353,8 @@ final class TenantApplierTest {
                 adding(change -> change.getValuesBuilder().addHosts("c.test")),
                 "hosts: anybody can use");
         assertRejected(adding(authority), "authorities: the tenant b has the same one");
+        assertThat(member.change(adding(authority)).getDetail())
+                .isEqualTo(ErrorReason.AUTHORITY_TAKEN);
         assertRejected(
                 adding(quota(401).andThen(change -> change.setQuotasBytesMax(1000))),
                 "quota: the quotas of the other tenants add up to 600 B");

@@ -9,6 +9,7 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.metastore.api.admin.AdminGrpc;
 import io.metastore.api.admin.CheckOverridesRequest;
+import io.metastore.api.admin.ErrorReason;
 import io.metastore.api.admin.FinishUpgradeRequest;
 import io.metastore.api.admin.SettingsGrpc;
 import io.metastore.api.admin.StandbyStatusRequest;
@@ -51,9 +52,6 @@ public final class GrpcMemberCalls implements MemberCalls {
      */
     private static final long CHANGE_MILLIS_MAX = 10_000;
 
-    /** Only the text tells this rejection from a connection that has failed. */
-    private static final String RECOVERING = "waits for a majority";
-
     private static final Pattern CORRUPT = Pattern.compile("(?:memberID:(\\d+) )?alarm:CORRUPT");
 
     @Override
@@ -64,7 +62,7 @@ public final class GrpcMemberCalls implements MemberCalls {
         } catch (StatusRuntimeException e) {
             return new MemberResponse(
                     Optional.empty(),
-                    String.valueOf(e.getStatus().getDescription()).contains(RECOVERING));
+                    MemberCallException.reasonOf(e) == ErrorReason.MEMBER_RECOVERING);
         }
     }
 

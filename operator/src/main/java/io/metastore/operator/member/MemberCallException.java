@@ -1,6 +1,8 @@
 package io.metastore.operator.member;
 
 import io.grpc.Status;
+import io.metastore.api.ErrorReasons;
+import io.metastore.api.admin.ErrorReason;
 
 /** A member rejected a call or did not answer. The call may still have taken effect. */
 public final class MemberCallException extends RuntimeException {
@@ -13,5 +15,15 @@ public final class MemberCallException extends RuntimeException {
     /** How the call has ended. */
     public Status status() {
         return Status.fromThrowable(this);
+    }
+
+    /** Why the member has refused the call. */
+    public ErrorReason reason() {
+        return reasonOf(this);
+    }
+
+    static ErrorReason reasonOf(Throwable failure) {
+        return ErrorReasons.of(failure)
+                .orElseGet(() -> ReleasedWords.reason(Status.fromThrowable(failure)));
     }
 }

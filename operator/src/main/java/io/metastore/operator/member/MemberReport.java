@@ -1,5 +1,6 @@
 package io.metastore.operator.member;
 
+import io.metastore.api.MemberTrouble;
 import io.metastore.operator.plan.Refusal;
 import io.metastore.operator.plan.Usage;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.Optional;
  * @param version of etcd, with which it is compatible
  * @param programVersion of MetaStore; empty if it does not tell it
  * @param levels empty if it does not tell them, as a learner does
- * @param troubles why it is unfit for writes, in its own words
+ * @param troubles why it is unfit for writes
  */
 public record MemberReport(
         long clusterId,
@@ -28,4 +29,4 @@ public record MemberReport(
         Optional<MemberLevels> levels,
         MemberDuties duties,
         Refusal refusal,
-        List<String> troubles) {}
+        List<MemberTrouble> troubles) {}

@@ -2,7 +2,8 @@ package io.metastore.operator.member;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.metastore.api.OwnErrors;
+import io.metastore.api.MemberTrouble;
+import io.metastore.api.TroubleCause;
 import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.operator.plan.Refusal;
 import java.io.BufferedReader;
@@ -40,16 +41,16 @@ final class Refusals {
         if (leads && areDisksFull(metrics)) {
             return Refusal.DisksFull;
         }
-        return hasError(status, "no majority has stored a write")
+        return troubles(status).stream().anyMatch(trouble -> trouble.cause() == TroubleCause.COMMIT)
                 ? Refusal.WritesStuck
                 : Refusal.None;
     }
 
     /** What the member says about itself. Alarms concern the whole cluster, and are left out. */
-    static List<String> troubles(StatusResponse status) {
+    static List<MemberTrouble> troubles(StatusResponse status) {
         return status.getErrorsList().stream()
-                .filter(error -> error.startsWith(OwnErrors.NOT_READY))
-                .map(error -> error.substring(OwnErrors.NOT_READY.length()))
+                .flatMap(error -> MemberTrouble.parse(error).stream())
+                .map(told -> told.cause() == null ? ReleasedWords.trouble(told.text()) : told)
                 .toList();
     }
 

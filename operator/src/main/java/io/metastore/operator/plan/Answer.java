@@ -1,5 +1,6 @@
 package io.metastore.operator.plan;
 
+import io.metastore.api.MemberTrouble;
 import java.util.List;
 import java.util.Set;
 
@@ -8,7 +9,7 @@ import java.util.Set;
  *
  * @param leaderId ID of the leader; 0 if there is none
  * @param corrupt IDs of the members that the alarm CORRUPT names; 0 for an alarm that names none
- * @param troubles why it is unfit for writes, in its own words
+ * @param troubles why it is unfit for writes
  */
 public record Answer(
         long memberId,
@@ -17,7 +18,7 @@ public record Answer(
         Set<Long> corrupt,
         Refusal refusal,
         Usage usage,
-        List<String> troubles) {
+        List<MemberTrouble> troubles) {
     public Answer(long memberId, long leaderId, long appliedIndex) {
         this(memberId, leaderId, appliedIndex, Set.of(), Refusal.None, Usage.UNKNOWN, List.of());
     }

@@ -1,5 +1,6 @@
 package io.metastore.operator.plan;
 
+import io.metastore.api.MemberTrouble;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -84,7 +85,7 @@ public record ObservedState(
         return knowsLeader(member) && ownTroubles(member).isEmpty();
     }
 
-    List<String> ownTroubles(Member member) {
+    List<MemberTrouble> ownTroubles(Member member) {
         return answer(member).map(Answer::troubles).orElse(List.of());
     }
 

@@ -1,11 +1,13 @@
 package io.metastore.operator.plan;
 
+import io.metastore.api.MemberTrouble;
 import io.metastore.operator.plan.Decision.Act;
 import io.metastore.operator.plan.Decision.Blocked;
 import io.metastore.operator.plan.Decision.Reason;
 import io.metastore.operator.plan.Decision.Wait;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
 
 /** Rules for members that are down or have wrong data. */
 final class Repair {
@@ -135,7 +137,10 @@ final class Repair {
 
     static Decision down(ObservedState state, Member member) {
         if (!state.ownTroubles(member).isEmpty()) {
-            String words = String.join("; ", state.ownTroubles(member));
+            String words =
+                    state.ownTroubles(member).stream()
+                            .map(MemberTrouble::text)
+                            .collect(Collectors.joining("; "));
             return new Wait(
                     Reason.MemberDown,
                     "member %x in pod %d is unhealthy: %s"

@@ -1,6 +1,6 @@
 package io.metastore.operator.plan;
 
-import io.metastore.api.OwnErrors;
+import io.metastore.api.TroubleCause;
 import io.metastore.operator.plan.Decision.Act;
 import io.metastore.operator.plan.Decision.Blocked;
 import io.metastore.operator.plan.Decision.Reason;
@@ -67,9 +67,7 @@ final class Roll {
                 other ->
                         state.knowsLeader(other)
                                 && state.ownTroubles(other).stream()
-                                        .allMatch(
-                                                words ->
-                                                        words.startsWith(OwnErrors.TIMER_BLOCKED)));
+                                        .allMatch(own -> own.cause() == TroubleCause.TIMER));
     }
 
     private static boolean reportsStuckWrites(ObservedState state, Member member) {

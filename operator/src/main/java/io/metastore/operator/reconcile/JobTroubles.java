@@ -196,7 +196,8 @@ public final class JobTroubles {
         return texts.filter(text -> text != null && !text.isBlank()).map(String::strip).findFirst();
     }
 
-    private static String start(String text) {
+    /** As much of the beginning of a text as a status takes. */
+    public static String start(String text) {
         return text.substring(0, Math.min(text.length(), MESSAGE_LENGTH_MAX));
     }
 

@@ -8,6 +8,8 @@ import io.grpc.Status;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
+import io.metastore.api.ErrorReasons;
+import io.metastore.api.admin.ErrorReason;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.etcdserverpb.MoveLeaderRequest;
 import io.metastore.api.etcdserverpb.MoveLeaderResponse;
@@ -134,10 +136,9 @@ final class GrpcMemberCallsTest {
         public void status(StatusRequest request, StreamObserver<StatusResponse> to) {
             if (recovering) {
                 to.onError(
-                        Status.UNAVAILABLE
-                                .withDescription(
-                                        "metastore: this member has started and waits for a majority")
-                                .asException());
+                        ErrorReasons.failure(
+                                Status.UNAVAILABLE.withDescription("in other words"),
+                                ErrorReason.MEMBER_RECOVERING));
                 return;
             }
             to.onNext(StatusResponse.getDefaultInstance());

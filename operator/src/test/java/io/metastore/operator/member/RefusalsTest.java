@@ -3,6 +3,8 @@ package io.metastore.operator.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.metastore.api.MemberTrouble;
+import io.metastore.api.TroubleCause;
 import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.operator.plan.Refusal;
 import java.io.IOException;
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 final class RefusalsTest {
     static {
@@ -30,6 +33,7 @@ final class RefusalsTest {
         "'', 1.0, DisksFull",
         "'', 2, DisksFull",
         "memberID:7 alarm:NOSPACE, 0, NoSpace",
+        "not ready: in other words (cause=commit), 0, WritesStuck",
         "not ready: no majority has stored a write for 12 s, 0, WritesStuck"
     })
     void the_status_and_the_metrics_of_the_leader_tell_why_writes_fail(
@@ -65,7 +69,19 @@ final class RefusalsTest {
                         .addErrors("not ready: its disk has not finished a write for 45 s");
 
         assertThat(Refusals.troubles(status.build()))
+                .extracting(MemberTrouble::text)
                 .containsExactly("its disk has not finished a write for 45 s");
+    }
+
+    @ParameterizedTest
+    @EnumSource(TroubleCause.class)
+    void the_cause_of_a_trouble_counts_and_not_its_words(TroubleCause cause) {
+        var trouble = new MemberTrouble(cause, "its timer has been blocked for 9 s");
+
+        assertThat(
+                        Refusals.troubles(
+                                StatusResponse.newBuilder().addErrors(trouble.entry()).build()))
+                .containsExactly(trouble);
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.metastore.operator.plan;
 
+import io.metastore.api.MemberTrouble;
+import io.metastore.api.TroubleCause;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -229,10 +231,10 @@ final class Scene {
     }
 
     Scene complains(int ordinal, Refusal refusal) {
-        return complains(ordinal, refusal, "slow");
+        return complains(ordinal, refusal, TroubleCause.DISK);
     }
 
-    Scene complains(int ordinal, Refusal refusal, String words) {
+    Scene complains(int ordinal, Refusal refusal, TroubleCause cause) {
         var answer =
                 new Answer(
                         id(ordinal),
@@ -241,7 +243,7 @@ final class Scene {
                         Set.of(),
                         refusal,
                         Usage.UNKNOWN,
-                        List.of(words));
+                        List.of(new MemberTrouble(cause, "slow")));
         return replace(ordinal, pod -> serving(ordinal, pod.template(), answer));
     }
 

@@ -1,5 +1,7 @@
 package io.metastore.operator.plan;
 
+import io.metastore.api.MemberTrouble;
+import io.metastore.api.TroubleCause;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -223,7 +225,10 @@ final class SimulatedCluster {
     }
 
     private Optional<Answer> answer(SimulatedPod pod) {
-        List<String> troubles = pod.stalled ? List.of("its disk hangs") : List.of();
+        List<MemberTrouble> troubles =
+                pod.stalled
+                        ? List.of(new MemberTrouble(TroubleCause.DISK, "its disk hangs"))
+                        : List.of();
         return members.stream()
                 .filter(m -> m.ordinal == pod.ordinal && isServing(m))
                 .filter(m -> pod.roundsServed >= SILENT_ROUNDS)

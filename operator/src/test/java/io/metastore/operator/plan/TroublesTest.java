@@ -2,6 +2,7 @@ package io.metastore.operator.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.api.TroubleCause;
 import org.junit.jupiter.api.Test;
 
 /** What the planner does while a member reports a trouble of its own. */
@@ -34,7 +35,7 @@ final class TroublesTest {
 
     @Test
     void two_blocked_timers_do_not_hold_up_the_restart_that_cures_them() {
-        String timer = "its timer has been blocked for 9 s";
+        TroubleCause timer = TroubleCause.TIMER;
         Scene scene = Scene.settled(3).wantsTemplate("new").complains(1, Refusal.None, timer);
 
         assertThat(scene.complains(2, Refusal.None, timer).next().text())

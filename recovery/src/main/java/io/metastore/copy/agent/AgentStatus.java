@@ -1,5 +1,6 @@
 package io.metastore.copy.agent;
 
+import io.metastore.api.AgentMetrics;
 import io.metastore.continuous.Decisions;
 import io.metastore.copy.Age;
 import io.metastore.copy.AgentLog;
@@ -128,16 +129,28 @@ public final class AgentStatus implements Health {
 
     /** Why the newest point may not be restorable; empty if it is. */
     private String obstacle() {
+        // Read first, so that the first finding cannot arrive unseen between the two checks.
+        boolean audited = finding != null;
+        boolean hasBase = newest.hasBase();
+        String trouble = locationTrouble();
+        if (!trouble.isEmpty()) {
+            return trouble;
+        }
+        if (!hasBase) {
+            return "nothing can be restored yet";
+        }
+        return audited ? "" : "the files of the newest point are being checked";
+    }
+
+    /** What is wrong with the location, or awaits a decision; empty if nothing is known to. */
+    private String locationTrouble() {
         String undecided = undecided();
         if (!undecided.isEmpty()) {
             return undecided;
         }
         Finding last = finding;
-        if (!newest.hasBase()) {
-            return "nothing can be restored yet";
-        }
-        if (last == null) {
-            return "the files of the newest point are being checked";
+        if (!newest.hasBase() || last == null) {
+            return "";
         }
         if (isDamaged(newest.getBase())) {
             return "damaged: " + last.damage();
@@ -184,8 +197,8 @@ public final class AgentStatus implements Health {
                         "restorable_age_seconds",
                         age.millis() / 1e3,
                         "Age of the newest point that can be restored; without one, of the agent.")
-                + metric(
-                        "restorable_timestamp_seconds",
+                + PrometheusText.metric(
+                        AgentMetrics.RESTORABLE_TIMESTAMP,
                         last.getLastMark().getTimeMillis() / 1e3,
                         "Time of that point; 0 without one.")
                 + metric(
@@ -221,6 +234,10 @@ public final class AgentStatus implements Health {
                         "history_undecided",
                         undecided().isEmpty() ? 0 : 1,
                         "1 while the cluster has another history that nobody has accepted.")
+                + PrometheusText.metric(
+                        AgentMetrics.LOCATION_TROUBLE,
+                        locationTrouble().isEmpty() ? 0 : 1,
+                        "1 while the location is damaged, cannot be read, or awaits a decision.")
                 + metric("failures_total", log.failures(), "Failures that were tried again.");
     }
 

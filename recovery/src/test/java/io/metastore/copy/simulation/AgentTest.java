@@ -285,8 +285,10 @@ class AgentTest {
         start();
         stage.work(20 * SECOND);
         List<String> names = bucket.names(folder);
+        assertThat(agent.metric("location_trouble")).isZero();
         bucket.lose(names.get(names.size() / 2));
         stage.await("damage", 6 * SECOND, () -> agent.readiness().startsWith("damaged"));
+        assertThat(agent.metric("location_trouble")).isOne();
         assertThat(agent.isReady()).isFalse();
         stage.assertBackedUp(20 * SECOND);
     }

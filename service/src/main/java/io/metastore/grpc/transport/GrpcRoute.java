@@ -7,6 +7,7 @@ import io.grpc.ServerInterceptors;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import io.grpc.StatusException;
+import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
 import io.metastore.api.OwnHeaders;
 import io.metastore.connection.ClientPipeline;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -64,14 +66,16 @@ public final class GrpcRoute implements Handler<RoutingContext> {
         try {
             start(at(path(request)), request);
         } catch (StatusException e) {
-            refuse(request, e.getStatus());
+            refuse(request, e.getStatus().asRuntimeException());
         }
     }
 
     /** Ends a call that no service has seen. */
-    public static void refuse(HttpServerRequest request, Status status) {
+    public static void refuse(HttpServerRequest request, StatusRuntimeException failure) {
+        Metadata trailers = Objects.requireNonNullElseGet(failure.getTrailers(), Metadata::new);
         request.resume();
-        new CallResponse(request, null, () -> {}).end(status, new Metadata(), request::isEnded);
+        new CallResponse(request, null, () -> {})
+                .end(failure.getStatus(), trailers, request::isEnded);
     }
 
     private static String path(HttpServerRequest request) {

@@ -1,6 +1,7 @@
 package io.metastore.node.health;
 
-import io.metastore.api.OwnErrors;
+import io.metastore.api.MemberTrouble;
+import io.metastore.api.TroubleCause;
 import io.metastore.log.LogLine;
 import io.metastore.log.Occasional;
 import io.metastore.metrics.Meters;
@@ -72,7 +73,7 @@ public final class MemberHealth {
      * @param refusal why it takes no requests that need the log; empty if it does
      */
     private record Verdict(
-            Map<Cause, String> troubles,
+            Map<TroubleCause, String> troubles,
             List<String> slowness,
             boolean stuck,
             boolean heldUp,
@@ -82,7 +83,7 @@ public final class MemberHealth {
             String refusal) {
         boolean atFault() {
             return troubles.keySet().stream()
-                    .anyMatch(cause -> cause != Cause.COMMIT && cause != Cause.SPACE);
+                    .anyMatch(cause -> cause != TroubleCause.COMMIT && cause != TroubleCause.SPACE);
         }
     }
 
@@ -135,7 +136,7 @@ public final class MemberHealth {
     }
 
     public void measure(Meters meters) {
-        for (Cause cause : Cause.values()) {
+        for (TroubleCause cause : TroubleCause.values()) {
             meters.flag(
                     "metastore_member_trouble",
                     "Whether this member is not ready because it is stuck, slow or short of space, by cause.",
@@ -243,15 +244,15 @@ public final class MemberHealth {
     }
 
     private Verdict judge(Surroundings around, Verdict before, LogSync sync) {
-        Map<Cause, String> troubles = stuck();
-        Map<Cause, String> slow = slow();
+        Map<TroubleCause, String> troubles = stuck();
+        Map<TroubleCause, String> slow = slow();
         if (diskStalls() && sync.heldBytes() > 0 && !sync.mayRunAhead()) {
-            slow.putIfAbsent(Cause.DISK, "its disk stalls, and it can hold no more entries");
+            slow.putIfAbsent(TroubleCause.DISK, "its disk stalls, and it can hold no more entries");
         }
         boolean stuck = !troubles.isEmpty();
         if (stuck || slow.size() > 1) {
             // It follows from the other causes.
-            slow.remove(Cause.BEHIND);
+            slow.remove(TroubleCause.BEHIND);
         }
         // A member that is paused misses responses, so it loses sight of the others now and then.
         boolean othersSufficed =
@@ -264,7 +265,7 @@ public final class MemberHealth {
         }
         if (troubles.isEmpty() && hasLasted(uncommitted, STANDSTILL_MILLIS)) {
             troubles.put(
-                    Cause.COMMIT,
+                    TroubleCause.COMMIT,
                     "no majority has stored a write for " + time(uncommitted.millis()));
         }
         boolean heldUp =
@@ -273,16 +274,18 @@ public final class MemberHealth {
                         || Stream.of(lostToDisk, lostToApply, lostToPauses, lostBehind)
                                 .anyMatch(LostTime::isNoticeable);
         boolean runsAhead =
-                sync.mayRunAhead() && !isHindered() && troubles.keySet().equals(Set.of(Cause.DISK));
+                sync.mayRunAhead()
+                        && !isHindered()
+                        && troubles.keySet().equals(Set.of(TroubleCause.DISK));
         if (runsAhead) {
             troubles.merge(
-                    Cause.DISK,
+                    TroubleCause.DISK,
                     ", but it still serves its clients; stop no other member, and do not move the lead",
                     String::concat);
         }
         boolean mayRefuse = !runsAhead && (around.othersSuffice() || !before.refusal().isEmpty());
         if (isShortOfSpace()) {
-            (othersHaveRoom ? troubles : slow).put(Cause.SPACE, shortage);
+            (othersHaveRoom ? troubles : slow).put(TroubleCause.SPACE, shortage);
         }
         return new Verdict(
                 troubles,
@@ -295,40 +298,46 @@ public final class MemberHealth {
                 mayRefuse ? standstill(troubles) : "");
     }
 
-    private String standstill(Map<Cause, String> troubles) {
+    private String standstill(Map<TroubleCause, String> troubles) {
         if (hasLasted(disk, STANDSTILL_MILLIS)) {
-            return troubles.getOrDefault(Cause.DISK, "");
+            return troubles.getOrDefault(TroubleCause.DISK, "");
         }
-        return hasLasted(apply, STANDSTILL_MILLIS) ? troubles.getOrDefault(Cause.APPLY, "") : "";
+        return hasLasted(apply, STANDSTILL_MILLIS)
+                ? troubles.getOrDefault(TroubleCause.APPLY, "")
+                : "";
     }
 
-    private Map<Cause, String> stuck() {
-        Map<Cause, String> found = new EnumMap<>(Cause.class);
+    private Map<TroubleCause, String> stuck() {
+        Map<TroubleCause, String> found = new EnumMap<>(TroubleCause.class);
         if (hasLasted(disk, STUCK_MILLIS)) {
-            found.put(Cause.DISK, "its disk has not finished a write for " + time(disk.millis()));
+            found.put(
+                    TroubleCause.DISK,
+                    "its disk has not finished a write for " + time(disk.millis()));
         }
         if (hasLasted(apply, STUCK_MILLIS)) {
-            found.put(Cause.APPLY, "it has been applying one entry for " + time(apply.millis()));
+            found.put(
+                    TroubleCause.APPLY,
+                    "it has been applying one entry for " + time(apply.millis()));
         }
         if (hasLasted(timer, 2 * STUCK_MILLIS)) {
-            found.put(Cause.TIMER, OwnErrors.TIMER_BLOCKED + time(timer.millis()));
+            found.put(TroubleCause.TIMER, "its timer has been blocked for " + time(timer.millis()));
         }
         return found;
     }
 
-    private Map<Cause, String> slow() {
-        Map<Cause, String> found = new EnumMap<>(Cause.class);
-        note(found, Cause.DISK, lostToDisk, "its disk is slow: a write has taken ");
-        note(found, Cause.APPLY, lostToApply, "it applies entries slowly: one has taken ");
+    private Map<TroubleCause, String> slow() {
+        Map<TroubleCause, String> found = new EnumMap<>(TroubleCause.class);
+        note(found, TroubleCause.DISK, lostToDisk, "its disk is slow: a write has taken ");
+        note(found, TroubleCause.APPLY, lostToApply, "it applies entries slowly: one has taken ");
         note(
                 found,
-                Cause.PAUSES,
+                TroubleCause.PAUSES,
                 lostToPauses,
                 "its process is paused again and again, for up to ");
-        note(found, Cause.BEHIND, lostBehind, "it has fallen behind the others by ");
+        note(found, TroubleCause.BEHIND, lostBehind, "it has fallen behind the others by ");
         if (hasLasted(unreached, UNREACHED_MILLIS_MAX)) {
             found.put(
-                    Cause.UNREACHABLE,
+                    TroubleCause.UNREACHABLE,
                     wrongAddress.isEmpty()
                             ? "the others get no response at its peer URL"
                             : wrongAddress);
@@ -340,7 +349,8 @@ public final class MemberHealth {
         return wait.millis() >= patience.millis(limitMillis);
     }
 
-    private static void note(Map<Cause, String> found, Cause cause, LostTime lost, String text) {
+    private static void note(
+            Map<TroubleCause, String> found, TroubleCause cause, LostTime lost, String text) {
         if (lost.isSlow()) {
             found.put(cause, text + time(lost.longestMillis()));
         }
@@ -362,7 +372,8 @@ public final class MemberHealth {
         }
     }
 
-    private void report(Map<Cause, String> before, Map<Cause, String> now, Surroundings around) {
+    private void report(
+            Map<TroubleCause, String> before, Map<TroubleCause, String> now, Surroundings around) {
         for (var trouble : now.entrySet()) {
             if (!before.containsKey(trouble.getKey())) {
                 LogLine line = LogLine.warn("this member is not ready: " + trouble.getValue());
@@ -394,6 +405,13 @@ public final class MemberHealth {
         return List.copyOf(verdict.troubles().values());
     }
 
+    /** The {@link #troubles} with their causes. */
+    public List<MemberTrouble> troublesWithCauses() {
+        return verdict.troubles().entrySet().stream()
+                .map(trouble -> new MemberTrouble(trouble.getKey(), trouble.getValue()))
+                .toList();
+    }
+
     /** Whether it has a trouble of its own, so that it should not lead. */
     public boolean isAtFault() {
         return verdict.atFault();
@@ -408,7 +426,7 @@ public final class MemberHealth {
         refusals = listener;
     }
 
-    public boolean hasTrouble(Cause cause) {
+    public boolean hasTrouble(TroubleCause cause) {
         return verdict.troubles().containsKey(cause);
     }
 

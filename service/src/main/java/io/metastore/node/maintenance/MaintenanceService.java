@@ -76,8 +76,8 @@ public final class MaintenanceService {
         alarms().forEach(alarm -> response.addErrors(text(alarm)));
         if (stores.state().isDefault()) {
             member.health()
-                    .troubles()
-                    .forEach(trouble -> response.addErrors(OwnErrors.NOT_READY + trouble));
+                    .troublesWithCauses()
+                    .forEach(trouble -> response.addErrors(trouble.entry()));
         } else {
             stores.state()
                     .clusterAlarms()

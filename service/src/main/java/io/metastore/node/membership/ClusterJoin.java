@@ -246,8 +246,9 @@ public final class ClusterJoin {
                 0);
     }
 
-    private static IllegalStateException bootstrapped(long memberId) {
-        return new IllegalStateException(
+    private static DataMissingException bootstrapped(long memberId) {
+        return new DataMissingException(
+                memberId,
                 ("member %x has already been bootstrapped; its data is missing here. Is --data-dir"
                                 + " right? If the data is lost, remove the member from the cluster,"
                                 + " and add it again with a new ID. If no majority is left, start a member that has data with --force-new-cluster first")

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.metastore.api.TenantLimit;
 import io.metastore.api.TenantNames;
+import io.metastore.api.admin.ErrorReason;
 import io.metastore.api.tenant.PlaceTenantRequest;
 import io.metastore.api.tenant.TenantLimits;
 import io.metastore.api.tenant.TenantSettings;
@@ -91,7 +92,10 @@ final class TenantInput {
             if (limit.isIn(settings.getLimits())) {
                 long value = limit.of(settings.getLimits());
                 if (!limit.problem(value).isEmpty()) {
-                    throw invalid("limits." + limit.jsonName(), limit.problem(value));
+                    throw new Rejected(
+                            Rejection.INVALID,
+                            ErrorReason.BAD_LIMIT,
+                            "limits." + limit.jsonName() + ": " + limit.problem(value));
                 }
                 limit.set(values.getLimitsBuilder(), value);
             }
@@ -168,7 +172,7 @@ final class TenantInput {
                 authorities.add(authority);
             }
             if (authorities.size() > AUTHORITIES_MAX) {
-                throw invalid("authorities", "a tenant has at most " + AUTHORITIES_MAX);
+                throw badAuthority("a tenant has at most " + AUTHORITIES_MAX);
             }
         }
         return List.copyOf(authorities);
@@ -181,11 +185,11 @@ final class TenantInput {
                             .distinct()
                             .toList();
             if (certificates.size() > 2 * AUTHORITIES_MAX) {
-                throw invalid("authorities", "a tenant has at most " + AUTHORITIES_MAX);
+                throw badAuthority("a tenant has at most " + AUTHORITIES_MAX);
             }
             return certificates;
         } catch (UnusableCertificateException e) {
-            throw invalid("authorities", String.valueOf(e.getMessage()));
+            throw badAuthority(String.valueOf(e.getMessage()));
         }
     }
 
@@ -198,8 +202,7 @@ final class TenantInput {
                 file.stream().flatMap(one -> index.above(one).stream()).toList();
         List<X509Certificate> lowest = file.stream().filter(one -> !issuers.contains(one)).toList();
         if (lowest.isEmpty()) {
-            throw invalid(
-                    "authorities",
+            throw badAuthority(
                     "the certificates of a file have issued each other; give only the one that issues the clients' certificates");
         }
         return lowest;
@@ -247,16 +250,24 @@ final class TenantInput {
     private void requireApart(List<X509Certificate> chain, Predicate<String> others) {
         Optional<String> other = trust.inChainWith(chain, others);
         if (other.isPresent()) {
-            throw invalid(
-                    chain.get(0),
-                    "is in a chain with an authority of the tenant %s, so clients of one could reach the other; give each tenant the lowest authority of its own clients"
-                            .formatted(other.get()));
+            throw new Rejected(
+                    Rejection.INVALID,
+                    ErrorReason.AUTHORITY_TAKEN,
+                    "authorities: %s is in a chain with an authority of the tenant %s, so clients of one could reach the other; give each tenant the lowest authority of its own clients"
+                            .formatted(subject(chain.get(0)), other.get()));
         }
     }
 
     private static Rejected invalid(X509Certificate authority, String problem) {
-        return invalid(
-                "authorities",
-                quoted(authority.getSubjectX500Principal().getName()) + " " + problem);
+        return badAuthority(subject(authority) + " " + problem);
+    }
+
+    private static Rejected badAuthority(String problem) {
+        return new Rejected(
+                Rejection.INVALID, ErrorReason.BAD_AUTHORITY, "authorities: " + problem);
+    }
+
+    private static String subject(X509Certificate authority) {
+        return quoted(authority.getSubjectX500Principal().getName());
     }
 }

@@ -5,6 +5,7 @@ import static io.metastore.settings.OwnFlags.MAX_TENANTS;
 import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdException;
 import io.metastore.api.TenantLimit;
+import io.metastore.api.admin.ErrorReason;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.api.tenant.AddTenantRequest;
 import io.metastore.api.tenant.BeginTenantRestoreRequest;
@@ -135,6 +136,7 @@ public final class TenantService {
         if (lowers && quota <= size) {
             throw new Rejected(
                     Rejection.CONFLICT,
+                    ErrorReason.BAD_LIMIT,
                     "quota: the tenant already takes %s, so %s would stop its writes; compact it first"
                             .formatted(ByteSize.text(size), ByteSize.text(quota)));
         }
@@ -273,7 +275,7 @@ public final class TenantService {
     private TenantResponse.Builder response(
             TenantChange.Builder change, TenantOutcome outcome, List<TenantRecord> gone) {
         if (!outcome.hasTenant()) {
-            throw new Rejected(outcome.getRejection(), outcome.getReason());
+            throw new Rejected(outcome.getRejection(), outcome.getDetail(), outcome.getReason());
         }
         var result = TenantResponse.newBuilder().addAllWarnings(removed(gone, outcome.getTenant()));
         Tenant tenant = node.tenants().present().numbered(outcome.getTenant().getNumber());

@@ -3,9 +3,9 @@ package io.metastore.node.membership;
 import static io.metastore.metrics.Scrape.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.api.TroubleCause;
 import io.metastore.node.disk.DiskSpace;
 import io.metastore.node.disk.DiskSpace.Level;
-import io.metastore.node.health.Cause;
 import io.metastore.node.health.MemberHealth;
 import io.metastore.peer.DiskRoom;
 import io.metastore.peer.LeaderFitness;
@@ -81,7 +81,7 @@ final class DiskComparisonTest {
         leave(0);
         member.run(2000);
 
-        assertThat(health.hasTrouble(Cause.SPACE)).isTrue();
+        assertThat(health.hasTrouble(TroubleCause.SPACE)).isTrue();
         assertThat(member.log())
                 .contains(
                         "this member is not ready: its disk is almost full: 0 MiB are free, and it needs 112 MiB");

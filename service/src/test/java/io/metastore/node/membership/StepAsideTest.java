@@ -4,6 +4,7 @@ import static io.metastore.metrics.Scrape.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.metastore.api.TroubleCause;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.log.LogLine;
 import io.metastore.member.Identity;
@@ -11,7 +12,6 @@ import io.metastore.node.FakeConsensus;
 import io.metastore.node.ManualTimer;
 import io.metastore.node.ReplicaFixture;
 import io.metastore.node.TestEnvironment;
-import io.metastore.node.health.Cause;
 import io.metastore.node.health.MemberHealth;
 import io.metastore.node.health.Patience;
 import io.metastore.node.health.Surroundings;
@@ -187,7 +187,7 @@ final class StepAsideTest {
         run(
                 20_000,
                 now -> {
-                    assertThat(health.hasTrouble(Cause.DISK)).isEqualTo(crawls);
+                    assertThat(health.hasTrouble(TroubleCause.DISK)).isEqualTo(crawls);
                     disk = 1 + now / writeMillis;
                 });
     }
@@ -262,7 +262,7 @@ final class StepAsideTest {
 
         run(10_000);
 
-        assertThat(health.hasTrouble(Cause.DISK)).isTrue();
+        assertThat(health.hasTrouble(TroubleCause.DISK)).isTrue();
         assertThat(health.isLeftBehind()).isFalse();
         assertThat(consensus.successors).isEmpty();
         assertThat(consensus.aside).isFalse();
@@ -362,6 +362,9 @@ final class StepAsideTest {
 
         assertThat(blocked.troubles())
                 .containsExactly("its timer has been blocked for " + seconds + " s");
+        assertThat(blocked.troublesWithCauses())
+                .singleElement()
+                .matches(trouble -> trouble.entry().endsWith(" s (cause=timer)"));
     }
 
     @Test
@@ -474,13 +477,13 @@ final class StepAsideTest {
         startWith(timeout);
 
         consensus.uncommitted = 5;
-        assertThat(millisUntil(() -> health.hasTrouble(Cause.COMMIT)))
+        assertThat(millisUntil(() -> health.hasTrouble(TroubleCause.COMMIT)))
                 .isEqualTo(3000 * factor + TICK);
         consensus.uncommitted = 0;
 
         others.values().forEach(other -> other.addUnreachedMemberIds(1));
         peers.tick();
-        assertThat(millisUntil(() -> health.hasTrouble(Cause.UNREACHABLE)))
+        assertThat(millisUntil(() -> health.hasTrouble(TroubleCause.UNREACHABLE)))
                 .isEqualTo(1200 * factor + TICK);
 
         fixture.leadership.set(new Leader(0, 2, false));

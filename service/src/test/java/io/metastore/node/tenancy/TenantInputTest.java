@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.api.TenantLimit;
+import io.metastore.api.admin.ErrorReason;
 import io.metastore.api.tenant.AddTenantRequest;
 import io.metastore.api.tenant.SetTenantRequest;
 import io.metastore.api.tenant.TenantSettings;
@@ -92,6 +93,11 @@ class TenantInputTest {
         assertThatThrownBy(
                         () -> values(settings -> settings.getAuthoritiesBuilder().addValues(pem)))
                 .hasMessageStartingWith("authorities: ")
+                .hasFieldOrPropertyWithValue(
+                        "detail",
+                        reason.contains("of the tenant")
+                                ? ErrorReason.AUTHORITY_TAKEN
+                                : ErrorReason.BAD_AUTHORITY)
                 .hasMessageContaining(reason);
     }
 

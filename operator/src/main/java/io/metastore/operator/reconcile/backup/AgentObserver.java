@@ -5,11 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.metastore.api.AgentMetrics;
 import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.ContinuousStatus;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.manifest.BackupAgents;
 import io.metastore.operator.manifest.Names;
+import io.metastore.operator.member.ReleasedWords;
 import io.metastore.operator.reconcile.Conditions;
 import io.metastore.operator.reconcile.JobTroubles;
 import io.metastore.operator.reconcile.backup.BackupState.Continuous;
@@ -40,14 +42,6 @@ public final class AgentObserver {
     private static final int WAIT_MILLIS_MAX = 1_000;
 
     private static final int RESPONSE_BYTES_MAX = 64 * 1024;
-    private static final Pattern RESTORABLE =
-            Pattern.compile(
-                    "(?m)^metastore_backup_restorable_timestamp_seconds"
-                            + " (\\d{1,12}(?:\\.\\d+)?(?:E\\d)?)$");
-
-    /** What /readyz says about a location that is damaged, unreadable or awaits a decision. */
-    private static final Pattern TROUBLE =
-            Pattern.compile("(damaged:|undecided:|the location ).{0,500}");
 
     private record Response(boolean ok, String text) {}
 
@@ -75,23 +69,27 @@ public final class AgentObserver {
 
     private Continuous ask(MetaStoreCluster cluster, String location, Optional<Pod> pod) {
         String agent = "deployment/" + Names.of(cluster).backupAgent();
-        Optional<Matcher> metric =
-                pod.flatMap(running -> get(running, "/metrics"))
-                        .map(response -> RESTORABLE.matcher(response.text()))
-                        .filter(Matcher::find);
-        if (metric.isEmpty()) {
+        String metrics =
+                pod.flatMap(running -> get(running, "/metrics")).map(Response::text).orElse("");
+        Optional<Double> restorable = value(metrics, AgentMetrics.RESTORABLE_TIMESTAMP);
+        if (restorable.isEmpty()) {
             String cause = pod.flatMap(troubles::of).orElse("see kubectl describe " + agent);
             return withoutPoint(cluster, location, "NoAgent", "no agent responds: " + cause);
         }
         // Rounded down, because a restore rejects a time after the newest point.
-        long second = (long) Double.parseDouble(metric.get().group(1));
+        long second = restorable.get().longValue();
         String advice = "; see kubectl logs " + agent;
         var ready = pod.flatMap(running -> get(running, "/readyz")).orElse(new Response(false, ""));
-        Matcher trouble = TROUBLE.matcher(ready.text());
+        boolean trouble =
+                value(metrics, AgentMetrics.LOCATION_TROUBLE)
+                        .map(flag -> flag > 0)
+                        .orElseGet(() -> ReleasedWords.hasLocationTrouble(ready.text()));
         String until = second == 0 ? null : Instant.ofEpochSecond(second).toString();
         var status = new ContinuousStatus(location, until, known(cluster, location).verification());
-        if (trouble.lookingAt()) {
-            return new Continuous(status, "False", "NotRestorable", trouble.group() + advice);
+        if (trouble && !ready.ok()) {
+            String words = ready.text().lines().findFirst().orElse("the location has a problem");
+            return new Continuous(
+                    status, "False", "NotRestorable", JobTroubles.start(words) + advice);
         }
         if (second == 0) {
             return withoutPoint(
@@ -101,6 +99,13 @@ public final class AgentObserver {
                 ? new Continuous(status, "True", "Current", "the latest changes can be restored")
                 : new Continuous(
                         status, "False", "Behind", "the latest changes are not stored" + advice);
+    }
+
+    private static Optional<Double> value(String metrics, String name) {
+        Matcher line =
+                Pattern.compile("(?m)^" + name + " (\\d{1,12}(?:\\.\\d+)?(?:E\\d)?)$")
+                        .matcher(metrics);
+        return line.find() ? Optional.of(Double.parseDouble(line.group(1))) : Optional.empty();
     }
 
     /** What the status says about this location so far. */

@@ -9,6 +9,7 @@ import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.manifest.ImageChecks;
 import io.metastore.operator.manifest.Images;
 import io.metastore.operator.manifest.MemberPods;
+import io.metastore.operator.member.ReleasedWords;
 import io.metastore.operator.plan.ImageVerdict;
 import io.metastore.operator.plan.ImageVerdict.Stage;
 import io.metastore.operator.reconcile.JobState;
@@ -110,7 +111,7 @@ final class ImageGate {
                             .formatted(image, level, obstacle));
         }
         String words = troubles.lastWords(job.get());
-        boolean withoutLevels = words.contains("unknown flag") && words.contains(ImageChecks.FLAG);
+        boolean withoutLevels = ReleasedWords.lacksFlag(words, ImageChecks.FLAG);
         String why = withoutLevels ? "its program runs only at level 0" : words;
         return new ImageVerdict(
                 Stage.Rejected,

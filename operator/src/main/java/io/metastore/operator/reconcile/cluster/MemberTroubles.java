@@ -4,8 +4,10 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.metastore.api.MemberExitCodes;
+import io.metastore.api.MemberExitLine;
 import io.metastore.operator.api.ClusterSpec;
 import io.metastore.operator.manifest.Names;
+import io.metastore.operator.member.ReleasedWords;
 import io.metastore.operator.plan.Trouble;
 import io.metastore.operator.plan.Trouble.Kind;
 import io.metastore.operator.reconcile.JobTroubles;
@@ -18,26 +20,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Finds out why the member in a pod does not serve. Any thread. */
 final class MemberTroubles {
     /** For so long, a new pod that has not failed counts as restarting. */
     private static final Duration START_MAX = Duration.ofMinutes(5);
-
-    private static final Pattern WITHOUT_DATA =
-            Pattern.compile(
-                    "member ([0-9a-f]{1,16}) has already been bootstrapped; its data is missing here");
-
-    /** Each message about another history ends with this page. */
-    private static final String OTHER_HISTORY = "histories.md";
-
-    /** The first sentence of a member that refuses to be forced. */
-    private static final Pattern REFUSED_RECOVERY =
-            Pattern.compile(
-                    "--force-new-cluster (would|cannot compare this member with one) [^.]*\\.");
 
     /** For so long, a pod that does not exist counts as restarting. */
     private static final Duration CREATION_MAX = Duration.ofSeconds(30);
@@ -130,29 +118,40 @@ final class MemberTroubles {
                         .anyMatch(condition -> "Unschedulable".equals(condition.getReason()));
     }
 
-    private static Trouble ofFailure(Pod pod, String cause) {
+    /** For a pod whose member has ended, or cannot start. */
+    static Trouble ofFailure(Pod pod, String cause) {
+        String output = JobTroubles.lastOutput(pod);
         if (hasOtherHistory(pod)) {
-            return new Trouble(Kind.OtherHistory, withRefusal(JobTroubles.lastOutput(pod), cause));
+            return new Trouble(Kind.OtherHistory, withHeadline(output, cause));
         }
-        Matcher empty = WITHOUT_DATA.matcher(JobTroubles.lastOutput(pod));
-        return empty.find()
+        Optional<Long> emptied =
+                MemberExitLine.memberWithoutData(output)
+                        .or(() -> ReleasedWords.memberWithoutData(output));
+        return emptied.isPresent()
                 ? new Trouble(
                         Kind.Other,
                         "its data is missing on its volume",
-                        OptionalLong.of(Long.parseUnsignedLong(empty.group(1), 16)))
+                        OptionalLong.of(emptied.get()))
                 : new Trouble(Kind.Other, cause);
     }
 
-    /** A refusal begins with its cause, which the last lines of the output may lack. */
-    private static String withRefusal(String output, String lastLines) {
-        Matcher refusal = REFUSED_RECOVERY.matcher(output);
-        return refusal.find() && !lastLines.contains(refusal.group())
-                ? refusal.group() + "\n" + lastLines
-                : lastLines;
+    /** A long message begins with its cause, which the last lines of the output may lack. */
+    private static String withHeadline(String output, String lastLines) {
+        return MemberExitLine.headline(output)
+                .map(JobTroubles::start)
+                .filter(headline -> !lastLines.contains(headline))
+                .map(headline -> headline + "\n" + lastLines)
+                .orElse(lastLines);
     }
 
     private static boolean hasOtherHistory(Pod pod) {
-        return JobTroubles.lastOutput(pod).contains(OTHER_HISTORY);
+        return JobTroubles.lastEnd(pod)
+                        .filter(
+                                end ->
+                                        Objects.equals(
+                                                end.getExitCode(), MemberExitCodes.OTHER_HISTORY))
+                        .isPresent()
+                || ReleasedWords.hasOtherHistory(JobTroubles.lastOutput(pod));
     }
 
     /**

@@ -1,7 +1,6 @@
 package io.metastore.operator.reconcile.tenant;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.grpc.Status;
 import io.metastore.operator.member.MemberCallException;
 import io.metastore.operator.reconcile.Finding;
 import java.util.Optional;
@@ -33,32 +32,34 @@ public final class TenantObstacle extends RuntimeException {
         }
     }
 
-    /** The server begins a refusal with the name of its field. */
+    /** Where the words of the server are passed on, its fields get their names in the resource. */
     private static TenantObstacle of(MemberCallException failure) {
         String text = String.valueOf(failure.status().getDescription());
-        if (text.startsWith("quota: ") && text.contains("the other tenants")) {
-            return new TenantObstacle(
-                    "QuotaDoesNotFit",
-                    "spec.quota is more than the cluster has left; choose less, or have its quota raised or tenants.overcommit set");
-        }
-        if (text.startsWith("authorities: ")) {
-            return new TenantObstacle(
-                    "BadAuthority",
-                    failure.status().getCode() == Status.Code.ALREADY_EXISTS
-                                    || text.contains(" of the tenant ")
-                            ? "spec.authority: another tenant has the same CA, or one in its chain; give each its own"
-                            : text.replaceFirst("authorities", "spec.authority"));
-        }
-        if (text.startsWith("quota: ") || text.startsWith("limits.")) {
-            String renamed = text.replace("limits.quotaBytes", "quota");
-            return new TenantObstacle(
-                    "BadLimit", "spec." + renamed.replace("retentionSeconds", "retention"));
-        }
-        return text.contains("max-tenants")
-                ? new TenantObstacle(
-                        "TooManyTenants",
-                        "the cluster has no room for another tenant; have its option max-tenants raised")
-                : new TenantObstacle("Failed", String.valueOf(failure.getMessage()));
+        return switch (failure.reason()) {
+            case QUOTA_DOES_NOT_FIT ->
+                    new TenantObstacle(
+                            "QuotaDoesNotFit",
+                            "spec.quota is more than the cluster has left; choose less, or have its quota raised or tenants.overcommit set");
+            case AUTHORITY_TAKEN ->
+                    new TenantObstacle(
+                            "BadAuthority",
+                            "spec.authority: another tenant has the same CA, or one in its chain; give each its own");
+            case BAD_AUTHORITY ->
+                    new TenantObstacle(
+                            "BadAuthority", text.replaceFirst("^authorities", "spec.authority"));
+            case BAD_LIMIT ->
+                    new TenantObstacle(
+                            "BadLimit",
+                            "spec."
+                                    + text.replace("limits.quotaBytes", "quota")
+                                            .replace("retentionSeconds", "retention"));
+            case TOO_MANY_TENANTS ->
+                    new TenantObstacle(
+                            "TooManyTenants",
+                            "the cluster has no room for another tenant; have its option max-tenants raised");
+            case MEMBER_RECOVERING, REASON_UNSPECIFIED, UNRECOGNIZED ->
+                    new TenantObstacle("Failed", String.valueOf(failure.getMessage()));
+        };
     }
 
     public Finding as(String type) {

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobStatusBuilder;
+import io.metastore.api.AgentMetrics;
 import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.ContinuousStatus;
 import io.metastore.operator.api.VerifyStatus;
@@ -39,11 +40,16 @@ final class ContinuousStatusTest extends ReconcilerFixture {
     private volatile boolean ready = true;
     private volatile String readiness = "behind";
 
+    /** Empty for an agent of 0.6.0. */
+    private volatile String troubleMetric = "";
+
     @BeforeEach
     void startAgent() throws IOException {
         agent = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         String metric = "metastore_backup_restorable_timestamp_seconds ";
-        agent.createContext("/metrics", exchange -> respond(exchange, 200, metric + restorable));
+        agent.createContext(
+                "/metrics",
+                exchange -> respond(exchange, 200, troubleMetric + metric + restorable));
         agent.createContext("/readyz", exchange -> respond(exchange, ready ? 200 : 503, readiness));
         agent.start();
         specify("{replicas: 1, backup: {claimName: backups, continuous: {}}}");
@@ -167,6 +173,22 @@ final class ContinuousStatusTest extends ReconcilerFixture {
         reconcile();
 
         assertThat(condition().getMessage()).startsWith(readiness);
+    }
+
+    @Test
+    void the_metric_of_the_agent_counts_and_not_its_words() {
+        reconcile();
+        ready = false;
+        troubleMetric = AgentMetrics.LOCATION_TROUBLE + " 1\n";
+        readiness = "in other words";
+        reconcile();
+        assertThat(condition().getReason()).isEqualTo("NotRestorable");
+        assertThat(condition().getMessage()).startsWith(readiness);
+
+        troubleMetric = AgentMetrics.LOCATION_TROUBLE + " 0\n";
+        readiness = "the location lacks the latest changes";
+        reconcile();
+        assertThat(condition().getReason()).isEqualTo("Behind");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.metastore.operator.reconcile.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.api.MemberTrouble;
 import io.metastore.operator.api.AuthSpec;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.member.MemberAddress;
@@ -51,7 +52,7 @@ final class FakeMembers implements MemberCalls {
     Refusal refusal = Refusal.None;
 
     /** What members say about themselves, by the address of their pod. */
-    final Map<String, List<String>> troubles = new ConcurrentSkipListMap<>();
+    final Map<String, List<MemberTrouble>> troubles = new ConcurrentSkipListMap<>();
 
     ModeReport mode = ModeReport.UNSUPPORTED;
 

@@ -2,6 +2,8 @@ package io.metastore.operator.reconcile.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.api.MemberTrouble;
+import io.metastore.api.TroubleCause;
 import io.metastore.operator.manifest.MemberPods;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.manifest.StatefulSets;
@@ -46,7 +48,11 @@ final class HarmlessnessTest extends ReconcilerFixture {
     @Test
     void a_trouble_degrades_the_cluster_and_only_its_member_is_updated() {
         settle();
-        members.troubles.put(address(1), List.of("its disk has not finished a write for 45 s"));
+        members.troubles.put(
+                address(1),
+                List.of(
+                        new MemberTrouble(
+                                TroubleCause.DISK, "its disk has not finished a write for 45 s")));
         specify("{replicas: 3, pod: {annotations: {restarted: now}}}");
 
         for (int round = 0; round < 5; round++) {

@@ -3,6 +3,7 @@ package io.metastore.operator.reconcile.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.metastore.api.MemberExitCodes;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.manifest.StatefulSets;
 import io.metastore.operator.reconcile.ClusterObjects;
@@ -63,7 +64,7 @@ final class HealingTest extends ReconcilerFixture {
         specify("{replicas: 3, replaceAfter: 1s}");
         settle();
         members.stop(address(1));
-        crash(1, "See docs/running/histories.md");
+        crash(1, MemberExitCodes.OTHER_HISTORY, "in other words");
         reconcile();
 
         changePod(1, "status: {containerStatuses: []}");
@@ -102,19 +103,24 @@ final class HealingTest extends ReconcilerFixture {
         members.stop(address(0));
         crash(
                 0,
-                cause
-                        + " Another member: revision 7.".repeat(30)
-                        + " See docs/running/histories.md");
+                MemberExitCodes.OTHER_HISTORY,
+                "2026-01-01T00:00:00.000Z FATAL "
+                        + cause
+                        + "\n  Another member: revision 7.".repeat(30));
         reconcile();
 
         assertThat(Serialization.asJson(cluster.getStatus())).contains(cause);
     }
 
     private void crash(int ordinal, String words) {
+        crash(ordinal, 3, words);
+    }
+
+    private void crash(int ordinal, int code, String words) {
         changePod(
                 ordinal,
-                "status: {containerStatuses: [{restartCount: 1, lastState: {terminated: {message: '%s'}}}]}"
-                        .formatted(words));
+                "status: {containerStatuses: [{restartCount: 1, lastState: {terminated: {exitCode: %d, message: %s}}}]}"
+                        .formatted(code, Serialization.asJson(words)));
     }
 
     @Test

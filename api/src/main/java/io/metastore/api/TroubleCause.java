@@ -1,9 +1,9 @@
-package io.metastore.node.health;
+package io.metastore.api;
 
 import java.util.Locale;
 
 /** What can keep a member from doing its work. */
-public enum Cause {
+public enum TroubleCause {
     DISK,
     APPLY,
     TIMER,
@@ -16,7 +16,7 @@ public enum Cause {
     /** The only one that is no fault of this member. */
     COMMIT;
 
-    /** The name in metrics and log lines. */
+    /** The name in metrics, log lines and the status. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -1,0 +1,13 @@
+package io.metastore.api;
+
+/** The metrics of a backup agent by which the operator decides. */
+public final class AgentMetrics {
+    /** The time of the newest point that can be restored; 0 without one. */
+    public static final String RESTORABLE_TIMESTAMP =
+            "metastore_backup_restorable_timestamp_seconds";
+
+    /** 1 while the location is damaged, cannot be read, or awaits a decision. */
+    public static final String LOCATION_TROUBLE = "metastore_backup_location_trouble";
+
+    private AgentMetrics() {}
+}
