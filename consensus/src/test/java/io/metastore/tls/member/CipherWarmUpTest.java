@@ -17,7 +17,7 @@ final class CipherWarmUpTest {
         Process process =
                 new ProcessBuilder(
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "@src/main/jvm/jvm.options",
+                                "@../service/src/main/jvm/jvm.options",
                                 "-XX:+PrintCompilation",
                                 "-cp",
                                 System.getProperty("java.class.path"),
