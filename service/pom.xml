@@ -23,6 +23,10 @@
     <service.skipITs>false</service.skipITs>
     <!-- The class archive takes longer than it saves a build's tests. ./metastore makes it when it is missing. -->
     <archive.skip>true</archive.skip>
+    <!-- Maven cannot see the Java of a base image. From Java 27 on, give -Dimage.ihop=G1IHOP. -->
+    <image.ihop>InitiatingHeapOccupancyPercent</image.ihop>
+    <image.marking>-XX:${image.ihop}=65,-XX:-G1UseAdaptiveIHOP</image.marking>
+    <image.options>@/app/jvm.options,${image.marking}</image.options>
   </properties>
 
   <dependencies>
@@ -444,7 +448,7 @@
         </property>
       </activation>
       <properties>
-        <image.options>@/app/jvm.options,-XX:TrimNativeHeapInterval=60000,-XX:-G1UsePreventiveGC</image.options>
+        <image.options>@/app/jvm.options,${image.marking},-XX:TrimNativeHeapInterval=60000,-XX:-G1UsePreventiveGC</image.options>
       </properties>
     </profile>
     <profile>

@@ -133,6 +133,28 @@ class LauncherTest {
                 .doesNotContain("IgnoreUnrecognized");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "17.0.15+6, InitiatingHeapOccupancyPercent, G1IHOP",
+        "26.0.1+8, InitiatingHeapOccupancyPercent, G1IHOP",
+        "27+35, G1IHOP, InitiatingHeapOccupancyPercent",
+        "29-ea+3, G1IHOP, InitiatingHeapOccupancyPercent"
+    })
+    void the_threshold_for_marking_has_the_name_that_each_java_knows(
+            String build, String name, String otherName) throws Exception {
+        release(build);
+        when = "never";
+        calls("server");
+
+        List<String> calls = calls("backup", "run", "there");
+
+        assertThat(calls).hasSize(2).noneMatch(call -> call.contains(otherName));
+        assertThat(calls.get(0)).contains("-XX:" + name + "=65 -XX:-G1UseAdaptiveIHOP");
+        assertThat(calls.get(1)).contains("-XX:" + name + "=10 -XX:-G1UseAdaptiveIHOP");
+        assertThat(Files.readString(Path.of("src/main/jvm/jvm.options")))
+                .doesNotContain(name, otherName);
+    }
+
     /** A member's JVM would have the options of the file, and the first flag would start one. */
     @Test
     void a_link_named_etcdctl_is_a_client() throws Exception {
