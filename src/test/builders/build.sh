@@ -72,9 +72,10 @@ provide_helm() {
     if has helm; then from_path helm; else from_conda helm-3 kubernetes-helm=3; fi
 }
 
-# [PROGRAM...]: Kubernetes 1.34, or without micromamba the next one
+# [PROGRAM...]: Kubernetes 1.34, or on ARM or without micromamba the next one
 provide_kubernetes() {
-    if has micromamba; then
+    # conda-forge has no build of this version for ARM.
+    if has micromamba && [[ $(uname -m) != aarch64 ]]; then
         from_conda kubernetes-1.34.3 kubernetes-server=1.34.3 kubernetes-client=1.34.3
     else
         provide_newest-kubernetes "$@"
