@@ -39,6 +39,7 @@ def limited(member: Member) -> Iterator[list[object]]:
     """Gives what to put before the member's command, and ends the member afterwards."""
     version_1 = re.search(r":memory:(.*)", Path("/proc/self/cgroup").read_text())
     group = Path("/sys/fs/cgroup" + (f"/memory{version_1[1]}" if version_1 else "")) / f"metastore-{os.getpid()}-{member.name}"
+    run(TESTS / "tools/enable-controllers.sh", group.parent)
     group.mkdir()
     try:
         (group / ("memory.limit_in_bytes" if version_1 else "memory.max")).write_text(str(MEMORY_BYTES))

@@ -65,8 +65,7 @@ class Machine:
         self.io, self.cpu = (GROUPS / ("" if GROUPS_VERSION_2 else controller) / name for controller in ("blkio", "cpu"))
         stack.enter_context(subprocess.Popen(["sh", "-c", CLEAN_UP, self.disk, self.io, self.cpu], stdin=subprocess.PIPE,
                                              stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=True))
-        if GROUPS_VERSION_2:
-            (GROUPS / "cgroup.subtree_control").write_text("+io +cpu")
+        output([TESTS / "tools/enable-controllers.sh", GROUPS])
         for directory in self.disk, self.io, self.cpu, Path(JAVA_COUNTERS):
             directory.mkdir(exist_ok=True)
         output(["mkfs.ext4", "-q", "-b", BLOCK_BYTES, f"{self.disk}.image", "16G"])

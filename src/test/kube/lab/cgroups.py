@@ -3,6 +3,7 @@ import pathlib
 import subprocess
 
 ROOT = pathlib.Path("/sys/fs/cgroup")
+TOOLS = pathlib.Path(__file__).resolve().parents[2] / "tools"
 
 
 def _groups(name):
@@ -13,6 +14,7 @@ def _groups(name):
 
 
 def create(name):
+    subprocess.run([TOOLS / "enable-controllers.sh", ROOT], check=True)
     for group in _groups(name):
         group.mkdir(exist_ok=True)
         for file in ("cpuset.cpus", "cpuset.mems"):
