@@ -19,6 +19,9 @@ updates:
         update-types: ["version-update:semver-major", "version-update:semver-minor"]
       - dependency-name: "io.vertx:*"
         update-types: ["version-update:semver-major", "version-update:semver-minor"]
+      # gRPC must fit Netty: from 1.83 on, it is built for Netty 4.2.
+      - dependency-name: "io.grpc:*"
+        update-types: ["version-update:semver-major", "version-update:semver-minor"]
   - package-ecosystem: github-actions
     directories: [/, /.github/actions/set-up]
     schedule:
