@@ -183,9 +183,9 @@ public final class OwnFlags {
             SECTION.count("max-leases", 0, Integer.MAX_VALUE)
                     .byDefault("0")
                     .reloadable(
-                            "Maximum number of leases in the cluster. A member rejects further"
-                                    + " grants, but those that are under way may exceed it. 0"
-                                    + " means no limit.");
+                            "Maximum number of leases in the tenant default. A member rejects"
+                                    + " further grants, but those that are under way may exceed"
+                                    + " it. 0 means no limit.");
 
     public static final Setting<Integer> MAX_TENANTS =
             SECTION.count("max-tenants", 0, 100_000)
