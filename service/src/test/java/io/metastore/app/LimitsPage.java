@@ -14,7 +14,9 @@ final class LimitsPage {
             """
             # Limits
 
-            The limits are set so that no client can crash a member or make the calls of others fail, and others wait no longer than
+            This page is generated from the test class `LimitsPage`. `LimitsPageTest` describes how to update it.
+
+            The limits are set so that no client can crash a member or make the calls of others fail. Other clients wait no longer than
             they would on etcd, or 100 ms if that is more. These are the exceptions:
 
             - As in etcd, a client that may write can fill the quota of its tenant. In `default`, that is the quota of the cluster.
@@ -43,12 +45,12 @@ final class LimitsPage {
 
             - A compaction does not disturb a response that is being sent. But if its client takes nothing for 30 to 60 s, or the [earlier states](#memory) of the
               memory engine take too much, the member stops protecting it. If its revision is then compacted, the call ends with an error.
-              No status can follow half a message, so Go's client reports `unexpected EOF`. The member's log has the cause.
+              gRPC cannot send an error in the middle of a message, so Go's client reports `unexpected EOF`. The member's log has the cause.
             - A watcher that is behind takes memory for a page of history before it reads it. Pages shrink as the memory fills, so all watchers go on.
-            - A watcher gets the previous values of a large revision, such as the deletion of a prefix, in the same way. The other watchers of its stream wait meanwhile.
+            - A watcher gets the previous values of a large revision, such as the deletion of a prefix, in pieces too. The other watchers of its stream wait meanwhile.
               If it does not allow fragments, the member reads the values twice, and the JSON gateway sends the one line in several chunks.
             - A nested Txn with more compares and operations than three times `max-txn-ops` counts as a write, even if it only reads.
-            - A range that is sorted by anything but the key has pieces of a sixteenth of `message-memory-bytes`, and passes over all its keys for each. As in etcd, RangeStream takes no sort order.
+            - A range that is sorted by anything but the key has pieces of a sixteenth of `message-memory-bytes`, and the member reads all its keys again for each piece. As in etcd, RangeStream accepts a `sort_target`, but no custom `sort_order`.
             - A request above 64 KiB waits at its client while that client's other large requests take an eighth of `message-memory-bytes`, or
               16 MiB; one connection gets half of that. `metastore_client_waiting_uploads` counts those that wait. Over HTTP/1.1, a request can only wait if it has a `Content-Length`.
 
@@ -83,7 +85,7 @@ final class LimitsPage {
             # Connections
             Connections to one URL that the member listens on|max-connections|metastore_client_refusals_total|The connection is closed at once.
             Those connections from one IP address|max-connections-per-address|metastore_client_refusals_total|The connection is closed at once.
-            Connections to tenants whose clients have not signed in (`strangers`)|max-connections|metastore_client_refusals_total|The oldest from the address with most is closed.|a sixteenth of the setting
+            Connections to tenants whose clients have not signed in (`strangers`)|max-connections|metastore_client_refusals_total|The address that has most of them loses its oldest.|a sixteenth of the setting
             Time until the first request, or until HTTP/2 has started|connection-start-timeout|metastore_client_refusals_total|The connection is closed.
             New connections from one IP address that wait for the member|max-waiting-connections-per-address|metastore_client_refusals_total|The connection is closed at once.
             TLS handshakes from one IP address that wait to begin|max-waiting-connections-per-address|metastore_client_tls_handshakes_total|The connection is closed.
@@ -95,12 +97,12 @@ final class LimitsPage {
             # Requests
             Size of a request|max-request-bytes|grpc_server_handled_total|`etcdserver: request is too large`
             Operations in a transaction|max-txn-ops|grpc_server_handled_total|`etcdserver: too many operations in txn request`
-            Memory for requests and responses in progress|message-memory-bytes|metastore_message_memory_refusals_total|A response waits for its turn, and gets `etcdserver: too many requests` only if no other has had one for 7 s. A request above 16 KiB gets that error if the memory is full, or if those of its client take half of it; each that waits takes 64 KiB.
+            Memory for requests and responses in progress|message-memory-bytes|metastore_message_memory_refusals_total|Responses wait in a queue, and get `etcdserver: too many requests` only if that has not moved for 7 s. A request above 16 KiB gets that error if the memory is full, or if its client's requests take half of it. Each waiting request takes 64 KiB.
             Size of the response to a write, or to a transaction with an [`Idempotency-Key`](../using/rest.md#repeat-requests)|message-memory-bytes|metastore_limit_reached_total|`etcdserver: request is too large`, and nothing is written. Read the keys with a separate request.|a third of the setting
             Memory to sort a range that has a `limit` by anything but the key. Each selected key counts its size and 160 bytes, and its value if the range is sorted by value|message-memory-bytes|metastore_limit_reached_total|`grpc: trying to send message larger than max`. Without the `limit`, the range succeeds.|about twice the setting
             Size of the stored values that one write reuses with `ignore_value`. In a tenant, the values that a transaction compares have the same limit, or twice the tenant's size if that is more|message-memory-bytes|grpc_server_handled_total|`this write keeps, compares or deletes more bytes than one write may`|a quarter of the setting
             Memory for one deletion with RocksDB. Each key counts three times its size, and 270 bytes|message-memory-bytes|grpc_server_handled_total|`this write keeps, compares or deletes more bytes than one write may`|the whole setting
-            Time for which a client may stall while others wait for memory. It stalls until it has transferred 64 KiB, and at least a sixteenth of what the member buffers for it|connection-stall-timeout|metastore_message_memory_dropped_connections_total|The connection is closed.
+            Time for which a client may stall while others wait for memory. A client counts as stalled until it has transferred 64 KiB, and at least a sixteenth of what the member buffers for it|connection-stall-timeout|metastore_message_memory_dropped_connections_total|The connection is closed.
             Writes that wait for a place in the log. They also take at most half of `message-memory-bytes`, or 64 MiB|max-waiting-writes|etcd_server_proposals_pending|`etcdserver: too many requests` for clients that already have such writes
             Bytes per second that one client can write in values of 256 KiB or more while others write|large-write-bytes|etcd_server_proposals_pending|The next of these writes waits for its time.
             Linearizable reads that wait until the member is up to date|max-waiting-reads|grpc_server_handled_total|`etcdserver: too many requests`
@@ -135,18 +137,18 @@ final class LimitsPage {
 
             | What | Limit | Metric | At the limit |
             |---|---|---|---|
-            | The keys of watchers, beyond 512 bytes for each, and the events that wait for clients who do not read | A sixteenth of the heap | `metastore_watch_memory_bytes` | If such keys alone fill it, the next such watcher is canceled with `mvcc: too many watchers`, and the log says so. Such a stream continues from the history. At twice the limit, the stream that holds most ends after 3 s with `etcdserver: server stopped`, and its client resumes it |
+            | Events that clients have not read, and long keys of watchers. The first 512 bytes of each watcher are free | A sixteenth of the heap | `metastore_watch_memory_bytes` | A stream with unread events gets the next ones later, from the history. At twice the limit, the stream that holds most ends after 3 s with `etcdserver: server stopped`, and its client resumes it. If long keys alone fill the memory, a new watcher with long keys is canceled with `mvcc: too many watchers`, and the log says so |
             | Users and roles. Those of a restore or of a follower are never refused | A sixteenth of the heap for `default`, and as much for the other tenants | `grpc_server_handled_total` | `the users and roles take all the memory that they may have` |
-            | Users, leases at 80 bytes and tenants at 32 KiB, together. The leases of a restore or of a follower are never refused | An eighth of the heap, or a third with RocksDB | `metastore_memory_ledger_bytes` | A grant gets `etcdserver: too many requests`, unless its tenant has fewer than 256 leases. Users are refused as above. From three quarters on, no tenant is added or moved here |
-            | The caches of all tenants: tokens, checked passwords, and the counts of lists | A hundredth of the heap | `metastore_memory_ledger_bytes` | The entry that was not used for the longest time leaves. A simple token can then expire half its time to live after its last use |
+            | Users, leases and tenants together. A lease counts 80 bytes, and a tenant 32 KiB. The leases of a restore or of a follower are never refused | An eighth of the heap, or a third with RocksDB | `metastore_memory_ledger_bytes` | A grant gets `etcdserver: too many requests`, unless its tenant has fewer than 256 leases. Users are refused as above. From three quarters on, no tenant is added or moved here |
+            | The caches of all tenants: tokens, checked passwords, and the counts of lists | A hundredth of the heap | `metastore_memory_ledger_bytes` | The least recently used entry is dropped. An unused simple token can then expire after half of `auth-token-ttl` |
             | Snapshots that tenants besides `default` are sending, at 512 KiB each | A sixteenth of the heap, of which half is kept for the administrator | `metastore_memory_ledger_bytes` | The next one waits up to a minute, then `etcdserver: too many requests` |
-            | With the memory engine, the earlier states of snapshots that are being sent | 55 %% of the heap together with the data, and at least 10 %% | `metastore_old_states_memory_bytes` | The oldest snapshot ends with `the snapshot holds too much memory` |
+            | With the memory engine, *earlier states*: data that has changed since, but that a snapshot still has to send | 55 %% of the heap together with the data, and at least 10 %% | `metastore_old_states_memory_bytes` | The oldest snapshot ends with `the snapshot holds too much memory` |
             | Entries on their way to followers | A sixteenth of the heap, at most 128 MiB, in equal parts. One entry always fits | `metastore_replication_memory_bytes` | The leader sends more when that follower has confirmed some |
             | Entries that a follower has not applied | Half as much, and what the leader has on its way | `etcd_server_proposals_applied_total` | The follower confirms new entries only as it applies the old ones |
             | Entries that are applied and [wait for the disk](members.md#a-disk-that-stalls) | A sixteenth of the heap, at most 128 MiB, and 14,336 entries | `metastore_memory_ledger_bytes` | From three quarters on, the member gives up its lead and its clients. At the limit, further entries wait |
 
             One ledger adds up the data of the memory engine, indexes, users, leases, tenants, caches, snapshots, watchers, connections and entries: `metastore_memory_ledger_bytes`.
-            If they and the earlier states leave too little of the heap, ordinary responses get up to half less, and clients wait longer.
+            If they and the earlier states leave too little of the heap, the memory for ordinary responses shrinks by up to half, and clients wait longer.
             `metastore_message_memory_lent_bytes` shows that. If it is not enough, slow snapshots end before their own limit.
             The earlier state that a Raft snapshot or a hash is reading counts too, but these always finish.
 
