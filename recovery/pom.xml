@@ -16,6 +16,7 @@
   <properties>
     <!-- Tests that do not run need not be compiled. -->
     <maven.test.skip>${skipUnitTests}</maven.test.skip>
+    <tests.processes>1C</tests.processes>
   </properties>
 
   <dependencies>

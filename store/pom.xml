@@ -52,7 +52,7 @@
   <build>
     <resources>
       <resource>
-        <!-- build.properties tells the program its own version. -->
+        <!-- program.properties tells the program its own version. -->
         <directory>src/main/resources</directory>
         <filtering>true</filtering>
       </resource>

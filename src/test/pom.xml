@@ -34,6 +34,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- To plant changes in a member's files. -->
+      <groupId>io.metastore</groupId>
+      <artifactId>metastore-store</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>io.metastore</groupId>
       <artifactId>metastore-api</artifactId>
       <scope>test</scope>

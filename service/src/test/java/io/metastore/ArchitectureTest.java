@@ -167,8 +167,7 @@ final class ArchitectureTest {
                     .whereLayer("index")
                     .mayOnlyBeAccessedByLayers("node", "apply", "backup")
                     .whereLayer("level")
-                    .mayOnlyBeAccessedByLayers(
-                            "cli", "app", "node", "apply", "member", "datadir", "raft.jraft")
+                    .mayOnlyBeAccessedByLayers("cli", "app", "node", "apply", "member", "datadir")
                     .whereLayer("auth")
                     .mayOnlyBeAccessedByLayers("node", "apply")
                     .whereLayer("engine")
@@ -345,6 +344,16 @@ final class ArchitectureTest {
                     .dependOnClassesThat(
                             resideInAPackage("io.metastore..")
                                     .and(resideOutsideOfPackage("io.metastore.etcdwal..")));
+
+    @ArchTest
+    static final ArchRule kubernetes_knows_values_only =
+            noClasses()
+                    .that()
+                    .resideInAPackage("io.metastore.kubernetes..")
+                    .should()
+                    .dependOnClassesThat(
+                            resideInAPackage("io.metastore..")
+                                    .and(resideOutsideOfPackage("io.metastore.kubernetes..")));
 
     @ArchTest
     static final ArchRule s3_knows_objects_only =

@@ -34,7 +34,7 @@ public final class ThisProgram {
 
     private static Properties read() {
         var build = new Properties();
-        try (InputStream file = ThisProgram.class.getResourceAsStream("build.properties")) {
+        try (InputStream file = ThisProgram.class.getResourceAsStream("program.properties")) {
             build.load(file);
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);

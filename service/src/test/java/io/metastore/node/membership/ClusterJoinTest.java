@@ -71,7 +71,9 @@ final class ClusterJoinTest {
         answers.add(cluster(ONE, member(2, "two", "http://two:2380")));
 
         assertThatThrownBy(this::join)
-                .hasMessageContaining("2 has already been bootstrapped")
+                // The operator 0.6.0 decides by these words.
+                .hasMessageContaining(
+                        "member 2 has already been bootstrapped; its data is missing here")
                 .hasMessageContaining("Is --data-dir right?");
     }
 
