@@ -69,6 +69,8 @@
     <vertx.version>4.5.36</vertx.version>
     <grpc.version>1.81.0</grpc.version>
     <jackson.version>2.21.9</jackson.version>
+    <micrometer.version>1.16.9</micrometer.version>
+    <opentelemetry.version>1.68.0</opentelemetry.version>
     <bouncycastle.version>1.87</bouncycastle.version>
 
     <!-- Images: only the modules that are programs have one. The base is any JRE 17 or newer, also
@@ -141,6 +143,20 @@
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-bom</artifactId>
+        <version>${micrometer.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.opentelemetry</groupId>
+        <artifactId>opentelemetry-bom</artifactId>
+        <version>${opentelemetry.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
