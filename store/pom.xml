@@ -22,6 +22,13 @@
     <dependency>
       <groupId>io.metastore</groupId>
       <artifactId>metastore-common</artifactId>
+      <exclusions>
+        <!-- The store knows no network. -->
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.rocksdb</groupId>
@@ -45,6 +52,12 @@
     <dependency>
       <groupId>org.jboss.logmanager</groupId>
       <artifactId>jboss-logmanager</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Only to compile the fixtures of common. -->
+      <groupId>io.netty</groupId>
+      <artifactId>netty-handler</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

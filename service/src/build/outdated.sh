@@ -19,8 +19,9 @@ progress() {
     begun=$(date +%s) module='' files=0 failed=false
     while IFS= read -r line; do
         step=
+        # Modules are built side by side, so each step names its own.
+        case $line in *' @ metastore-'*) module=${line##*' @ metastore-'} module="MetaStore ${module%% *}" ;; esac
         case $line in
-            '[INFO] Building MetaStore'*) module=${line#'[INFO] Building '} module=${module%% [0-9]*} ;;
             *' --- protobuf:'*) step='generating code' ;;
             *' --- compiler:'*':compile '*) step=compiling ;;
             *' --- quarkus:'*':build '*) step=packaging ;;
