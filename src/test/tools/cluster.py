@@ -77,6 +77,7 @@ class Cluster:
         self.certificates = setup.scratch / "certificates" if tls else None
         self.failed = False
         self.leader = 0
+        self.compilers: dict[Path, float] = {}
         # What starts each member.
         self.wrapper: list[object] = []
         if product != "etcd":
@@ -210,6 +211,15 @@ class Cluster:
 
     def cpu_seconds(self) -> float:
         return sum(cpu_seconds(member.pid()) for member in self.members)
+
+    def compiler_seconds(self) -> float:
+        """The CPU time of Java's compilers in all members. A thread that has ended counts as it was last seen."""
+        for member in self.members:
+            for thread in Path(f"/proc/{member.pid()}/task").iterdir():
+                with contextlib.suppress(OSError):
+                    if b"CompilerThre" in (thread / "comm").read_bytes():
+                        self.compilers[thread] = int((thread / "schedstat").read_text().split()[0]) / 1e9
+        return sum(self.compilers.values())
 
     def mean_memory_bytes(self, field: str) -> float:
         return statistics.mean(member.memory_bytes(field) for member in self.members)

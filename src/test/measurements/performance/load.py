@@ -28,6 +28,8 @@ class Window:
     resident_bytes: float
     median_millis: float
     event_p99_millis: float
+    # The part of the CPU time that Java's compilers have taken.
+    compiling: float
     list_p99_millis: float = 0
 
 
@@ -69,19 +71,19 @@ def windows(cluster: Cluster, ends: Sequence[float], *flags: object, at: Sequenc
             attempts: int = 5) -> dict[float, Window]:
     """One load, in windows that end at these seconds."""
     ends = sorted(set(ends))
-    found, begin, cpu = {}, 0.0, cluster.cpu_seconds()
+    found, begin, cpu, compiled = {}, 0.0, cluster.cpu_seconds(), cluster.compiler_seconds()
     marks = [word for end in ends for word in ("-at", f"{end}s")]
     with kubeload(cluster, [*flags, *marks], ends[-1], at) as (line, _):
         for end in ends:
             with sampling(lambda: cluster.mean_memory_bytes("VmRSS")) as resident:
                 part = line()
-            used = cluster.cpu_seconds() - cpu
+            used, compiling = cluster.cpu_seconds() - cpu, cluster.compiler_seconds() - compiled
             # Without a response, the requests have taken at least the whole window.
             whole = 1000 * (end - begin)
             median, p99 = (part["p50Millis"], part["p99Millis"]) if part["count"] else (whole, whole)
             found[end] = Window(part["perSecond"], p99, 1e6 * used / max(1, part["count"]), statistics.mean(resident),
-                                median, part.get("events", {}).get("p99Millis", whole))
-            begin, cpu = end, cpu + used
+                                median, part.get("events", {}).get("p99Millis", whole), compiling / used if used else 0)
+            begin, cpu, compiled = end, cpu + used, compiled + compiling
         total = line()
     if not total["count"]:
         if attempts == 1 or ends[-1] > 2:

@@ -1,6 +1,6 @@
 """Measures MetaStore beside real etcd, and shows each goal beside its figure. Nothing else should use the machine.
 
-By default: three members with TLS and real pods, under the load of a Kubernetes API server and others. A round takes about 18 minutes.
+By default: three members with TLS and real pods, under the load of a Kubernetes API server and others. A round takes about 40 minutes.
 With --history: how many versions of pods fit into the quota, and the memory for ten minutes of them; by default without RocksDB.
 With --small: three members without TLS, with objects of 2 KiB and other requests. A round takes up to an hour.
 With --ordinary: few writes from the start on, also through a real API server. A round takes half an hour.
@@ -50,7 +50,8 @@ DISK_FACTOR = 3
 def parser() -> argparse.ArgumentParser:
     parts = "\n".join(
         f"\n{title}:\n" + "\n".join(f"  {name:14}{text}" for name, text in described.items())
-        for title, described in [("parts", production.PARTS), ("only if named alone", disks.PARTS), ("parts with --history", history.PARTS),
+        for title, described in [("parts", production.PARTS), ("only if named", production.MORE), ("only if named alone", disks.PARTS),
+                                 ("parts with --history", history.PARTS),
                                  ("parts with --small", speed.PARTS), ("with --small and --more", speed.MORE),
                                  ("parts with --ordinary", ordinary.PARTS),
                                  ("parts with --size", size.PARTS), ("with --size and --more", size.MORE),
@@ -66,7 +67,7 @@ def parser() -> argparse.ArgumentParser:
     add("--turns", type=positive, default=Timing.repeats, metavar="N", help="with --small, --growth and beyond-cache: turns in each part (3)")
     add("--small", action="store_true", dest="speed", help="measure objects of 2 KiB, and other requests")
     add("--warm-up", type=positive, metavar="SECONDS",
-        help="load before the warm figures (70; with --small, 110); with --size, each store gets half of it (60)")
+        help="load before the warm figures (until the compilers are done, at most 300; with --small, 110); with --size, each store gets half of it (60)")
     add("--server", type=Path, default=REPOSITORY / "metastore", metavar="LAUNCHER", help="another build of MetaStore")
     add("--ordinary", type=positive, nargs="?", const=ordinary.Day.rate, metavar="RATE", help="writes per second (150)")
     add("--tenants", action="store_true", help="measure tenants")
@@ -118,8 +119,6 @@ def choose(options: argparse.Namespace) -> tuple[ModuleType, list[str], set[str]
         parser().error(f"--only does not know {', '.join(sorted(unknown))}; see --help")
     if options.smoke and words and table not in (production, history):
         parser().error("with --smoke, --only selects from the default table and from --history")
-    if table is production and options.warm_up and options.warm_up < production.Scale.cold:
-        parser().error(f"--warm-up includes the first {production.Scale.cold} s, and cannot be shorter")
     usual = {size: ["rocksdb"], history: ["etcd", "memory"]}.get(table, PRODUCTS)
     products = [name for name in PRODUCTS if name in words] or usual
     parts = words - set(PRODUCTS) or set(table.PARTS)
@@ -150,7 +149,7 @@ def describe(setup: Setup) -> dict[str, str]:
 
 def smoke(setup: Setup, report: Report) -> None:
     """Each part runs on MetaStore at least once, and each engine under both kinds of load."""
-    production.measure(setup, report, ["rocksdb"], set(production.PARTS), production.SMOKE)
+    production.measure(setup, report, ["rocksdb"], {*production.PARTS, *production.MORE}, production.SMOKE)
     history.measure(setup, report, ["etcd", "memory"], set(history.PARTS), history.SMOKE)
     for product, parts in ("etcd", {"warm", "repeated"}), ("memory", {*speed.PARTS, *speed.MORE}):
         speed.measure(setup, report, [product], parts)

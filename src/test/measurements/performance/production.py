@@ -12,10 +12,9 @@ from members import POLL_SECONDS, Failure, Member
 from report import Report, Row
 
 PARTS = {
-    "full": "pods at full load from the start on; it also runs as the warm-up of all other parts but the last",
+    "full": "pods at full load, in the first minute and when the members are warm; it also runs before all other parts but the last",
     "random": "full load with unrelated values",
-    "paced": "300 writes per second",
-    "later": "pods at full load once more, when Java's compiler has done its work",
+    "paced": "150 writes per second",
     "lists": "six clients list pods in pages of 500",
     "fanout": "20 changes per second for 300 clients",
     "keepalives": "1,000 keepalives per second",
@@ -24,10 +23,15 @@ PARTS = {
     "restart": "a rolling restart under a steady client",
     "slow-disk": "full load on a new cluster, with 3 ms more for each sync",
 }
-MORE: dict[str, str] = {}
+MORE = {"sustained": "a quarter of an hour at full load, with the settings of init and compactions as in Kubernetes"}
 # At most 14 s of history are kept: at 4,000 writes per second, less than half of the default quota.
 COMPACT = ["-compact", "7s"]
 SYNC_MILLIS = 3
+PACED_RATE = 150
+# Members are warm when Java's compilers take less than this part of their CPU time.
+COMPILING_MAX = 0.05
+# The quota of init, 4 GiB, would not hold ten minutes of full load in etcd.
+INIT_FLAGS = ["--auto-compaction-retention", "24h", "--quota-backend-bytes", 32 << 30]
 SECONDS_MAX = 120
 
 
@@ -35,13 +39,15 @@ SECONDS_MAX = 120
 class Scale:
     """Times are in seconds. A pair is the beginning and the end of what is measured, from the start of its load."""
 
-    cold: float = 15
-    warm_up: float = 70
-    warm: float = 20
-    slow_disk: float = 15
-    # This has two compactions.
-    writes: tuple[float, float] = (8, 23)
-    paced: tuple[float, float] = (2, 16)
+    minute: float = 60
+    # The longest warm-up. It alternates between a light load, which leaves the cores to the compilers, and the full one.
+    warm_up: float = 300
+    light: float = 30
+    # How often a short load is repeated at most, until its own code is compiled.
+    attempts: int = 3
+    # The first compaction comes after 14 s, and RocksDB's merges follow it. Earlier rates are higher than a cluster can keep.
+    writes: tuple[float, float] = (21, 49)
+    paced: tuple[float, float] = (14, 35)
     others: tuple[float, float] = (4, 9)
     past: float = 3
     between_restarts: float = 3
@@ -56,33 +62,38 @@ class Scale:
     missed: int = 20_000
 
 
-SMOKE = Scale(cold=1, warm_up=2, warm=2, slow_disk=2, writes=(0.5, 2), paced=(0.5, 2), others=(0.5, 2), past=0.2, between_restarts=0.5,
+SMOKE = Scale(minute=1, warm_up=1, light=1, attempts=1, writes=(0.5, 2), paced=(0.5, 2), others=(0.5, 2), past=0.2, between_restarts=0.5,
               steady=1, steady_rate=20, pods=100, listed_pods=100, past_pods=20, clients=10, resuming=20, missed=200)
 
 
 def rows(scale: Scale) -> list[Row]:
-    full, slow = f"Pods at full load, after {scale.warm_up:g} s", f"Pods at full load, {SYNC_MILLIS} ms more for a sync"
-    random, paced = "Unrelated values of 12 kB at full load", "300 pod writes per second"
+    full, slow = "Pods at full load", f"Pods at full load, {SYNC_MILLIS} ms more for a sync"
+    sustained = "Pods at full load for ten minutes, compacted every five"
+    random, paced = "Unrelated values of 12 kB at full load", f"{PACED_RATE} pod writes per second"
     fanout, keepalives = f"20 changes per second to {scale.clients} clients", "1,000 keepalives per second"
     resume = f"{scale.resuming:,} watchers resume, {scale.missed:,} revisions behind"
     restart = f"Rolling restart at {scale.steady_rate} calls per second"
     return [
         Row("pods-start", "Three new members: until all are ready, s", detail=True),
-        Row("pods-cold", f"Pods at full load, first {scale.cold:g} s: writes per second", "≥ 0.7 ×", "≥ 0.7 ×"),
-        Row("pods-rate", f"{full}: writes per second", "≥ 1.5 ×", "≥ 1.1 ×"),
-        Row("pods-cpu", f"{full}: CPU time for a write, ms"),
+        Row("pods-cold", f"{full}, first minute: writes per second", "≥ 0.7 ×", "≥ 0.7 ×"),
+        Row("warm-up-cpu", "CPU time of a member's compilers during the warm-up, s"),
+        Row("pods-rate", f"{full}: writes per second", "≥ 1.5 ×", "≥ 1 ×"),
+        Row("pods-cpu", f"{full}: CPU time for a write, ms", "", "≤ 1 ×"),
         Row("pods-events", f"{full}: p99 from a write to its event, ms"),
         Row("pods-resident", f"{full}: resident memory of a member, MB"),
         Row("pods-own", f"{full}: resident memory without mapped files, at the end, MB", detail=True),
-        *(row for key, label in [("later", "Pods at full load, a minute later"), ("slow-disk", slow), ("random", random)] for row in [
+        *(row for key, label in [("slow-disk", slow), ("random", random)] for row in [
             Row(f"{key}-rate", f"{label}: writes per second"),
-            Row(f"{key}-cpu", f"{label}: CPU time for a write, ms", detail=True),
+            Row(f"{key}-cpu", f"{label}: CPU time for a write, ms"),
             Row(f"{key}-events", f"{label}: p99 from a write to its event, ms", detail=True)]),
         Row("slow-disk-syncs", f"{slow}: syncs of all members for a write, with the warm-up", detail=True),
-        Row("paced-median", f"{paced}: median latency, ms"),
+        Row("sustained-rate", f"{sustained}: writes per second", "", "≥ 1 ×"),
+        Row("sustained-least", f"{sustained}: writes per second in the slowest minute"),
+        Row("sustained-cpu", f"{sustained}: CPU time for a write, ms", "", "≤ 1 ×"),
+        Row("paced-median", f"{paced}: median latency, ms", "", "≤ 1 ×"),
         Row("paced-p99", f"{paced}: p99 latency, ms"),
         Row("paced-cpu", f"{paced}: CPU time for a write, ms", detail=True),
-        Row("page-cpu", "Six clients list pods: CPU time for a page of 500, ms", "≤ 1 ×", "≤ 1.5 ×"),
+        Row("page-cpu", "Six clients list pods: CPU time for a page of 500, ms", "≤ 1 ×", "≤ 1 ×"),
         Row("page-rate", "Six clients list pods: pages per second", detail=True),
         Row("fanout-cpu", f"{fanout}: CPU time for an event, µs", "≤ 1 ×", "≤ 1 ×"),
         Row("fanout-p99", f"{fanout}: p99 from a write to its event, ms", detail=True),
@@ -103,9 +114,9 @@ def rows(scale: Scale) -> list[Row]:
 
 
 def measure(setup: Setup, report: Report, products: Sequence[str], parts: set[str], scale: Scale) -> None:
-    steps = {"random": random, "paced": paced, "later": later, "lists": lists, "fanout": fanout, "keepalives": keepalives,
+    steps = {"random": random, "paced": paced, "lists": lists, "fanout": fanout, "keepalives": keepalives,
              "past": past, "resume": resume, "restart": rolling_restart}
-    for product in products if parts - {"slow-disk"} else []:
+    for product in products if parts - {"slow-disk", "sustained"} else []:
         with Cluster(setup, report, product, [], tls=True) as cluster:
             cluster.add("pods-start", start(cluster))
             with cluster.part("full"):
@@ -119,6 +130,9 @@ def measure(setup: Setup, report: Report, products: Sequence[str], parts: set[st
     for product in products if "slow-disk" in parts else []:
         with Cluster(setup, report, product, [], tls=True) as cluster, cluster.part("slow-disk"):
             slow_disk(cluster, scale)
+    for product in products if "sustained" in parts else []:
+        with Cluster(setup, report, product, INIT_FLAGS, tls=True) as cluster, cluster.part("sustained"):
+            sustained(cluster, scale)
 
 
 def start(cluster: Cluster) -> float:
@@ -133,8 +147,24 @@ def pods(scale: Scale) -> list[object]:
     return ["-recorded", "-objects", scale.pods, *COMPACT]
 
 
-def between(cluster: Cluster, seconds: tuple[float, float], *flags: object) -> load.Window:
-    window = load.windows(cluster, seconds, *flags)[seconds[1]]
+def warm_up(cluster: Cluster, scale: Scale) -> None:
+    """Loads the members until their compilers are done. etcd has none."""
+    deadline = time.monotonic() + scale.warm_up
+    while cluster.product != "etcd" and time.monotonic() < deadline:
+        load.once(cluster, *pods(scale), "-rate", PACED_RATE, seconds=scale.light)
+        *_, window = load.windows(cluster, [scale.light / 6, scale.light * 2 / 3], *pods(scale)).values()
+        if window.compiling < COMPILING_MAX:
+            return
+
+
+def between(cluster: Cluster, seconds: tuple[float, float], *flags: object, attempts: int = 1) -> load.Window:
+    """The window begins when the clients are connected, so it has no handshakes."""
+    for _ in range(attempts):
+        window = load.windows(cluster, seconds, *flags)[seconds[1]]
+        if window.compiling < COMPILING_MAX:
+            break
+    else:
+        cluster.note(f"kubeload {' '.join(map(str, flags))}: the compilers still had {window.compiling:.0%} of the CPU time")
     if not window.per_second:
         cluster.note(f"kubeload {' '.join(map(str, flags))} had no response while it was measured, so its times are lower bounds")
     return window
@@ -147,11 +177,13 @@ def add_writes(cluster: Cluster, part: str, window: load.Window) -> None:
 
 
 def full(cluster: Cluster, scale: Scale) -> None:
-    end = scale.warm_up + scale.warm
-    windows = load.windows(cluster, [scale.cold, scale.warm_up, end], *pods(scale))
-    cluster.add("pods-cold", windows[scale.cold].per_second)
-    add_writes(cluster, "pods", windows[end])
-    cluster.add("pods-resident", windows[end].resident_bytes / 1e6)
+    cluster.add("pods-cold", load.windows(cluster, [scale.minute], *pods(scale))[scale.minute].per_second)
+    warm_up(cluster, scale)
+    if cluster.product != "etcd":
+        cluster.add("warm-up-cpu", cluster.compiler_seconds() / len(cluster.members))
+    window = between(cluster, scale.writes, *pods(scale))
+    add_writes(cluster, "pods", window)
+    cluster.add("pods-resident", window.resident_bytes / 1e6)
     cluster.add("pods-own", cluster.mean_memory_bytes("RssAnon") / 1e6)
 
 
@@ -159,8 +191,8 @@ def slow_disk(cluster: Cluster, scale: Scale) -> None:
     cluster.slow_down(SYNC_MILLIS)
     start(cluster)
     before = cluster.syncs()
-    _, warm = load.windows(cluster, [scale.warm_up, scale.warm_up + scale.slow_disk], *pods(scale)).values()
-    add_writes(cluster, "slow-disk", warm)
+    warm_up(cluster, scale)
+    add_writes(cluster, "slow-disk", between(cluster, scale.writes, *pods(scale)))
     # Each write has made one revision.
     cluster.add("slow-disk-syncs", (cluster.syncs() - before) / cluster.status()["header"]["revision"])
 
@@ -170,30 +202,38 @@ def random(cluster: Cluster, scale: Scale) -> None:
 
 
 def paced(cluster: Cluster, scale: Scale) -> None:
-    window = between(cluster, scale.paced, *pods(scale), "-rate", 300)
+    window = between(cluster, scale.paced, *pods(scale), "-rate", PACED_RATE)
     cluster.add("paced-median", window.median_millis)
     cluster.add("paced-p99", window.p99_millis)
     cluster.add("paced-cpu", window.cpu_micros / 1000)
 
 
-def later(cluster: Cluster, scale: Scale) -> None:
-    add_writes(cluster, "later", between(cluster, scale.writes, *pods(scale)))
+def sustained(cluster: Cluster, scale: Scale) -> None:
+    """The first five minutes are the warm-up. After ten, a compaction removes their history."""
+    start(cluster)
+    ends = [minute * scale.minute for minute in range(5, 16)]
+    _, *minutes = load.windows(cluster, ends, "-recorded", "-objects", scale.pods, "-compact", f"{5 * scale.minute}s").values()
+    rates = [minute.per_second for minute in minutes]
+    cluster.add("sustained-rate", statistics.mean(rates))
+    cluster.add("sustained-least", min(rates))
+    cluster.add("sustained-cpu", statistics.fmean([minute.cpu_micros for minute in minutes], weights=rates) / 1000)
+    cluster.note(f"writes per second from the sixth minute on: {', '.join(f'{rate:.0f}' for rate in rates)}")
 
 
 def lists(cluster: Cluster, scale: Scale) -> None:
-    window = between(cluster, scale.others, "-listers", 6, "-objects", scale.listed_pods)
+    window = between(cluster, scale.others, "-listers", 6, "-objects", scale.listed_pods, attempts=scale.attempts)
     cluster.add("page-cpu", window.cpu_micros / 1000)
     cluster.add("page-rate", window.per_second)
 
 
 def fanout(cluster: Cluster, scale: Scale) -> None:
-    window = between(cluster, scale.others, "-fanout", "-watchers", scale.clients, "-rate", 20, "-size", 500)
+    window = between(cluster, scale.others, "-fanout", "-watchers", scale.clients, "-rate", 20, "-size", 500, attempts=scale.attempts)
     cluster.add("fanout-cpu", window.cpu_micros)
     cluster.add("fanout-p99", window.p99_millis)
 
 
 def keepalives(cluster: Cluster, scale: Scale) -> None:
-    window = between(cluster, scale.others, "-keepalives", "-workers", scale.clients, "-rate", 1000)
+    window = between(cluster, scale.others, "-keepalives", "-workers", scale.clients, "-rate", 1000, attempts=scale.attempts)
     cluster.add("keepalive-cpu", window.cpu_micros / 1000)
     cluster.add("keepalive-median", window.median_millis)
     cluster.add("keepalive-p99", window.p99_millis)

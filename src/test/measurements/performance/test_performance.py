@@ -12,11 +12,28 @@ from unittest import mock
 
 import main
 import ordinary
+import production
 import speed
 from cluster import Cluster, Setup, Timing
 from members import Failure
 from relay import Relay
 from report import Report, Row, cell
+
+
+class WarmthTest(unittest.TestCase):
+    def measure(self, *shares):
+        cluster = mock.Mock()
+        with mock.patch("load.windows", side_effect=[{9: mock.Mock(compiling=share)} for share in shares]):
+            return production.between(cluster, (4, 9), "-fanout", attempts=3).compiling, cluster.note
+
+    def test_a_load_is_repeated_until_the_compilers_are_done(self):
+        share, note = self.measure(0.3, 0.01)
+        self.assertEqual(share, 0.01)
+        note.assert_not_called()
+
+    def test_a_figure_that_stays_cold_says_so(self):
+        _, note = self.measure(0.3, 0.2, 0.1)
+        self.assertIn("still had 10%", note.call_args.args[0])
 
 
 class OptionsTest(unittest.TestCase):
