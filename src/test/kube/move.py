@@ -16,6 +16,7 @@ import time
 from collections.abc import Iterator
 from pathlib import Path
 
+import client
 import objects
 import sites
 from cluster import Cluster, Setup, output
@@ -25,8 +26,6 @@ from report import Report
 from scenario import Step
 from sites import PATIENCE_SECONDS, Sites, expect, until
 from watches import MARKER, Background, revision
-
-import client
 
 NAMESPACE = "moving"
 PATH = objects.path_of(NAMESPACE, "configmaps")

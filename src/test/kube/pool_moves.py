@@ -12,6 +12,7 @@ import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
+import client
 import objects
 import sites
 from cluster import Setup, output
@@ -21,8 +22,6 @@ from pool import USERS, Pool, name_hosts, running_pool
 from report import Report
 from scenario import Step
 from sites import PATIENCE_SECONDS, expect, until
-
-import client
 
 LONG = "--long" in sys.argv
 OTHER = {"a": "b", "b": "a"}

@@ -8,7 +8,6 @@ import time
 from collections.abc import Callable
 
 import objects
-
 from client import Api, Failure, Gone
 
 NAMESPACE = "shop"

@@ -9,14 +9,13 @@ import sys
 from datetime import UTC, datetime
 from pathlib import Path
 
+import client
 import objects
 import story
 from members import Failure
 from move import NAMESPACE, Workload, cache_fills
 from scenario import Step
 from sites import PATIENCE_SECONDS, expect, until
-
-import client
 
 SHOP = objects.path_of(story.NAMESPACE, "configmaps")
 

@@ -150,7 +150,8 @@ check_python() {
         python3 -m venv "$tools"
         retry "$tools/bin/pip" -q install "${python_checkers[@]}"
     fi
-    xargs "$tools/bin/ruff" check --quiet --isolated --no-cache <"$work/scripts" || status=1
+    # Without src, it would take the Java modules for Python's, and sort imports such as that of store.py apart.
+    xargs "$tools/bin/ruff" check --quiet --isolated --no-cache --config 'src = []' <"$work/scripts" || status=1
     awk -v tests="$tests" '$0 !~ tests' "$work/scripts" | xargs -r "$tools/bin/mypy" --strict --scripts-are-modules \
         --follow-imports=silent --no-error-summary --cache-dir "$tools/cache" || status=1
     return "$status"

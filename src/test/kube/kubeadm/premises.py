@@ -14,10 +14,9 @@ import archive
 import base_image
 import cgroups
 import network
+from client import Api, Failure, in_parallel
 from node import ENVIRONMENT, Node
 from processes import Processes
-
-from client import Api, Failure, in_parallel
 
 S3 = f"http://{network.ADDRESS}:9000"
 SECONDS_MAX = 900

@@ -13,12 +13,11 @@ import subprocess
 import sys
 import time
 
+from client import Failure
 from debian import Debian
 from informer import Informer, by_name
 from manual import Page
 from premises import S3, SECONDS_MAX, Premises, until
-
-from client import Failure
 
 STEPS = ("install", "check", "rehearse", "undo", "renew", "take_over", "lose_all", "volume", "debian")
 IN_AGENT = "kubectl exec -n kube-system ds/metastore-backup -- metastore"

@@ -17,7 +17,6 @@ import time
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
 
 import control_plane
-
 from client import Api, Failure
 
 CLASSES = ("local", "fixed", "ext4", "movable")

@@ -3,11 +3,10 @@ import json
 import time
 
 import policy
+from client import Failure
 from cluster import await_true
 from store import WAIT_SECONDS, conditions
 from visitor import Visitor
-
-from client import Failure
 
 
 def deleted_resource(fixture):

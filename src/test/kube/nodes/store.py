@@ -7,10 +7,9 @@ import re
 import subprocess
 import tempfile
 
+from client import Failure
 from cluster import Cluster, await_true
 from security import AUTH
-
-from client import Failure
 
 WAIT_SECONDS = 300
 # Members live for minutes and share two cores, so Java's second compiler would cost more than it saves.

@@ -10,12 +10,11 @@ import threading
 import time
 import urllib.request
 
+from client import Failure, in_parallel
 from cluster import await_true
 from load import Load, now
 from store import WAIT_SECONDS, conditions
 from transcript import unexplained
-
-from client import Failure, in_parallel
 
 FAULT_SECONDS = 30
 # The operator sees the end of a fault before the service has its endpoints again.

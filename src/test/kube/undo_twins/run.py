@@ -12,11 +12,10 @@ import threading
 import time
 
 import judge
+from client import Api, Failure, in_parallel
 from cluster import ControllerManager, Namespace, everything, path, run_operator, until
 from ways import BY_NAME, Ways
 from workloads import WORKLOADS, finish_pod
-
-from client import Api, Failure, in_parallel
 
 # The commands mostly wait.
 COMMANDS_AT_ONCE = 4

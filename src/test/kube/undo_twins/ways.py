@@ -8,9 +8,8 @@ import time
 import urllib.error
 import urllib.request
 
-from cluster import PATIENCE_SECONDS, until
-
 from client import Failure
+from cluster import PATIENCE_SECONDS, until
 
 BY_NAME = "undo KIND/NAME"
 DIRECT = urllib.request.build_opener(urllib.request.ProxyHandler({}))
