@@ -12,7 +12,7 @@ from members import POLL_SECONDS, Failure, Member
 from report import Report, Row
 
 PARTS = {
-    "full": "pods at full load, in the first minute and when the members are warm; it also runs before all other parts but the last",
+    "full": "pods at full load, in the first minute and when the members are warm; it also runs before the parts down to restart",
     "random": "full load with unrelated values",
     "paced": "150 writes per second",
     "lists": "six clients list pods in pages of 500",
@@ -68,7 +68,7 @@ SMOKE = Scale(minute=1, warm_up=1, light=1, attempts=1, writes=(0.5, 2), paced=(
 
 def rows(scale: Scale) -> list[Row]:
     full, slow = "Pods at full load", f"Pods at full load, {SYNC_MILLIS} ms more for a sync"
-    sustained = "Pods at full load for ten minutes, compacted every five"
+    sustained = "Pods at full load, compacted every five minutes"
     random, paced = "Unrelated values of 12 kB at full load", f"{PACED_RATE} pod writes per second"
     fanout, keepalives = f"20 changes per second to {scale.clients} clients", "1,000 keepalives per second"
     resume = f"{scale.resuming:,} watchers resume, {scale.missed:,} revisions behind"
@@ -88,7 +88,7 @@ def rows(scale: Scale) -> list[Row]:
             Row(f"{key}-events", f"{label}: p99 from a write to its event, ms", detail=True)]),
         Row("slow-disk-syncs", f"{slow}: syncs of all members for a write, with the warm-up", detail=True),
         Row("sustained-rate", f"{sustained}: writes per second", "", "≥ 1 ×"),
-        Row("sustained-least", f"{sustained}: writes per second in the slowest minute"),
+        Row("sustained-least", f"{sustained}: writes per second in the slowest of ten minutes"),
         Row("sustained-cpu", f"{sustained}: CPU time for a write, ms", "", "≤ 1 ×"),
         Row("paced-median", f"{paced}: median latency, ms", "", "≤ 1 ×"),
         Row("paced-p99", f"{paced}: p99 latency, ms"),
@@ -149,12 +149,15 @@ def pods(scale: Scale) -> list[object]:
 
 def warm_up(cluster: Cluster, scale: Scale) -> None:
     """Loads the members until their compilers are done. etcd has none."""
+    if cluster.product == "etcd":
+        return
     deadline = time.monotonic() + scale.warm_up
-    while cluster.product != "etcd" and time.monotonic() < deadline:
+    while time.monotonic() < deadline:
         load.once(cluster, *pods(scale), "-rate", PACED_RATE, seconds=scale.light)
         *_, window = load.windows(cluster, [scale.light / 6, scale.light * 2 / 3], *pods(scale)).values()
         if window.compiling < COMPILING_MAX:
             return
+    cluster.note(f"the compilers were not done after a warm-up of {scale.warm_up:g} s; --warm-up allows more")
 
 
 def between(cluster: Cluster, seconds: tuple[float, float], *flags: object, attempts: int = 1) -> load.Window:
@@ -209,15 +212,17 @@ def paced(cluster: Cluster, scale: Scale) -> None:
 
 
 def sustained(cluster: Cluster, scale: Scale) -> None:
-    """The first five minutes are the warm-up. After ten, a compaction removes their history."""
+    """The first compaction comes after ten minutes, so only the last five are a whole period."""
     start(cluster)
     ends = [minute * scale.minute for minute in range(5, 16)]
     _, *minutes = load.windows(cluster, ends, "-recorded", "-objects", scale.pods, "-compact", f"{5 * scale.minute}s").values()
     rates = [minute.per_second for minute in minutes]
-    cluster.add("sustained-rate", statistics.mean(rates))
+    period = minutes[5:]
+    cluster.add("sustained-rate", statistics.mean(rates[5:]))
     cluster.add("sustained-least", min(rates))
-    cluster.add("sustained-cpu", statistics.fmean([minute.cpu_micros for minute in minutes], weights=rates) / 1000)
+    cluster.add("sustained-cpu", sum(minute.cpu_micros * minute.per_second for minute in period) / (sum(rates[5:]) or 1) / 1000)
     cluster.note(f"writes per second from the sixth minute on: {', '.join(f'{rate:.0f}' for rate in rates)}")
+    cluster.note(f"in the last five, compilers had {statistics.mean(minute.compiling for minute in period):.0%} of the CPU time")
 
 
 def lists(cluster: Cluster, scale: Scale) -> None:
