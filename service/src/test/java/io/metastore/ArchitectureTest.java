@@ -237,7 +237,8 @@ final class ArchitectureTest {
     static final ArchRule only_clients_and_interfaces_name_grpc =
             noClasses()
                     .that()
-                    .resideOutsideOfPackages("io.metastore.[api|client|cli|copy|app|grpc|http|rest|connection]..")
+                    .resideOutsideOfPackages(
+                            "io.metastore.[api|client|cli|copy|app|grpc|http|rest|connection]..")
                     .should()
                     .dependOnClassesThat()
                     .resideInAPackage("io.grpc..");
