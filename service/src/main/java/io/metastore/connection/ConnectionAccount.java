@@ -27,9 +27,6 @@ final class ConnectionAccount implements MessageMemory.Holder {
     /** A client that transfers less than this within a certain time counts as stalled. */
     private static final long PROGRESS_BYTES = 64 << 10;
 
-    /** So does one that transfers less than one part in so many of what it holds. */
-    private static final int PROGRESS_FRACTION = 16;
-
     /**
      * An event loop that is so late may itself be why a client gets little, so any progress counts.
      */

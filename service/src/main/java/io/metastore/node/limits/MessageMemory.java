@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 public final class MessageMemory {
     /** A connection whose messages take memory. Any thread. */
     public interface Holder {
+        /** To make progress, a holder transfers at least one part in so many of what it holds. */
+        int PROGRESS_FRACTION = 16;
+
         long heldBytes();
 
         /** When it last made progress, by {@link System#nanoTime()}. */
@@ -158,6 +161,9 @@ public final class MessageMemory {
 
     /** When the queue last admitted a response. Guarded by the queue. */
     private long movedNanos;
+
+    /** When a large holder was last seen to make progress. Guarded by the queue. */
+    private long drainingNanos;
 
     /** Whether the queue has entries, so that its lock is only taken when needed. */
     private volatile boolean queued;
@@ -394,6 +400,7 @@ public final class MessageMemory {
         synchronized (queue) {
             if (queue.isEmpty()) {
                 movedNanos = nanoTime.getAsLong();
+                drainingNanos = movedNanos;
             }
             queue.addLast(waiting);
             queued = true;
@@ -452,23 +459,29 @@ public final class MessageMemory {
         }
     }
 
+    private boolean isDraining(Holder holder) {
+        return holder.heldBytes() > shareBytes / 8 && !hasStalled(holder);
+    }
+
     /**
-     * A connection frees nothing while it takes the beginnings of many responses, and its stall
-     * shows only after that. So behind one that holds much, the queue may stand still for twice as
-     * long.
+     * A connection that reads many responses side by side frees nothing until it has nearly all of
+     * them. So the queue waits behind it, for as long as the slowest permitted reader needs.
      */
-    private long standstillNanosMax() {
-        boolean hoarded =
-                queued && holders.stream().anyMatch(holder -> holder.heldBytes() > shareBytes / 8);
-        return hoarded ? 2 * waitNanosMax : waitNanosMax;
+    private boolean isStuck(long now) {
+        long stillNanos = now - movedNanos;
+        return Math.min(stillNanos, now - drainingNanos) >= waitNanosMax
+                || (stillNanos - waitNanosMax) / Holder.PROGRESS_FRACTION >= stallNanosMax;
     }
 
     private void refuseLate() {
-        long standstillNanosMax = standstillNanosMax();
+        boolean draining = queued && holders.stream().anyMatch(this::isDraining);
         List<Waiting> late = new ArrayList<>();
         synchronized (queue) {
             long now = nanoTime.getAsLong();
-            boolean stuck = now - movedNanos >= standstillNanosMax;
+            if (draining) {
+                drainingNanos = now;
+            }
+            boolean stuck = isStuck(now);
             while (!queue.isEmpty()
                     && (stuck || queue.size() > PATIENT_MAX)
                     && queue.peekFirst().deadlineNanos() - now <= 0) {

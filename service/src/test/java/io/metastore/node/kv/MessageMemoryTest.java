@@ -24,7 +24,7 @@ final class MessageMemoryTest {
     private final class Client implements MessageMemory.Holder {
         private final String name;
         private final MessageMemory.Reservation held = memory.open();
-        private final long progressNanos = timer.nanoTime();
+        private long progressNanos = timer.nanoTime();
 
         Client(String name, long bytes) {
             this.name = name;
@@ -154,6 +154,54 @@ final class MessageMemoryTest {
         }
 
         assertThat(waiting).isCompleted();
+    }
+
+    @Test
+    void a_response_waits_while_a_large_holder_reads_and_until_it_is_dropped() {
+        var slow = new Client("slow", 800);
+        CompletableFuture<?> waiting = await(600);
+
+        readFor(30, slow);
+        assertThat(waiting).isNotDone();
+        timer.passMillis(STALL_MILLIS_MAX + 1);
+        memory.tick();
+
+        assertThat(dropped).containsExactly("slow");
+        assertThat(waiting).isCompleted();
+    }
+
+    @Test
+    void a_response_waits_while_a_dropped_connection_closes() {
+        var slow = new Client("slow", 800);
+        CompletableFuture<?> waiting = await(600);
+        readFor(10, slow);
+
+        memory.remove(slow);
+        timer.passMillis(1_000);
+        memory.tick();
+        slow.held.close();
+
+        assertThat(waiting).isCompleted();
+    }
+
+    @Test
+    void a_holder_that_reads_but_never_frees_keeps_nobody_waiting_for_ever() {
+        var endless = new Client("endless", 800);
+        CompletableFuture<?> waiting = await(600);
+
+        readFor(7 + 16 * 2 - 1, endless);
+        assertThat(waiting).isNotDone();
+        readFor(1, endless);
+
+        assertThat(waiting).isCompletedExceptionally();
+    }
+
+    private void readFor(int seconds, Client client) {
+        for (int second = 0; second < seconds; second++) {
+            timer.passMillis(1_000);
+            client.progressNanos = timer.nanoTime();
+            memory.tick();
+        }
     }
 
     @Test
