@@ -134,6 +134,7 @@ def main() -> None:
     at_desk(application.text)
     (rehearsal,) = cluster.page.below("Backups")
     machines.run_together(rehearsal.machines(), rehearsal.text)
+    machines.run("backup", "systemctl start metastore-backup-verify")
     check_installer()
     check_replacement()
     take_safeguards_away(cluster)

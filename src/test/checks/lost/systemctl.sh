@@ -46,6 +46,7 @@ start() {
         METASTORE_CLASS_ARCHIVE=never AWS_EC2_METADATA_DISABLED=true sh -ac "cd /; . ${variables:-/dev/null}
         exec $as_user $(setting ExecStart | sed 's|^/usr/bin/||')" </dev/null >>"$log" 2>&1 &
     echo $! >"$pid_file"
+    [[ $(setting Type) != oneshot ]] || wait $! || { tail -n 5 "$log" >&2; return 1; }
     [[ $(setting Type) == notify ]] || return 0
     until [[ $(tail -n "+$lines" "$log") == *"$ready"* ]]; do
         is_active || { tail -n 5 "$log" >&2; return 1; }

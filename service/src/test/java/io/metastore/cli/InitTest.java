@@ -85,6 +85,15 @@ final class InitTest {
     }
 
     @Test
+    void the_nightly_verification_gets_the_key_of_the_agent() {
+        assertThat(init(MIXED + " --agent vault")).isZero();
+
+        assertThat(file("vault/backup.env"))
+                .content()
+                .contains("\nMETASTORE_BACKUP_KEY_FILE=/etc/metastore/backup.key\n");
+    }
+
+    @Test
     void prometheus_gets_all_targets_and_the_shipped_rules() {
         assertThat(init(MIXED)).isZero();
 

@@ -73,6 +73,8 @@ record SettingsTexts(ClusterPlan plan) {
                 # After a change: systemctl restart metastore-backup
                 LOCATION=%s
                 OPTIONS="--key-file=/etc/metastore/backup.key --listen-metrics-url=http://%s"
+                # The same key, for the service metastore-backup-verify.
+                METASTORE_BACKUP_KEY_FILE=/etc/metastore/backup.key
                 ETCDCTL_ENDPOINTS=%s
                 ETCDCTL_CACERT=/etc/metastore/ca.crt
                 ETCDCTL_CERT=/etc/metastore/root.crt
