@@ -71,7 +71,7 @@ stage_program() {
     rm -f "$1"/lib/metastore.* "$1/lib/quarkus-app-dependencies.txt"
     cp "$root/metastore" "$root/LICENSE" "$root/CHANGELOG.md" "$root/deploy/archive/README.md" "$1"
     cp -r "$root/docs" "$root/examples" "$1"
-    tar -C "$root" -cf - deploy/{compose,crds,grafana,helm,kustomize,prometheus} api/src/main/proto | tar -C "$1" -xf -
+    tar -C "$root" -cf - deploy/{argocd,compose,crds,grafana,helm,kustomize,prometheus} api/src/main/proto | tar -C "$1" -xf -
     # Packages have the internal messages of all modules in one folder, where users' programs expect them.
     mkdir -p "$1/service/src/main"
     for module in store consensus; do cp -r "$root/$module/src/main/proto" "$1/service/src/main"; done

@@ -26,5 +26,6 @@ grep -q osx-arm64 libraries
 [[ $(<"$name/docs/running/production.md") != *'](../../README.md'* ]]
 grep -qF '](security.md)' "$name/docs/running/production.md"
 "$name/metastore" init prod --members m1,m2,m3 --backup s3://backups/prod >/dev/null
+cmp "$name/deploy/argocd/health.yaml" "$root/deploy/argocd/health.yaml"
 cmp prod/prometheus/member-rules.yaml "$root/deploy/prometheus/member-rules.yaml"
 echo "the plain package works"
