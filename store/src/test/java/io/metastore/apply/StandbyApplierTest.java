@@ -77,6 +77,11 @@ final class StandbyApplierTest {
 
     @CanIgnoreReturnValue
     private String send(ImportStep... steps) {
+        return sendAs(state().getSequence() + 1, steps);
+    }
+
+    @CanIgnoreReturnValue
+    private String sendAs(long sequence, ImportStep... steps) {
         ByteString.Output data = ByteString.newOutput();
         try {
             for (ImportStep step : steps) {
@@ -88,7 +93,7 @@ final class StandbyApplierTest {
         var request =
                 ImportRequest.newBuilder()
                         .setEpoch(state().getEpoch())
-                        .setSequence(state().getSequence() + 1)
+                        .setSequence(sequence)
                         .setData(data.toByteString());
         return member.answer(
                         Command.newBuilder().setImportPart(request).build(), StandbyOutcome.class)
@@ -125,6 +130,19 @@ final class StandbyApplierTest {
 
         assertThat(member.rows(Keyspace.HISTORY, Keyspace.LEASE)).isEmpty();
         assertThat(member.leases.isEmpty()).isTrue();
+    }
+
+    @Test
+    void only_the_next_import_takes_effect() {
+        long last = state().getSequence();
+
+        sendAs(last, put(2, 1));
+        sendAs(last + 2, put(2, 1));
+        assertThat(state().getSequence()).isEqualTo(last);
+        assertThat(member.store.revision()).isOne();
+
+        sendAs(last + 1, put(2, 1));
+        assertThat(member.store.revision()).isEqualTo(2);
     }
 
     @Test
