@@ -3,13 +3,15 @@ package io.metastore.continuous;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.metastore.disk.Syncs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a location in a directory says about its file system. */
+/** What a location in a directory syncs, and what it says about its file system. */
 final class DirectoryShelfTest {
     @TempDir private Path directory;
 
@@ -20,6 +22,16 @@ final class DirectoryShelfTest {
             Files.delete(part);
             Files.createDirectory(part);
         }
+    }
+
+    @Test
+    void a_new_file_is_synced_with_its_name_and_that_of_its_folder() throws IOException {
+        var shelf = new DirectoryShelf(directory);
+
+        List<Path> synced = Syncs.in(directory, () -> shelf.create("segments/1", new byte[] {1}));
+
+        assertThat(synced).hasSize(3).startsWith(directory).endsWith(directory.resolve("segments"));
+        assertThat(synced.get(1).toString()).endsWith(".part");
     }
 
     @Test

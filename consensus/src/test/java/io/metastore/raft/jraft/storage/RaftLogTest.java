@@ -12,6 +12,7 @@ import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import io.metastore.disk.DirectoryTree;
+import io.metastore.disk.Syncs;
 import io.metastore.raft.ConsensusObserver;
 import io.metastore.raft.CorruptLogException;
 import io.metastore.raft.jraft.network.PeerIds;
@@ -113,6 +114,17 @@ final class RaftLogTest implements ConsensusObserver {
         assertThat(new DirectoryInspection(root).readLog(0, read -> {}))
                 .isEqualTo(new DirectoryInspection.LogRange(4, 4, 1));
         assertThat(reportedBytes.subList(1, 4)).allMatch(bytes -> bytes > 1000 && bytes < 1050);
+    }
+
+    @Test
+    void an_append_syncs_its_segment_after_the_move_and_after_a_start() throws IOException {
+        allowed = true;
+        append();
+        assertThat(Syncs.in(root, this::append)).containsExactly(directory.resolve("1.segment"));
+
+        stop();
+        start();
+        assertThat(Syncs.in(root, this::append)).endsWith(directory.resolve("2.segment"));
     }
 
     @Test
