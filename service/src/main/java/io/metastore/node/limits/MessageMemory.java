@@ -162,8 +162,8 @@ public final class MessageMemory {
     /** When the queue last admitted a response. Guarded by the queue. */
     private long movedNanos;
 
-    /** When a large holder was last seen to make progress. Guarded by the queue. */
-    private long drainingNanos;
+    /** When the queue last waited for a large reader. Guarded by the queue. */
+    private long behindReaderNanos;
 
     /** Whether the queue has entries, so that its lock is only taken when needed. */
     private volatile boolean queued;
@@ -400,7 +400,7 @@ public final class MessageMemory {
         synchronized (queue) {
             if (queue.isEmpty()) {
                 movedNanos = nanoTime.getAsLong();
-                drainingNanos = movedNanos;
+                behindReaderNanos = movedNanos;
             }
             queue.addLast(waiting);
             queued = true;
@@ -459,27 +459,35 @@ public final class MessageMemory {
         }
     }
 
-    private boolean isDraining(Holder holder) {
-        return holder.heldBytes() > shareBytes / 8 && !hasStalled(holder);
+    /** The share of a part may be taken by responses that wait in the whole. */
+    private boolean waitsForLargeReader() {
+        return queued
+                && (holders.stream().anyMatch(this::isLargeReader)
+                        || (whole != null && whole.waitsForLargeReader()));
+    }
+
+    private boolean isLargeReader(Holder holder) {
+        return holder.heldBytes() > shareBytes / 8
+                && nanoTime.getAsLong() - holder.progressNanos() < waitNanosMax;
     }
 
     /**
      * A connection that reads many responses side by side frees nothing until it has nearly all of
-     * them. So the queue waits behind it, for as long as the slowest permitted reader needs.
+     * them. So the queue waits behind it, for as long as that takes at the least permitted rate.
      */
     private boolean isStuck(long now) {
         long stillNanos = now - movedNanos;
-        return Math.min(stillNanos, now - drainingNanos) >= waitNanosMax
+        return Math.min(stillNanos, now - behindReaderNanos) >= waitNanosMax
                 || (stillNanos - waitNanosMax) / Holder.PROGRESS_FRACTION >= stallNanosMax;
     }
 
     private void refuseLate() {
-        boolean draining = queued && holders.stream().anyMatch(this::isDraining);
+        boolean behindReader = waitsForLargeReader();
         List<Waiting> late = new ArrayList<>();
         synchronized (queue) {
             long now = nanoTime.getAsLong();
-            if (draining) {
-                drainingNanos = now;
+            if (behindReader) {
+                behindReaderNanos = now;
             }
             boolean stuck = isStuck(now);
             while (!queue.isEmpty()

@@ -196,6 +196,20 @@ final class MessageMemoryTest {
         assertThat(waiting).isCompletedExceptionally();
     }
 
+    @Test
+    void a_part_also_waits_for_a_reader_outside_it() {
+        var slow = new Client("slow", 800);
+        MessageMemory part = memory.part(4);
+        var inWhole = part.await(200).toCompletableFuture();
+        var inPart = part.await(200).toCompletableFuture();
+
+        readFor(30, slow);
+        slow.held.close();
+        inWhole.join().close();
+
+        assertThat(inPart).isCompleted();
+    }
+
     private void readFor(int seconds, Client client) {
         for (int second = 0; second < seconds; second++) {
             timer.passMillis(1_000);
