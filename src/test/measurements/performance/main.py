@@ -1,6 +1,6 @@
 """Measures MetaStore beside real etcd, and shows each goal beside its figure. Nothing else should use the machine.
 
-By default: three members with TLS and real pods, under the load of a Kubernetes API server and others. A round takes about 40 minutes.
+By default: three members with TLS and real pods, under the load of a Kubernetes API server and others. A round takes about 35 minutes.
 With --history: how many versions of pods fit into the quota, and the memory for ten minutes of them; by default without RocksDB.
 With --small: three members without TLS, with objects of 2 KiB and other requests. A round takes up to an hour.
 With --ordinary: few writes from the start on, also through a real API server. A round takes half an hour.
