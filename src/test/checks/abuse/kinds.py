@@ -125,7 +125,7 @@ def frames(*parts):
     return lambda port, running: flood(port, running, start(), lambda number: block)
 
 
-def hold(port, running, first, count=None, more=b""):
+def hold(port, running, first, count=None, more=b"", renew=False):
     """Opens many connections and keeps them; may send one byte a second on some."""
     count = count or CONNECTIONS
     connections = []
@@ -137,11 +137,25 @@ def hold(port, running, first, count=None, more=b""):
                 time.sleep(0.01)
             continue
         time.sleep(1)
+        if renew:
+            connections = still_open(connections)
         for connection in connections[:1000] if more else ():
             try:
                 connection.send(more)
             except OSError:
                 closed()
+
+
+def still_open(connections):
+    """A member refuses connections that come faster than it takes them. Those do not count towards its other limits."""
+    poll = select.poll()
+    for connection in connections:
+        poll.register(connection, select.POLLRDHUP)
+    ended = {descriptor for descriptor, _ in poll.poll(0)}
+    for connection in connections:
+        if connection.fileno() in ended:
+            connection.close()
+    return [connection for connection in connections if connection.fileno() >= 0]
 
 
 def rapid_reset(port, running):
@@ -290,7 +304,7 @@ def churn(port, running):
 
 
 KINDS = {
-    "idle connections": lambda port, running: hold(port, running, start()),
+    "idle connections": lambda port, running: hold(port, running, start(), renew=True),
     "silent connections": lambda port, running: hold(port, running, b""),
     "requests byte by byte": lambda port, running: hold(
         port, running, b"POST /v3/kv/put HTTP/1.1\r\nX: ", more=b"x"),
