@@ -159,18 +159,18 @@ test('owners count across the steps of a large deletion, and its dialog stays op
 
 test('in a living namespace a claim comes before its owner, and the restart is shown before and after', async t => {
   const {page, store, open} = await openConsole(t);
-  const [set, claim] = ['/live/statefulsets/shop/db', '/live/persistentvolumeclaims/shop/data'];
+  const [set, claim] = ['/claims/statefulsets/shop/db', '/claims/persistentvolumeclaims/shop/data'];
   const owned = JSON.stringify({apiVersion: 'v1', metadata: {uid: 'data', ownerReferences: [{kind: 'StatefulSet', name: 'db', uid: 'db'}]}});
   const spec = {renewTime: new Date().toISOString(), leaseDurationSeconds: 3600};
   const living = async () => {
-    for (const name of ['kube-system', 'shop']) await store.put(`/live/namespaces/${name}`, object(name));
-    await store.put('/live/leases/kube-system/kube-controller-manager',
+    for (const name of ['kube-system', 'shop']) await store.put(`/claims/namespaces/${name}`, object(name));
+    await store.put('/claims/leases/kube-system/kube-controller-manager',
       JSON.stringify({apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata: {uid: 'lease'}, spec}));
   };
   await living();
   await store.put(set, object('db'));
   await store.put(claim, owned);
-  const dialog = await openPutBack({page, store, open}, '/live/', living);
+  const dialog = await openPutBack({page, store, open}, '/claims/', living);
   await dialog.getByText('restart kube-controller-manager').waitFor();
   await dialog.getByRole('button', {name: 'Put back 2 keys'}).click();
   await dialog.getByText('One step is left').waitFor({timeout: 60_000});
