@@ -14,6 +14,7 @@ import io.metastore.tests.cluster.Launcher;
 import io.metastore.tests.cluster.Member;
 import io.metastore.tests.cluster.Network;
 import io.metastore.tests.cluster.Storage;
+import io.metastore.tests.http.MemberPauses;
 import io.metastore.tests.junit.OnCluster;
 import java.time.Duration;
 import java.util.List;
@@ -87,7 +88,10 @@ final class PartitionIT {
 
     @Test
     void a_follower_that_returns_does_not_disturb_the_leader() {
-        Await.once("the leader stays", this::leadsOnWhenAFollowerReturns);
+        Await.once(
+                "the leader stays",
+                () -> MemberPauses.of(cluster),
+                this::leadsOnWhenAFollowerReturns);
     }
 
     private boolean leadsOnWhenAFollowerReturns() {
@@ -129,7 +133,10 @@ final class PartitionIT {
 
     @Test
     void a_follower_that_does_not_hear_the_leader_does_not_depose_it() {
-        Await.once("the leader stays", this::leadsOnWhenAFollowerIsDeaf);
+        Await.once(
+                "the leader stays",
+                () -> MemberPauses.of(cluster),
+                this::leadsOnWhenAFollowerIsDeaf);
     }
 
     private boolean leadsOnWhenAFollowerIsDeaf() {
