@@ -25,6 +25,7 @@ public final class LastChanges implements AutoCloseable {
     private final Feed feed;
     private long marks;
     private boolean hasUsers;
+    private boolean insideRevision;
 
     /** Takes over from the follower, unless the standby has changed since it had this status. */
     public LastChanges(
@@ -46,14 +47,16 @@ public final class LastChanges implements AutoCloseable {
     }
 
     /**
-     * Returns when the standby has all that the source has now: keys, leases and users.
+     * Returns when the standby has all that the source has now: keys, leases and users. The
+     * fragment that reaches the mark can begin a later revision. This reads on to its end, because
+     * the standby takes the steps of {@link #remember} only between revisions.
      *
      * @param check is called often, and may throw
      */
     public StandbyStatusResponse catchUp(Runnable check) throws FeedBreak, IOException {
         // A mark that waits for its events is older than this call.
         long wanted = marks + (feed.hasMark() ? 2 : 1);
-        for (; marks < wanted || !hasUsers; check.run()) {
+        for (; marks < wanted || !hasUsers || insideRevision; check.run()) {
             if (marks < wanted) {
                 feed.hurry();
             }
@@ -88,6 +91,7 @@ public final class LastChanges implements AutoCloseable {
     private final class Steps implements Feed.Receiver {
         @Override
         public void events(Changes step, Position position) {
+            insideRevision = step.getPartial();
             epoch.send(step);
         }
 
