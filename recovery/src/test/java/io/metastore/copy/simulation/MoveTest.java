@@ -3,6 +3,7 @@ package io.metastore.copy.simulation;
 import static io.metastore.copy.simulation.Pool.TENANT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import io.metastore.Seeds;
 import io.metastore.api.TenantPhase;
@@ -112,6 +113,30 @@ class MoveTest {
                 assertThat(pool.address).isEqualTo(to);
                 pool.assertServed();
             }
+        }
+    }
+
+    @Test
+    void a_tenant_moves_while_its_changes_arrive_in_fragments() throws IOException {
+        // Each of these values ends a fragment, which leaves its revision open.
+        ByteString large = ByteString.copyFrom(new byte[256 * 1024]);
+        try (Pool pool = pool(1)) {
+            // A move that is repeated from this phase begins with the switch.
+            Pool.Run killed = pool.move("b");
+            awaitPhase(pool, "a", TenantPhase.LEAVING);
+            killed.machine.kill();
+            PoolCluster source = pool.clusters.get("a");
+            int[] requests = {0};
+            source.afterRequest =
+                    () -> {
+                        if (++requests[0] <= 25) {
+                            pool.put(source, large);
+                            pool.put(source, large);
+                        }
+                    };
+
+            assertThat(pool.move("b").failure()).as("%s", pool).isEmpty();
+            pool.assertServed();
         }
     }
 

@@ -70,6 +70,7 @@ final class Pool implements AutoCloseable {
     /** The revision of each acknowledged write, by its key. */
     private final Map<String, Long> written = new LinkedHashMap<>();
 
+    private int puts;
     private long revision;
     private long generation;
 
@@ -126,30 +127,37 @@ final class Pool implements AutoCloseable {
      * Some have an old address. One that was connected before is served while the source leaves.
      */
     private boolean write() {
-        for (int count = 0; ; count++) {
+        while (true) {
             world.sleep(world.random.nextInt(5, 400));
-            PoolCluster cluster = clusters.get(world.happens(3) ? anyCluster() : address);
-            if (takesWrites(cluster)) {
-                PoolCluster.Resident tenant = cluster.resident(TENANT);
-                var put =
-                        PutRequest.newBuilder()
-                                .setKey(ByteString.copyFromUtf8("k" + count))
-                                .setLease(count % 2);
-                var response =
-                        (PutResponse)
-                                ((Outcome.Answered) tenant.apply(Command.newBuilder().setPut(put)))
-                                        .response();
-                assertThat(response.getHeader().getRevision())
-                        .as("%sthe revision", this)
-                        .isGreaterThan(revision);
-                assertThat(tenant.info().getGeneration())
-                        .as("%sthe generation, and so the term", this)
-                        .isGreaterThanOrEqualTo(generation);
-                revision = response.getHeader().getRevision();
-                generation = tenant.info().getGeneration();
-                written.put("k" + count, revision);
-            }
+            put(clusters.get(world.happens(3) ? anyCluster() : address), ByteString.EMPTY);
         }
+    }
+
+    /** Writes a new key, if that cluster takes writes. */
+    void put(PoolCluster cluster, ByteString value) {
+        int count = puts++;
+        if (!takesWrites(cluster)) {
+            return;
+        }
+        PoolCluster.Resident tenant = cluster.resident(TENANT);
+        var put =
+                PutRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("k" + count))
+                        .setValue(value)
+                        .setLease(count % 2);
+        var response =
+                (PutResponse)
+                        ((Outcome.Answered) tenant.apply(Command.newBuilder().setPut(put)))
+                                .response();
+        assertThat(response.getHeader().getRevision())
+                .as("%sthe revision", this)
+                .isGreaterThan(revision);
+        assertThat(tenant.info().getGeneration())
+                .as("%sthe generation, and so the term", this)
+                .isGreaterThanOrEqualTo(generation);
+        revision = response.getHeader().getRevision();
+        generation = tenant.info().getGeneration();
+        written.put("k" + count, revision);
     }
 
     String anyCluster() {
