@@ -14,7 +14,6 @@ import io.metastore.tests.cluster.Launcher;
 import io.metastore.tests.cluster.Member;
 import io.metastore.tests.cluster.Network;
 import io.metastore.tests.cluster.Storage;
-import io.metastore.tests.http.MemberPauses;
 import io.metastore.tests.junit.OnCluster;
 import java.time.Duration;
 import java.util.List;
@@ -22,11 +21,13 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Links between members are cut in one or both directions, and restored. */
 @OnCluster(members = 3, storages = Storage.MIXED)
 @Tag("tenant-long")
 @Tag("real-time")
+@Isolated("beside other clusters, a garbage collection can outlast the election timeout")
 final class PartitionIT {
     private static final Duration ELECTION_MAX = Duration.ofSeconds(20);
     private static final Duration ATTEMPT = Duration.ofSeconds(1);
@@ -88,10 +89,7 @@ final class PartitionIT {
 
     @Test
     void a_follower_that_returns_does_not_disturb_the_leader() {
-        Await.once(
-                "the leader stays",
-                () -> MemberPauses.of(cluster),
-                this::leadsOnWhenAFollowerReturns);
+        Await.once("the leader stays", this::leadsOnWhenAFollowerReturns);
     }
 
     private boolean leadsOnWhenAFollowerReturns() {
@@ -133,10 +131,7 @@ final class PartitionIT {
 
     @Test
     void a_follower_that_does_not_hear_the_leader_does_not_depose_it() {
-        Await.once(
-                "the leader stays",
-                () -> MemberPauses.of(cluster),
-                this::leadsOnWhenAFollowerIsDeaf);
+        Await.once("the leader stays", this::leadsOnWhenAFollowerIsDeaf);
     }
 
     private boolean leadsOnWhenAFollowerIsDeaf() {

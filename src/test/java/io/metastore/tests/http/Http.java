@@ -15,7 +15,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
-import java.util.function.Supplier;
 
 /** HTTP/1.1 to one member. */
 public final class Http {
@@ -24,19 +23,10 @@ public final class Http {
 
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private final Supplier<String> url;
+    private final Member member;
 
     public Http(Member member) {
-        this(member::clientUrl);
-    }
-
-    private Http(Supplier<String> url) {
-        this.url = url;
-    }
-
-    /** Reaches the tenant "default", also if the scenario runs in another. */
-    static Http inDefaultTenant(Member member) {
-        return new Http(() -> "http://127.0.0.1:" + member.clientPort());
+        this.member = member;
     }
 
     public HttpResponse<String> get(String path) {
@@ -93,7 +83,7 @@ public final class Http {
     }
 
     private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(URI.create(url.get() + path)).timeout(MAX);
+        return HttpRequest.newBuilder(URI.create(member.clientUrl() + path)).timeout(MAX);
     }
 
     private HttpResponse<String> send(HttpRequest request) {

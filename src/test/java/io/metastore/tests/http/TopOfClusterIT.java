@@ -40,8 +40,20 @@ final class TopOfClusterIT {
         // The first request of its kind can take longer than the interval.
         readOnEveryInterface();
 
-        Await.once(
-                "all three readers are seen", () -> MemberPauses.of(cluster), this::seesAllReaders);
+        Await.once("all three readers are seen", this::membersStood, this::seesAllReaders);
+    }
+
+    private Duration membersStood() {
+        // A member notices a pause at its next tick.
+        Await.pause(Duration.ofMillis(200));
+        double seconds =
+                cluster.members().stream()
+                        .mapToDouble(
+                                member ->
+                                        new Http(member)
+                                                .metric("metastore_process_paused_seconds_total"))
+                        .sum();
+        return Duration.ofMillis(Math.round(1000 * seconds));
     }
 
     private void readOnEveryInterface() {
