@@ -7,6 +7,7 @@ import io.grpc.ClientInterceptors;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.metastore.api.etcdserverpb.AuthGrpc;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.client.grpc.ConnectionOptions;
 import io.metastore.client.grpc.Dialer;
@@ -16,6 +17,9 @@ import java.util.stream.IntStream;
 
 /** Connections to a simulated cluster, with the real {@link SignIn}. */
 record Network(Cluster cluster, boolean anonymous) implements Dialer {
+    /** The deadline of a real connection's sign-in. gRPC would measure it by the real clock. */
+    private static final long SIGN_IN_MILLIS_MAX = 60_000;
+
     @Override
     public List<String> endpoints() {
         return IntStream.range(0, cluster.members.size()).mapToObj(i -> cluster.name + i).toList();
@@ -78,7 +82,11 @@ record Network(Cluster cluster, boolean anonymous) implements Dialer {
             if (cluster.snapshotsFrom >= 0 && method.equals(MaintenanceGrpc.getSnapshotMethod())) {
                 member = cluster.snapshotsFrom;
             }
-            return new Call<>(cluster, this, member, method, options);
+            var call = new Call<>(cluster, this, member, method, options);
+            if (method.equals(AuthGrpc.getAuthenticateMethod())) {
+                cluster.world.after(SIGN_IN_MILLIS_MAX, () -> call.end(Status.DEADLINE_EXCEEDED));
+            }
+            return call;
         }
 
         @Override

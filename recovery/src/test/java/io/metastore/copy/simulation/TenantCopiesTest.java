@@ -3,6 +3,7 @@ package io.metastore.copy.simulation;
 import static io.metastore.copy.simulation.Stage.MINUTE;
 import static io.metastore.copy.simulation.Stage.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.api.admin.ChangeModeRequest;
 import io.metastore.api.admin.StandbyState;
@@ -13,6 +14,7 @@ import io.metastore.continuous.Catalog;
 import io.metastore.continuous.ClusterPoint;
 import io.metastore.continuous.Location;
 import io.metastore.continuous.PointSearch;
+import io.metastore.copy.ClusterClient;
 import io.metastore.copy.agent.AgentSettings;
 import io.metastore.copy.follower.Promotions;
 import java.io.IOException;
@@ -104,6 +106,20 @@ class TenantCopiesTest {
         tenancy.assertFollowed();
         assertThat(catalogOf("acme").chapters()).hasSize(chapters);
         assertThat(tenancy.restore(idle).tenants().get("acme").state()).isEqualTo(before);
+    }
+
+    @Test
+    void shared_connections_recover_from_sign_ins_that_got_no_response() {
+        Cluster cluster = stage.source.cluster;
+        try (ClusterClient shared = cluster.site(new Machine(world), false).sharing()) {
+            cluster.members.forEach(member -> member.lags = true);
+            assertThatThrownBy(shared::tenants).hasMessageContaining("DEADLINE_EXCEEDED");
+            cluster.members.forEach(member -> member.lags = false);
+
+            world.sleep(MINUTE);
+
+            assertThat(shared.tenants()).hasSize(1);
+        }
     }
 
     @Test
