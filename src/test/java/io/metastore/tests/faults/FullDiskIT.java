@@ -18,6 +18,7 @@ import io.metastore.tests.cluster.Member;
 import io.metastore.tests.cluster.Product;
 import io.metastore.tests.cluster.SmallDisk;
 import io.metastore.tests.cluster.Storage;
+import io.metastore.tests.http.Http;
 import io.metastore.tests.junit.OnCluster;
 import java.time.Duration;
 import java.util.Random;
@@ -144,6 +145,12 @@ final class FullDiskIT {
         client.maintenance().defragment(DefragmentRequest.getDefaultInstance());
         disk.fillUpTo(2 << 20);
         Await.until("it has deleted its ballast", REFUSED_MAX, () -> disk.free() > 4 << 20);
+        // The disk shows the room a moment before the member has measured it.
+        var http = new Http(cluster.member(0));
+        Await.until(
+                "it accepts requests that add no data",
+                REFUSED_MAX,
+                () -> http.metric("metastore_disk_cluster_level") == 1);
 
         // Each ends with a flush, so that RocksDB wants to merge.
         for (int key = 40; key < 46; key++) {
