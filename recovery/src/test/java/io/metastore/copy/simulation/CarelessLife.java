@@ -213,7 +213,7 @@ final class CarelessLife {
         Picture before = production.now();
         Disks right = Disks.of(cluster);
         var firstMember = new Restore(stage, "");
-        Restore.Result firstRows = firstMember.load();
+        Restore.Result firstRows = firstMember.settled().load();
         services.stream().filter(service -> world.happens(3)).forEach(Service::kill);
 
         production.startFrom(accident(behind));

@@ -56,6 +56,18 @@ final class Restore {
         fixed = options.fixed(part, point);
     }
 
+    /**
+     * The same point after the wait of a restore for several members, in which the agent stores the
+     * segments of the tenants. {@code ContinuousRestore} waits as long by the real clock.
+     */
+    Restore settled() throws IOException {
+        if (all.hasTenants()) {
+            long patience = 2 * stage.catalog().head().header().getIntervalMillis() + 2000;
+            stage.world.sleep(Math.min(patience, millis() + patience - stage.world.now()));
+        }
+        return new Restore(stage, fixed);
+    }
+
     /** The moment that the command names, by the clock of the world. */
     long millis() {
         return all.time().toEpochMilli() - Machine.EPOCH_MILLIS;
