@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.metastore.Eventually;
 import io.metastore.api.mvccpb.Event;
 import io.metastore.backup.BackupWriter;
 import io.metastore.backup.RestoreOptions;
@@ -19,6 +20,7 @@ import io.metastore.continuous.Location;
 import io.metastore.continuous.PointSearch;
 import io.metastore.continuous.Replay;
 import io.metastore.continuous.SegmentWriter;
+import io.metastore.copy.Platform;
 import io.metastore.disk.DirectoryTree;
 import io.metastore.engine.Snapshot;
 import io.metastore.engine.WriteBatch;
@@ -31,6 +33,7 @@ import io.metastore.mvcc.MvccStore;
 import io.metastore.mvcc.TimeReader;
 import io.metastore.mvcc.WriteTxn;
 import io.metastore.node.SoloMember;
+import io.metastore.raft.jraft.storage.DataDirectory;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -47,6 +50,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -65,6 +69,9 @@ class ContinuousBackupTest {
 
     @TempDir private Path directory;
     private final ToolRun tool = new ToolRun();
+
+    /** What the agent's clock shows in second 0. */
+    private Instant agentStart = START;
 
     /** A cluster with one key, and its agent. */
     private final class Feed {
@@ -139,7 +146,7 @@ class ContinuousBackupTest {
         }
 
         void mark() throws IOException {
-            long millis = START.plusSeconds(second++).toEpochMilli() - 50;
+            long millis = agentStart.plusSeconds(second++).toEpochMilli() - 50;
             var mark = Changes.newBuilder().setRevision(keys.revision()).setTimeMillis(millis);
             for (Feed tenant : tenants) {
                 mark.getRollBuilder()
@@ -746,6 +753,46 @@ class ContinuousBackupTest {
         assertThat(directory.resolve("b")).doesNotExist();
 
         assertThat(restoreMember("b", "--without-data=acme")).as(tool.err()).isZero();
+    }
+
+    @Test
+    void the_restore_of_a_member_waits_for_the_segments_of_tenants() throws Exception {
+        // In the future, the point stays recent however slow this test is.
+        agentStart = Instant.parse("2100-01-01T00:00:00Z");
+        Feed acme = withTenant().tenants.get(0);
+        var first = new FutureTask<>(() -> restoredHistory("a"));
+        var restoring = new Thread(first);
+        restoring.start();
+        Eventually.until("the restore waits or ends", () -> sleeps(restoring) || first.isDone());
+
+        acme.puts(2);
+
+        assertThat(first.get()).isEqualTo(restoredHistory("b"));
+    }
+
+    private static boolean sleeps(Thread thread) {
+        return Arrays.stream(thread.getStackTrace())
+                .filter(frame -> frame.getClassName().equals(Platform.class.getName()))
+                .anyMatch(frame -> frame.getMethodName().equals("sleep"));
+    }
+
+    @Test
+    void members_that_got_different_data_of_a_tenant_have_different_histories() throws IOException {
+        Feed acme = withTenant().tenants.get(0);
+        long first = restoredHistory("a");
+
+        acme.puts(2);
+
+        assertThat(restoredHistory("b")).isNotEqualTo(first);
+    }
+
+    /** Restores a member, and returns the ID by which it knows those that have the same data. */
+    private long restoredHistory(String name) throws IOException {
+        assertThat(restoreMember(name, "--last-segment=6", "--bump-revision=0"))
+                .as(tool.err())
+                .isZero();
+        var files = new DataDirectory(directory.resolve(name).resolve("member"));
+        return files.historyFile().read().getHistory().getRootId();
     }
 
     private int restoreMember(String name, String flag) {
