@@ -55,6 +55,10 @@ public final class Location {
     private static final int VERSION = 1;
     private static final int SHA256_BYTES = 32;
     private static final int NUMBER_DIGITS = 12;
+
+    /** Keeps the refusal of an encrypted location without {@link #FORMAT} quick. */
+    private static final int PROBED_SEGMENTS_MAX = 16;
+
     private static final Pattern FORMAT_TEXT =
             Pattern.compile(
                     "MetaStore continuous backup\nversion: (\\d{1,9})\n"
@@ -133,16 +137,27 @@ public final class Location {
                     "there is no continuous backup at %s: %s"
                             .formatted(shelf.show(""), damage.getMessage()));
         }
-        try {
-            // Only encryption needs the ID.
-            var unused = plain.segment(segments[segments.length - 1]);
-        } catch (Damage encrypted) {
+        // Only encryption needs the ID.
+        if (!plain.canReadRecent(segments)) {
             throw new LocationException(
                     damage.getMessage()
                             + ", and the other files cannot be decrypted without it; bring it back from a copy or an earlier version of the object");
         }
         new Location(shelf, key, plain.id, plain.format).checkKey("none");
         return plain;
+    }
+
+    /** Whether one of the newest segments can be read. A damaged one looks as if encrypted. */
+    private boolean canReadRecent(long[] segments) throws IOException {
+        for (int age = 0; age < Math.min(segments.length, PROBED_SEGMENTS_MAX); age++) {
+            try {
+                var unused = segment(segments[segments.length - 1 - age]);
+                return true;
+            } catch (Damage orEncrypted) {
+                // The one before it may be whole.
+            }
+        }
+        return false;
     }
 
     private static Location open(Shelf shelf, @Nullable BackupKey key, String name)

@@ -892,6 +892,31 @@ class ContinuousBackupTest {
     }
 
     @Test
+    void without_a_format_a_damaged_last_segment_is_not_taken_for_encryption() throws IOException {
+        tenSeconds();
+        loseFormat();
+        Files.writeString(segment(6), "damaged");
+
+        assertThat(value(at(3))).isEqualTo("at3");
+        assertThat(failure()).contains("000000000006 is truncated", "the last good point");
+    }
+
+    @Test
+    void without_a_format_an_encrypted_location_is_refused() throws IOException {
+        Path key = Files.writeString(directory.resolve("key"), KEY);
+        new Feed(BackupKey.read(key)).puts(10);
+        loseFormat();
+
+        assertThat(failure()).contains("cannot be decrypted without it");
+        assertThat(failure("--key-file=" + key)).contains("cannot be decrypted without it");
+    }
+
+    private void loseFormat() throws IOException {
+        Files.delete(place().resolve("format"));
+        DirectoryTree.delete(place().resolve("formats"));
+    }
+
+    @Test
     void a_newer_format_is_rejected() throws IOException {
         tenSeconds();
         Files.writeString(place().resolve("format"), "MetaStore continuous backup\nversion: 2\n");
