@@ -62,6 +62,12 @@ final class Life {
         stage.standby.latencyMillis = 20;
         listFaultsOfClusters();
         listFaultsOfMachines();
+        if (tenancy == null) {
+            listFaultOfClock();
+        } else {
+            // The restores of tenants are judged only until the clock is first set.
+            world.after(STORM_MILLIS / 2, this::listFaultOfClock);
+        }
         listFaultsOfBucket();
     }
 
@@ -282,6 +288,9 @@ final class Life {
                                 lasts(on -> machine.diskFull = on);
                             });
                 });
+    }
+
+    private void listFaultOfClock() {
         faults.put(
                 "the clock is wrong",
                 () -> {
