@@ -32,6 +32,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -55,10 +56,6 @@ public final class Location {
     private static final int VERSION = 1;
     private static final int SHA256_BYTES = 32;
     private static final int NUMBER_DIGITS = 12;
-
-    /** Keeps the refusal of an encrypted location without {@link #FORMAT} quick. */
-    private static final int PROBED_SEGMENTS_MAX = 16;
-
     private static final Pattern FORMAT_TEXT =
             Pattern.compile(
                     "MetaStore continuous backup\nversion: (\\d{1,9})\n"
@@ -138,7 +135,7 @@ public final class Location {
                             .formatted(shelf.show(""), damage.getMessage()));
         }
         // Only encryption needs the ID.
-        if (!plain.canReadRecent(segments)) {
+        if (plain.looksEncrypted(segments).orElse(key != null)) {
             throw new LocationException(
                     damage.getMessage()
                             + ", and the other files cannot be decrypted without it; bring it back from a copy or an earlier version of the object");
@@ -147,17 +144,20 @@ public final class Location {
         return plain;
     }
 
-    /** Whether one of the newest segments can be read. A damaged one looks as if encrypted. */
-    private boolean canReadRecent(long[] segments) throws IOException {
-        for (int age = 0; age < Math.min(segments.length, PROBED_SEGMENTS_MAX); age++) {
-            try {
-                var unused = segment(segments[segments.length - 1 - age]);
-                return true;
-            } catch (Damage orEncrypted) {
-                // The one before it may be whole.
+    /** Judges by the newest segment whose checksum is right; empty if there is none. */
+    private Optional<Boolean> looksEncrypted(long[] segments) throws IOException {
+        try {
+            for (int i = segments.length - 1; i >= 0; i--) {
+                byte[] file = read(shelf, segmentName(segments[i]));
+                if (file != null && isWhole(file)) {
+                    var unused = parse(segments[i], file);
+                    return Optional.of(false);
+                }
             }
+            return Optional.empty();
+        } catch (Damage unreadable) {
+            return Optional.of(true);
         }
-        return false;
     }
 
     private static Location open(Shelf shelf, @Nullable BackupKey key, String name)
@@ -318,12 +318,23 @@ public final class Location {
         if (file == null) {
             return null;
         }
+        if (!isWhole(file)) {
+            throw damage(name, CHANGED);
+        }
+        return parse(number, file);
+    }
+
+    /** Whether the checksum of a segment's file is right, which needs no key. */
+    private static boolean isWhole(byte[] file) {
         int length = file.length - SHA256_BYTES;
         MessageDigest digest = Digests.sha256();
         digest.update(file, 0, Math.max(0, length));
-        if (length <= 0 || !ByteString.copyFrom(digest.digest()).equals(checksum(file))) {
-            throw damage(name, CHANGED);
-        }
+        return length > 0 && ByteString.copyFrom(digest.digest()).equals(checksum(file));
+    }
+
+    private Segment parse(long number, byte[] file) {
+        String name = segmentName(number);
+        int length = file.length - SHA256_BYTES;
         try (InputStream in = plain(name, new ByteArrayInputStream(file, 0, length))) {
             SegmentHeader header = SegmentHeader.parseDelimitedFrom(in);
             if (header == null || header.getNumber() != number) {

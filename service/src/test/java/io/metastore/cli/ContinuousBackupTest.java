@@ -906,9 +906,20 @@ class ContinuousBackupTest {
         Path key = Files.writeString(directory.resolve("key"), KEY);
         new Feed(BackupKey.read(key)).puts(10);
         loseFormat();
+        Files.writeString(segment(6), "damaged");
 
         assertThat(failure()).contains("cannot be decrypted without it");
         assertThat(failure("--key-file=" + key)).contains("cannot be decrypted without it");
+    }
+
+    @Test
+    void a_backup_goes_on_where_only_a_damaged_segment_is_left() throws IOException {
+        Files.createDirectories(segment(6).getParent());
+        Files.writeString(segment(6), "damaged");
+
+        tenSeconds();
+
+        assertThat(value()).isEqualTo("at10");
     }
 
     private void loseFormat() throws IOException {
