@@ -135,29 +135,42 @@ public final class Location {
                             .formatted(shelf.show(""), damage.getMessage()));
         }
         // Only encryption needs the ID.
-        if (plain.looksEncrypted(segments).orElse(key != null)) {
+        Optional<Boolean> encrypted = plain.looksEncrypted(segments);
+        if (encrypted.orElse(key != null)) {
             throw new LocationException(
                     damage.getMessage()
                             + ", and the other files cannot be decrypted without it; bring it back from a copy or an earlier version of the object");
+        }
+        if (encrypted.isEmpty() && hasMoreThanSegments(shelf)) {
+            throw new LocationException(
+                    damage.getMessage()
+                            + ", and no whole segment shows whether the backup is encrypted; bring it back from a copy or an earlier version of the object, or use a new location");
         }
         new Location(shelf, key, plain.id, plain.format).checkKey("none");
         return plain;
     }
 
+    /** Whether files are left that an agent would replace, and that somebody might still rescue. */
+    private static boolean hasMoreThanSegments(Shelf shelf) throws IOException {
+        return shelf.exists(FORMAT)
+                || !numbered(shelf, FORMATS).isEmpty()
+                || !numbered(shelf, BASES).isEmpty();
+    }
+
     /** Judges by the newest segment whose checksum is right; empty if there is none. */
     private Optional<Boolean> looksEncrypted(long[] segments) throws IOException {
-        try {
-            for (int i = segments.length - 1; i >= 0; i--) {
-                byte[] file = read(shelf, segmentName(segments[i]));
-                if (file != null && isWhole(file)) {
+        for (int i = segments.length - 1; i >= 0; i--) {
+            byte[] file = read(shelf, segmentName(segments[i]));
+            if (file != null && isWhole(file)) {
+                try {
                     var unused = parse(segments[i], file);
                     return Optional.of(false);
+                } catch (Damage unreadable) {
+                    return Optional.of(true);
                 }
             }
-            return Optional.empty();
-        } catch (Damage unreadable) {
-            return Optional.of(true);
         }
+        return Optional.empty();
     }
 
     private static Location open(Shelf shelf, @Nullable BackupKey key, String name)
