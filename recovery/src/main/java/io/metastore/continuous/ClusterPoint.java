@@ -38,6 +38,9 @@ public final class ClusterPoint {
      */
     private static final long LAST_ROUND_MILLIS = 1000;
 
+    /** The time that the agent is given to store a segment that is complete. */
+    private static final long STORING_MILLIS = 2000;
+
     private record Data(Catalog catalog, RestorePoint point) {}
 
     private final Catalog catalog;
@@ -198,6 +201,19 @@ public final class ClusterPoint {
 
     public boolean hasTenants() {
         return roll.getTenantsCount() > 0;
+    }
+
+    /**
+     * How long the agent may still need to store the tenants' segments of this moment, which come
+     * later than that of their cluster. 0 if none is due.
+     */
+    public long settlingMillis(long wallMillis) {
+        if (!hasTenants()) {
+            return 0;
+        }
+        long patience = 2 * catalog.head().header().getIntervalMillis() + STORING_MILLIS;
+        long age = Math.max(0, wallMillis - time().toEpochMilli());
+        return Math.max(0, patience - age);
     }
 
     /** The size of the snapshots with which {@link #load} begins. */

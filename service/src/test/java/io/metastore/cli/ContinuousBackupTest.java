@@ -2,9 +2,9 @@ package io.metastore.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import io.metastore.Eventually;
 import io.metastore.api.mvccpb.Event;
 import io.metastore.backup.BackupWriter;
 import io.metastore.backup.RestoreOptions;
@@ -20,7 +20,6 @@ import io.metastore.continuous.Location;
 import io.metastore.continuous.PointSearch;
 import io.metastore.continuous.Replay;
 import io.metastore.continuous.SegmentWriter;
-import io.metastore.copy.Platform;
 import io.metastore.disk.DirectoryTree;
 import io.metastore.engine.Snapshot;
 import io.metastore.engine.WriteBatch;
@@ -50,7 +49,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.FutureTask;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -760,20 +758,13 @@ class ContinuousBackupTest {
         // In the future, the point stays recent however slow this test is.
         agentStart = Instant.parse("2100-01-01T00:00:00Z");
         Feed acme = withTenant().tenants.get(0);
-        var first = new FutureTask<>(() -> restoredHistory("a"));
-        var restoring = new Thread(first);
-        restoring.start();
-        Eventually.until("the restore waits or ends", () -> sleeps(restoring) || first.isDone());
+        tool.whenItSays("waiting 6 s for the last changes of the tenants", () -> acme.puts(2));
+        long before = acme.keys.revision();
 
-        acme.puts(2);
+        long first = restoredHistory("a");
 
-        assertThat(first.get()).isEqualTo(restoredHistory("b"));
-    }
-
-    private static boolean sleeps(Thread thread) {
-        return Arrays.stream(thread.getStackTrace())
-                .filter(frame -> frame.getClassName().equals(Platform.class.getName()))
-                .anyMatch(frame -> frame.getMethodName().equals("sleep"));
+        assertThat(acme.keys.revision()).isEqualTo(before + 2);
+        assertThat(restoredHistory("b")).isEqualTo(first);
     }
 
     @Test
@@ -805,6 +796,7 @@ class ContinuousBackupTest {
                 "--data-dir=" + directory.resolve(name),
                 "--name=" + name,
                 "--initial-cluster=a=http://a:1,b=http://b:1",
+                "--progress",
                 point,
                 flag);
     }
@@ -920,6 +912,26 @@ class ContinuousBackupTest {
         tenSeconds();
 
         assertThat(value()).isEqualTo("at10");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"format", "formats", "bases"})
+    void an_agent_without_the_key_leaves_the_remains_of_an_encrypted_location_alone(String left)
+            throws IOException {
+        new Feed(BackupKey.read(Files.writeString(directory.resolve("key"), KEY))).puts(10);
+        for (String name : List.of("format", "formats", "bases")) {
+            if (!name.equals(left)) {
+                DirectoryTree.delete(place().resolve(name));
+            }
+        }
+        try (Stream<Path> all = Files.walk(place())) {
+            for (Path file : all.filter(Files::isRegularFile).toList()) {
+                Files.writeString(file, "damaged");
+            }
+        }
+
+        assertThatThrownBy(() -> Location.create(new DirectoryShelf(place()), null))
+                .hasMessageContaining("no whole segment shows whether the backup is encrypted");
     }
 
     private void loseFormat() throws IOException {

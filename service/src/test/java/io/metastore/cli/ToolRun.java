@@ -1,5 +1,7 @@
 package io.metastore.cli;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
 import io.metastore.backup.BackupWriter;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolContext;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.function.Executable;
 
 /** Runs commands as a user would, without a process, and keeps what they print. */
 public final class ToolRun {
@@ -32,7 +35,18 @@ public final class ToolRun {
             Map.of("ETCDCTL_DIAL_TIMEOUT", "120s", "ETCDCTL_COMMAND_TIMEOUT", "120s");
 
     private final StringWriter out = new StringWriter();
-    private final StringWriter err = new StringWriter();
+    private final Map<String, Executable> reactions = new HashMap<>();
+    private final StringWriter err =
+            new StringWriter() {
+                @Override
+                public void write(String text, int offset, int length) {
+                    super.write(text, offset, length);
+                    Executable reaction = reactions.remove(text);
+                    if (reaction != null) {
+                        assertDoesNotThrow(reaction);
+                    }
+                }
+            };
     private final Map<String, String> environment;
     private final boolean terminal;
     private long tickNanos = TICK_NANOS;
@@ -51,6 +65,11 @@ public final class ToolRun {
     ToolRun withoutTime() {
         tickNanos = 0;
         return this;
+    }
+
+    /** Holds up the next command that prints this line to its error output, for a reaction. */
+    void whenItSays(String line, Executable reaction) {
+        reactions.put(line, reaction);
     }
 
     int run(String... arguments) {

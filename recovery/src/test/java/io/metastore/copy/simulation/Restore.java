@@ -58,12 +58,11 @@ final class Restore {
 
     /**
      * The same point after the wait of a restore for several members, in which the agent stores the
-     * segments of the tenants. {@code ContinuousRestore} waits as long by the real clock.
+     * segments of the tenants.
      */
     Restore settled() throws IOException {
         if (all.hasTenants()) {
-            long patience = 2 * stage.catalog().head().header().getIntervalMillis() + 2000;
-            stage.world.sleep(Math.min(patience, millis() + patience - stage.world.now()));
+            stage.world.sleep(all.settlingMillis(Machine.EPOCH_MILLIS + stage.world.now()));
         }
         return new Restore(stage, fixed);
     }

@@ -16,7 +16,6 @@ import io.metastore.feed.RevisionJump;
 import io.metastore.text.Times;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
@@ -112,18 +111,20 @@ final class ContinuousRestore {
         };
     }
 
-    /**
-     * The segments of tenants come later than that of their cluster, and all members must find the
-     * same ones.
-     */
+    /** Waits for the segments of the tenants, because all members must find the same ones. */
     private ClusterPoint settled(Catalog catalog, RestorePoint point, ClusterPoint first)
             throws IOException {
-        long patience = 2 * catalog.head().header().getIntervalMillis() + 2000;
-        long restMillis = Duration.between(Instant.now(), first.time()).toMillis() + patience;
-        if (!first.hasTenants() || restMillis <= 0) {
+        var platform = new SystemPlatform();
+        long waitMillis = first.settlingMillis(platform.wallMillis());
+        if (waitMillis == 0) {
             return first;
         }
-        new SystemPlatform().sleep(Math.min(restMillis, patience));
+        try (var status = context.statusLine()) {
+            status.show(
+                    "waiting %d s for the last changes of the tenants"
+                            .formatted((waitMillis + 999) / 1000));
+            platform.sleep(waitMillis);
+        }
         Catalog later = wanted.within(Catalog.read(catalog.location()));
         if (wanted.chosen() == null && catalog.endsWith(point) && !later.endsWith(point)) {
             throw moves();
