@@ -746,7 +746,7 @@ class ContinuousBackupTest {
         assertThat(tool.out()).contains("of which 0 have their data", "--without-data acme");
         DirectoryTree.delete(place().resolve("tenants/acme/" + folder));
 
-        assertThat(restoreMember("b", "--progress=false")).isOne();
+        assertThat(restoreMember("b", "-w=simple")).isOne();
         assertThat(tool.err()).contains("restore every member", "--without-data acme");
         assertThat(directory.resolve("b")).doesNotExist();
 
