@@ -31,16 +31,20 @@ cp "service/target/test-classes/$package/JdkHooks.class" "$work/boot/$package"
 printf 'Premain-Class: %s\nCan-Retransform-Classes: true\n' "${package//\//.}.Agent" >"$work/META-INF/MANIFEST.MF"
 (cd "$work" && python3 -m zipfile -c agent.jar META-INF)
 
-# The second compiler and a large heap pay off only after minutes.
-speed=(-Xms1g -Xmx1g -XX:TieredStopAtLevel=1)
-((${2:-1} * ${TIMES:-1} < 300)) || speed=(-Xms4g -Xmx4g -XX:+UseTransparentHugePages)
+# With an agent, the JVM keeps each virtual thread that has loaded a class until it ends, and those of a crashed process never do.
+# So the heap must hold every life that was the first to reach some code.
+heap=4g
+
+# The second compiler and a large initial heap pay off only after minutes.
+speed=(-Xms1g -XX:TieredStopAtLevel=1)
+((${2:-1} * ${TIMES:-1} < 300)) || speed=("-Xms$heap" -XX:+UseTransparentHugePages)
 
 # Pools follow the processors, so their number is the same on each machine. Libraries recycle no objects, because the garbage
 # collector would decide which.
 "$java25/bin/java" "-javaagent:$work/agent.jar=${WITHOUT:-}" "-Xbootclasspath/a:$work/boot" \
   --add-opens java.base/java.lang=ALL-UNNAMED --add-opens java.base/jdk.internal.vm=ALL-UNNAMED \
   --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
-  -XX:ActiveProcessorCount=2 "${speed[@]}" -XX:+UseSerialGC -XX:ReservedCodeCacheSize=256m \
+  -XX:ActiveProcessorCount=2 "-Xmx$heap" "${speed[@]}" -XX:+UseSerialGC -XX:ReservedCodeCacheSize=256m \
   -Djdk.trackAllThreads=false -Dio.netty.noUnsafe=true \
   -Djraft.recyclers.maxCapacityPerThread=0 -Dio.netty.recycler.maxCapacityPerThread=0 -Dio.netty.leakDetection.level=disabled \
   -Djava.util.logging.manager=org.jboss.logmanager.LogManager "-Dlives.directory=$work" "-Dlives.trace=${TRACE:+true}" "-Dlives.times=${TIMES:-1}" \
