@@ -15,6 +15,7 @@ import io.metastore.mvcc.HistorySpans;
 import io.metastore.mvcc.PreviousVersions;
 import io.metastore.node.kv.WatchPages;
 import io.metastore.node.limits.MessageMemory;
+import io.metastore.sharing.Budget;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;

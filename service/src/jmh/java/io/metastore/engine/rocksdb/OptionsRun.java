@@ -95,7 +95,8 @@ final class OptionsRun implements AutoCloseable {
         }
         families.add(
                 new ColumnFamilyDescriptor(
-                        RocksDB.DEFAULT_COLUMN_FAMILY, variant.change(ownOptions().own(), null)));
+                        RocksDB.DEFAULT_COLUMN_FAMILY,
+                        variant.change(ownOptions().metadata(), null)));
         families.add(
                 new ColumnFamilyDescriptor(
                         "metadata".getBytes(StandardCharsets.US_ASCII),
