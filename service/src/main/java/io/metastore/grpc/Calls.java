@@ -27,9 +27,11 @@ import io.netty.channel.EventLoop;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -44,6 +46,7 @@ final class Calls {
     private static final Logger LOG = Logger.getLogger(Calls.class);
 
     private final Callers callers;
+    private final Map<EventLoop, PieceTurns> pieceTurns = new ConcurrentHashMap<>();
 
     @Inject
     Calls(Tenant tenant) {
@@ -87,7 +90,8 @@ final class Calls {
             StreamObserver<?> observer,
             BiFunction<Q, Caller, CompletionStage<Listing<A>>> operation,
             ListingCall.Output<A> output) {
-        var call = new ListingCall<>((ServerCallStreamObserver<?>) observer, output);
+        PieceTurns turns = pieceTurns.computeIfAbsent(VertxInternals.eventLoop(), PieceTurns::new);
+        var call = new ListingCall<>((ServerCallStreamObserver<?>) observer, output, turns);
         Function<Caller, CompletionStage<Listing<A>>> work =
                 caller -> operation.apply(request, caller.cancelable(call::hasEnded));
         call.start(() -> client().call(work));

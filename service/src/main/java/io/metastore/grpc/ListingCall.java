@@ -4,15 +4,16 @@ import com.google.protobuf.Message;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.metastore.node.kv.Listing;
 import io.metastore.node.kv.ListingTail;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A call of Range, RangeStream or Txn. It reads the next piece of a large response whenever the
- * client is ready for it. Event loop.
+ * client is ready for it and it has its turn. Event loop.
  */
-final class ListingCall<T extends Message> {
+final class ListingCall<T extends Message> implements PieceTurns.Reader {
     /** Sends a response in the form that its method has. */
     interface Output<T extends Message> {
         void begin(Listing<T> listing);
@@ -22,13 +23,15 @@ final class ListingCall<T extends Message> {
 
     private final ServerCallStreamObserver<?> observer;
     private final Output<T> output;
+    private final PieceTurns turns;
     private @Nullable ListingTail tail;
     private boolean reading = true;
     private volatile boolean ended;
 
-    ListingCall(ServerCallStreamObserver<?> observer, Output<T> output) {
+    ListingCall(ServerCallStreamObserver<?> observer, Output<T> output, PieceTurns turns) {
         this.observer = observer;
         this.output = output;
+        this.turns = turns;
     }
 
     void start(Supplier<CompletionStage<Listing<T>>> operation) {
@@ -74,15 +77,29 @@ final class ListingCall<T extends Message> {
     }
 
     private void readOn() {
-        if (!ended && !reading && tail != null && observer.isReady()) {
-            reading = true;
-            tail.next().thenAccept(this::add).whenComplete((sent, failure) -> stepped(failure));
+        if (!ended && !reading && tail != null) {
+            turns.request(this);
         }
+    }
+
+    @Override
+    public boolean isReady() {
+        return observer.isReady();
+    }
+
+    @Override
+    public CompletionStage<?> readPiece() {
+        reading = true;
+        return Objects.requireNonNull(tail)
+                .next()
+                .thenAccept(this::add)
+                .whenComplete((sent, failure) -> stepped(failure));
     }
 
     private void end() {
         ended = true;
         if (tail != null) {
+            turns.leave(this);
             tail.close();
         }
     }
