@@ -66,6 +66,13 @@ public final class Client implements AutoCloseable {
                                 .sslContext(tls));
     }
 
+    /** A client that takes only so much of a response that nobody reads, and not up to 8 MiB. */
+    public static Client withWindow(int port, @Nullable SslContext tls, int windowBytes) {
+        var builder =
+                NettyChannelBuilder.forAddress("127.0.0.1", port).flowControlWindow(windowBytes);
+        return new Client(tls == null ? builder.usePlaintext() : builder.sslContext(tls));
+    }
+
     private Client(NettyChannelBuilder builder) {
         this.managed = builder.maxInboundMessageSize(MESSAGE_BYTES_MAX).build();
         this.channel = managed;

@@ -73,6 +73,13 @@ final class SmallMemberIT {
     private static final int KEYS = 150;
     private static final int VALUE_BYTES = 300_000;
     private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    /**
+     * What a stopped client takes of each response. gRPC's default would let it take up to 1 GB in
+     * all, which needs minutes with TLS and without the optimizing compiler.
+     */
+    private static final int STOPPED_WINDOW_BYTES = 128 << 10;
+
     private static final RangeRequest ALL = prefix("k").build();
 
     private final HttpClient http =
@@ -104,7 +111,7 @@ final class SmallMemberIT {
         assertThatBothCallsReadAll(client);
         assertThatEveryOptionReadsAll(client);
         assertThatHttpReadsAll();
-        assertThatStoppedClientsHarmNobody(client, member.connect());
+        assertThatStoppedClientsHarmNobody(client, connectWithoutTls());
         assertThatStoppedClientsHarmNobody(client, connectWithTls());
         assertThatTheLogExplainsARefusal(client);
         assertThatTxnsReadAll(client);
@@ -116,10 +123,15 @@ final class SmallMemberIT {
         assertThat(member.log().sinceMark()).doesNotContain("ERROR", "OutOfMemoryError");
     }
 
+    private Client connectWithoutTls() {
+        return Client.withWindow(
+                URI.create(member.clientUrl()).getPort(), null, STOPPED_WINDOW_BYTES);
+    }
+
     /** Trusts any certificate, because the member has signed its own. */
     private Client connectWithTls() throws SSLException {
         var tls = GrpcSslContexts.forClient().trustManager(InsecureTrustManagerFactory.INSTANCE);
-        return new Client(tlsUrl.getPort(), tls.build());
+        return Client.withWindow(tlsUrl.getPort(), tls.build(), STOPPED_WINDOW_BYTES);
     }
 
     private static String key(int number) {
