@@ -7,7 +7,11 @@ import java.util.function.LongSupplier;
 
 /**
  * Reads a connection in small pieces, until its time in this turn of the event loop is over. A
- * piece may have hundreds of small requests, or only a part of a pod. Event loop.
+ * piece may have hundreds of small requests, or only a part of a pod.
+ *
+ * <p>The first turn in which a connection sends much ends as soon as that is known. It has not
+ * waited among the {@link BusyConnections} yet, and ten new ones would each take their whole time
+ * in one turn. Event loop.
  */
 final class TimedReads extends AdaptiveRecvByteBufAllocator {
     private static final int PIECE_BYTES_MIN = 2 << 10;
@@ -22,7 +26,8 @@ final class TimedReads extends AdaptiveRecvByteBufAllocator {
     private final LongConsumer busy;
 
     /**
-     * @param busy is told the nanoseconds of each turn in which the connection has read much
+     * @param busy is called after each turn in which the connection has read much, with the
+     *     nanoseconds that its next one is expected to take
      */
     TimedReads(LongSupplier nanoTime, LongConsumer busy) {
         super(PIECE_BYTES_MIN, PIECE_BYTES_MIN, PIECE_BYTES_MAX);
@@ -37,6 +42,7 @@ final class TimedReads extends AdaptiveRecvByteBufAllocator {
         return new DelegatingHandle(super.newHandle()) {
             private long startNanos;
             private long bytes;
+            private boolean wasBusy;
 
             @Override
             public void reset(ChannelConfig config) {
@@ -55,13 +61,16 @@ final class TimedReads extends AdaptiveRecvByteBufAllocator {
             public void readComplete() {
                 super.readComplete();
                 if (bytes >= BUSY_BYTES_MIN) {
-                    busy.accept(nanoTime.getAsLong() - startNanos);
+                    busy.accept(wasBusy ? nanoTime.getAsLong() - startNanos : TURN_NANOS);
+                    wasBusy = true;
                 }
             }
 
             @Override
             public boolean continueReading() {
-                return super.continueReading() && nanoTime.getAsLong() - startNanos < TURN_NANOS;
+                return super.continueReading()
+                        && (wasBusy || bytes < BUSY_BYTES_MIN)
+                        && nanoTime.getAsLong() - startNanos < TURN_NANOS;
             }
         };
     }

@@ -2,21 +2,48 @@ package io.metastore.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@SuppressWarnings("deprecation") // Netty's own signature
 final class TimedReadsTest {
     private long nanos;
-    private boolean busy;
+    private final List<Long> expectedNanos = new ArrayList<>();
+    private final RecvByteBufAllocator.Handle reading =
+            new TimedReads(() -> nanos, expectedNanos::add).newHandle();
 
     @ParameterizedTest
     @CsvSource({"3000000, 1", "200000, 10", "0, 32"})
-    @SuppressWarnings("deprecation") // Netty's own signature
     void a_turn_has_as_many_pieces_as_fit_into_its_time(long pieceNanos, int expected) {
-        var reading = new TimedReads(() -> nanos, turnNanos -> busy = true).newHandle();
-        reading.reset(new EmbeddedChannel().config());
+        readTurn(0);
+        expectedNanos.clear();
 
+        assertThat(readTurn(pieceNanos)).isEqualTo(expected);
+        assertThat(expectedNanos).containsExactly(expected * pieceNanos);
+    }
+
+    @Test
+    void a_connection_waits_among_the_busy_ones_before_its_first_whole_turn() {
+        assertThat(readTurn(1_000)).as("pieces of 2 and 16 KiB").isEqualTo(2);
+        assertThat(expectedNanos).containsExactly(2_000_000L);
+    }
+
+    @Test
+    void a_slow_turn_with_few_bytes_is_not_busy_and_earns_no_whole_turn() {
+        assertThat(readTurn(3_000_000)).isEqualTo(1);
+        assertThat(expectedNanos).isEmpty();
+
+        assertThat(readTurn(0)).isEqualTo(1);
+    }
+
+    /** Reads from a client that always has more. Returns the number of pieces. */
+    private int readTurn(long pieceNanos) {
+        reading.reset(new EmbeddedChannel().config());
         int pieces = 0;
         do {
             reading.attemptedBytesRead(reading.guess());
@@ -26,8 +53,6 @@ final class TimedReadsTest {
             pieces++;
         } while (reading.continueReading());
         reading.readComplete();
-
-        assertThat(pieces).isEqualTo(expected);
-        assertThat(busy).isEqualTo(pieces > 1);
+        return pieces;
     }
 }
