@@ -1,5 +1,7 @@
 package io.metastore.connection;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelConfig;
 import java.util.function.LongConsumer;
@@ -7,7 +9,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Reads a connection in small pieces, until its time in this turn of the event loop is over. A
- * piece may have hundreds of small requests, or only a part of a pod.
+ * piece may have hundreds of small requests, or only a part of a pod. So pieces get smaller while a
+ * single one takes longer than a turn.
  *
  * <p>The first turn in which a connection sends much ends as soon as that is known. It has not
  * waited among the {@link BusyConnections} yet, and ten new ones would each take their whole time
@@ -18,9 +21,6 @@ final class TimedReads extends AdaptiveRecvByteBufAllocator {
     private static final int PIECE_BYTES_MAX = 16 << 10;
     private static final int PIECES_MAX = 32;
     private static final long TURN_NANOS = 2_000_000;
-
-    /** In bytes, because a pause of the process can make any turn long. */
-    private static final int BUSY_BYTES_MIN = PIECE_BYTES_MAX;
 
     private final LongSupplier nanoTime;
     private final LongConsumer busy;
@@ -41,14 +41,27 @@ final class TimedReads extends AdaptiveRecvByteBufAllocator {
     public Handle newHandle() {
         return new DelegatingHandle(super.newHandle()) {
             private long startNanos;
+            private long pieceStartNanos;
             private long bytes;
+            private int pieceBytesMax = PIECE_BYTES_MAX;
             private boolean wasBusy;
 
             @Override
             public void reset(ChannelConfig config) {
                 startNanos = nanoTime.getAsLong();
+                pieceStartNanos = startNanos;
                 bytes = 0;
                 super.reset(config);
+            }
+
+            @Override
+            public int guess() {
+                return Math.min(super.guess(), pieceBytesMax);
+            }
+
+            @Override
+            public ByteBuf allocate(ByteBufAllocator allocator) {
+                return allocator.ioBuffer(guess());
             }
 
             @Override
@@ -60,7 +73,7 @@ final class TimedReads extends AdaptiveRecvByteBufAllocator {
             @Override
             public void readComplete() {
                 super.readComplete();
-                if (bytes >= BUSY_BYTES_MIN) {
+                if (hasReadMuch()) {
                     busy.accept(wasBusy ? nanoTime.getAsLong() - startNanos : TURN_NANOS);
                     wasBusy = true;
                 }
@@ -68,9 +81,25 @@ final class TimedReads extends AdaptiveRecvByteBufAllocator {
 
             @Override
             public boolean continueReading() {
+                long now = nanoTime.getAsLong();
+                resizePieces(now - pieceStartNanos);
+                pieceStartNanos = now;
                 return super.continueReading()
-                        && (wasBusy || bytes < BUSY_BYTES_MIN)
-                        && nanoTime.getAsLong() - startNanos < TURN_NANOS;
+                        && (wasBusy || !hasReadMuch())
+                        && now - startNanos < TURN_NANOS;
+            }
+
+            /** In bytes, because a pause of the process can make any turn long. */
+            private boolean hasReadMuch() {
+                return bytes >= pieceBytesMax;
+            }
+
+            private void resizePieces(long pieceNanos) {
+                if (pieceNanos > TURN_NANOS) {
+                    pieceBytesMax = Math.max(PIECE_BYTES_MIN, pieceBytesMax / 2);
+                } else if (pieceNanos < TURN_NANOS / 2) {
+                    pieceBytesMax = Math.min(PIECE_BYTES_MAX, pieceBytesMax * 2);
+                }
             }
         };
     }

@@ -2,6 +2,9 @@ package io.metastore.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.channel.PreferHeapByteBufAllocator;
 import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
@@ -12,6 +15,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @SuppressWarnings("deprecation") // Netty's own signature
 final class TimedReadsTest {
+    /** Its buffers need no release. */
+    private static final ByteBufAllocator HEAP =
+            new PreferHeapByteBufAllocator(UnpooledByteBufAllocator.DEFAULT);
+
     private long nanos;
     private final List<Long> expectedNanos = new ArrayList<>();
     private final RecvByteBufAllocator.Handle reading =
@@ -38,7 +45,37 @@ final class TimedReadsTest {
         assertThat(readTurn(3_000_000)).isEqualTo(1);
         assertThat(expectedNanos).isEmpty();
 
-        assertThat(readTurn(0)).isEqualTo(1);
+        assertThat(readTurn(0)).as("pieces of 8 and 16 KiB").isEqualTo(2);
+    }
+
+    @Test
+    void pieces_shrink_while_each_takes_longer_than_a_turn_and_then_grow_again() {
+        readTurn(0);
+        assertThat(nextPieceBytes()).isEqualTo(16 << 10);
+
+        for (int expected : List.of(8 << 10, 4 << 10, 2 << 10, 2 << 10)) {
+            readTurn(3_000_000);
+            assertThat(nextPieceBytes()).isEqualTo(expected);
+        }
+
+        readTurn(0);
+        assertThat(nextPieceBytes()).isEqualTo(16 << 10);
+    }
+
+    @Test
+    void a_connection_stays_busy_while_its_pieces_are_small() {
+        readTurn(0);
+        expectedNanos.clear();
+
+        for (int turn = 0; turn < 6; turn++) {
+            readTurn(3_000_000);
+        }
+
+        assertThat(expectedNanos).hasSize(6);
+    }
+
+    private int nextPieceBytes() {
+        return reading.allocate(HEAP).capacity();
     }
 
     /** Reads from a client that always has more. Returns the number of pieces. */
