@@ -67,6 +67,14 @@ final class Agent implements AutoCloseable {
         await("restorable_timestamp_seconds", System.currentTimeMillis() / 1e3 + 0.1);
     }
 
+    /** Waits until the present can be restored with its users, which take a snapshot longer. */
+    void awaitNowWithUsers() {
+        awaitNow();
+        if (!Await.happens(PATIENCE, () -> page("/readyz").contains("can be restored is"))) {
+            throw new AssertionError("the change of users is not stored:\n" + log());
+        }
+    }
+
     /** Waits for a base that is taken from now on. */
     void awaitBase() {
         await("base_timestamp_seconds", System.currentTimeMillis() / 1e3);

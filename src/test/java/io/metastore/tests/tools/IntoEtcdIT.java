@@ -81,7 +81,7 @@ final class IntoEtcdIT {
             long late = before.lease().leaseGrant(grant(TTL_SECONDS)).getID();
             before.auth().roleAdd(AuthRoleAddRequest.newBuilder().setName("reader").build());
             change(before, late);
-            agent.awaitNow();
+            agent.awaitNowWithUsers();
             before.kv().compact(compact(model.lastKey() - 5));
             change(before, late);
             long chosen = model.lastKey() - 5;
