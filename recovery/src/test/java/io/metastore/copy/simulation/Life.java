@@ -27,6 +27,8 @@ final class Life {
     /** The longest fault, the longest pause between attempts at a snapshot, and a minute. */
     private static final long CALM_MILLIS = 9 * MINUTE;
 
+    private static final String REMEDY = "start the standby with empty data directories";
+
     private final Stage stage;
     private final World world;
     private final Source source;
@@ -149,13 +151,28 @@ final class Life {
             stage.accept();
         }
         if (followers.stream().anyMatch(Service::hasGivenUp) && world.happens(20)) {
-            beginStandbyAgain();
+            helpFollowers();
         }
     }
 
-    private void beginStandbyAgain() {
+    /** Does what an administrator would after a follower has given up. */
+    private void helpFollowers() {
         String obstacle = stage.standby.status().getState().getObstacle();
-        assertThat(obstacle).contains("start the standby with empty data directories");
+        List<Service> ended = followers.stream().filter(Service::hasGivenUp).toList();
+        if (!obstacle.isEmpty() || ended.size() == followers.size()) {
+            beginStandbyAgain(obstacle);
+            return;
+        }
+        // The other follower has taken over, which removes the obstacle while it tries.
+        stage.note("* the follower that has given up is restarted");
+        for (Service follower : ended) {
+            assertThat(follower.readiness()).contains(REMEDY);
+            follower.start();
+        }
+    }
+
+    private void beginStandbyAgain(String obstacle) {
+        assertThat(obstacle).contains(REMEDY);
         stage.note("* the standby is emptied");
         count(
                 obstacle.contains("another history")
@@ -170,7 +187,7 @@ final class Life {
     /** Without anybody's help, other than the one that a follower has asked for. */
     private void checkRecovered() throws IOException {
         if (followers.stream().anyMatch(Service::hasGivenUp)) {
-            beginStandbyAgain();
+            helpFollowers();
         }
         if (tenancy != null) {
             world.sleep(10 * SECOND);
