@@ -16,10 +16,12 @@ import io.metastore.tests.junit.OnCluster;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Linearizable reads with a leader lease, and the effect of a returning member on the leader. */
 @OnCluster(members = 3, storages = Storage.MIXED, products = Product.METASTORE)
 @Tag("operations")
+@Isolated("beside other clusters, a member can fall silent for longer than the election timeout")
 final class ReadModeIT {
     private static final Duration ELECTION_MAX = Duration.ofSeconds(15);
     private static final Duration ATTEMPT = Duration.ofSeconds(1);
