@@ -23,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("lives")
 @Tag("slow")
 class LifeTest {
-    private static final long MILLIS = Long.getLong("lives.minutes", 30) * Stage.MINUTE;
+    private static final long USUAL_MINUTES = 30;
+    private static final long MILLIS = Long.getLong("lives.minutes", USUAL_MINUTES) * Stage.MINUTE;
     private static final int SEEDS = Integer.getInteger("lives.seeds", 4);
 
     /** The length of the one fixed life in a build with few seeds. */
@@ -56,13 +57,22 @@ class LifeTest {
         }
     }
 
+    private static long lengthMillis(Seeds seeds, long seed) {
+        if (seeds.areNew()) {
+            return MILLIS;
+        }
+        if (seed >= SEEDS) {
+            // A seed of FailedSeeds has failed in a life of this length.
+            return USUAL_MINUTES * Stage.MINUTE;
+        }
+        return seeds.areEnough() ? MILLIS : SHORT_MILLIS;
+    }
+
     @Test
     @Tag("seeded")
     void backups_and_standbys_keep_their_promises_under_faults(TestInfo test) {
         Seeds seeds = Seeds.of(test, SEEDS);
-        long fixedMillis = seeds.areEnough() || seeds.areNew() ? MILLIS : SHORT_MILLIS;
-        List<Map<String, Long>> lives =
-                seeds.map(seed -> live(seed, seed < SEEDS ? fixedMillis : MILLIS));
+        List<Map<String, Long>> lives = seeds.map(seed -> live(seed, lengthMillis(seeds, seed)));
         if (seeds.areEnough() && lives.size() * MILLIS >= 2 * Stage.HOUR) {
             assertThat(lives.stream().flatMap(counts -> counts.keySet().stream()))
                     .containsAll(EXERCISED);
