@@ -53,11 +53,7 @@ class Ways:
         name = pair.harmed.name
         keys = [key for key in self.lines if name in key.split("/") and "/events/" not in key]
         if pair.way == "REST":
-            body = {"prefix": "/registry/", "revision": self.revision, "only": [{"key": key} for key in keys]}
-            data = post("/api/v1/restore", body)["data"]
-            if "conflict" in data:
-                raise Failure(f"a conflict at {data['conflict']}")
-            return [advice["command"] for advice in data.get("advice", []) if "command" in advice]
+            return self.restore(keys)
         if pair.way == "import":
             return self.run(pair, ["import"], "\n".join(self.lines[key] for key in keys))
         flags = ["--namespace", name, "--yes"] + ([f"--backup={self.options.directory}/backup"] if self.options.backup else [])
@@ -65,6 +61,18 @@ class Ways:
             victims = pair.workload.victims or [("Namespace", name)]
             return [printed for victim in victims for printed in self.run(pair, ["undo", "/".join(victim), *flags])]
         return self.run(pair, pair.way.split() + flags + ([f"--rev={self.revision}"] if pair.workload.victims else []))
+
+    def restore(self, keys):
+        """Repeats the request, as the manual says, if the service of another pair has come back meanwhile."""
+        body = {"prefix": "/registry/", "revision": self.revision, "only": [{"key": key} for key in keys]}
+        rivals = {key for key in self.lines if "/services/specs/harmed-" in key and key not in keys}
+        while True:
+            data = post("/api/v1/restore", body)["data"]
+            if "conflict" not in data:
+                return [advice["command"] for advice in data.get("advice", []) if "command" in advice]
+            if data["conflict"] not in rivals:
+                raise Failure(f"a conflict at {data['conflict']}")
+            rivals.remove(data["conflict"])
 
     def run(self, pair, arguments, export=""):
         name = pair.harmed.name
