@@ -105,8 +105,7 @@ final class BadDayTest {
     }
 
     private void emptyDisk(SimulatedMember member) {
-        stop(member);
-        cluster.volumes.get(member.ordinal).data = OptionalLong.empty();
+        cluster.emptyVolume(stop(member));
     }
 
     private void endFaults() {

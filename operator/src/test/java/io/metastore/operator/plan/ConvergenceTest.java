@@ -96,12 +96,7 @@ final class ConvergenceTest {
             case 1 -> cluster.desired = desired(now.replicas(), "t" + random.nextInt(100));
             case 2 -> cluster.desired = desired(now.replicas(), SimulatedCluster.BROKEN);
             case 3 -> any(random).ifPresent(cluster.pods::remove);
-            case 4 ->
-                    stopSpare(random)
-                            .ifPresent(
-                                    pod ->
-                                            cluster.volumes.get(pod.ordinal).data =
-                                                    OptionalLong.empty());
+            case 4 -> stopSpare(random).ifPresent(cluster::emptyVolume);
             case 5 -> stopSpare(random).ifPresent(pod -> pod.nodeLost = true);
             case 6 -> cluster.pods.values().forEach(pod -> pod.nodeLost = false);
             default -> loseVolume(random);

@@ -88,6 +88,12 @@ final class SimulatedCluster {
         }
     }
 
+    /** The kubelet restarts the container of a stopped member, with the join list as it is now. */
+    void emptyVolume(SimulatedPod stopped) {
+        volumes.get(stopped.ordinal).data = OptionalLong.empty();
+        stopped.told = joinList.orElseThrow();
+    }
+
     private void run(SimulatedPod pod) {
         if (pod.nodeLost) {
             return;

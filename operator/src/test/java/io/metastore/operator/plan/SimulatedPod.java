@@ -7,7 +7,7 @@ final class SimulatedPod {
     final int ordinal;
     final String uid;
     final String template;
-    final JoinList told;
+    JoinList told;
     boolean serving;
     boolean failed;
     boolean nodeLost;
