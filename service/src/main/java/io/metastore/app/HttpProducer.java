@@ -44,6 +44,7 @@ import io.metastore.message.MessageWork;
 import io.metastore.metrics.Meters;
 import io.metastore.node.Node;
 import io.metastore.node.access.Callers;
+import io.metastore.node.replication.LeaderPresence;
 import io.metastore.settings.HttpFlags.MetricsDetail;
 import io.metastore.tls.member.Certificates;
 import io.micrometer.prometheus.PrometheusMeterRegistry;
@@ -156,7 +157,10 @@ final class HttpProducer {
         // A member that is left behind may not even learn that the leader has changed.
         var rules =
                 new CallRules(
-                        () -> node.leadership().isKnown() && !node.health().isLeftBehind(),
+                        () ->
+                                node.health().isLeftBehind()
+                                        ? LeaderPresence.MISSING
+                                        : node.leadership().presence(),
                         callers::wantOrigins,
                         users,
                         callers.gate()::standby);

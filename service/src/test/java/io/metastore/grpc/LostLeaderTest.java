@@ -12,21 +12,24 @@ import io.metastore.grpc.interceptor.CallRules;
 import io.metastore.grpc.interceptor.CertificateUsers;
 import io.metastore.node.replication.Leadership;
 import io.metastore.node.replication.Leadership.Leader;
+import io.vertx.core.Future;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientResponse;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** A client that waits for a lock at a member that loses the leader. */
 final class LostLeaderTest {
     private static final int SECONDS_MAX = 120;
 
-    private final Leadership leadership = new Leadership(() -> 0, 1_000);
+    private final AtomicLong nowNanos = new AtomicLong();
+    private final Leadership leadership = new Leadership(nowNanos::get, 1_000);
     private final CallRules interceptor =
             new CallRules(
-                    leadership::isKnown,
+                    leadership::presence,
                     () -> false,
                     new CertificateUsers(false),
                     StandbyState::getDefaultInstance);
@@ -38,19 +41,50 @@ final class LostLeaderTest {
         leadership.set(new Leader(1, 1, false));
         try (GrpcFixture server = new GrpcFixture(List.of(new Locks()), interceptor)) {
             HttpClient client = server.client(false);
-            var call =
-                    GrpcFixture.call(client, "v3lockpb.Lock/Lock").putHeader("hasleader", "true");
-            call.end(GrpcFixture.message(0, new byte[0]));
+            var response = requiringLeader(client, "v3lockpb.Lock/Lock");
             assertThat(waiting.await(SECONDS_MAX, TimeUnit.SECONDS)).isTrue();
 
             leadership.set(new Leader(0, 1, false));
             for (int i = 0; i < CallRules.CHECKS_WITHOUT_LEADER_MAX; i++) {
                 interceptor.checkLeader();
             }
-            HttpClientResponse response = GrpcFixture.await(call.response());
-            assertThat(response.getHeader("grpc-message")).isEqualTo("etcdserver: no leader");
+            assertNoLeader(response);
             assertThat(givenUp.await(SECONDS_MAX, TimeUnit.SECONDS)).isTrue();
         }
+    }
+
+    @Test
+    void a_new_call_is_accepted_for_an_election_timeout_but_only_if_it_may_last_for_ever()
+            throws Exception {
+        leadership.set(new Leader(1, 1, false));
+        leadership.set(new Leader(0, 1, false));
+        try (GrpcFixture server = new GrpcFixture(List.of(new Locks()), interceptor)) {
+            HttpClient client = server.client(false);
+            nowNanos.set(TimeUnit.MILLISECONDS.toNanos(999));
+            var accepted = requiringLeader(client, "v3lockpb.Lock/Lock");
+            assertThat(waiting.await(SECONDS_MAX, TimeUnit.SECONDS)).isTrue();
+            assertNoLeader(requiringLeader(client, "v3lockpb.Lock/Unlock"));
+
+            nowNanos.set(TimeUnit.MILLISECONDS.toNanos(1_000));
+            assertNoLeader(requiringLeader(client, "v3lockpb.Lock/Lock"));
+            assertThat(accepted.isComplete()).isFalse();
+
+            for (int i = 0; i < CallRules.CHECKS_WITHOUT_LEADER_MAX; i++) {
+                interceptor.checkLeader();
+            }
+            assertNoLeader(accepted);
+        }
+    }
+
+    private static Future<HttpClientResponse> requiringLeader(HttpClient client, String method) {
+        var call = GrpcFixture.call(client, method).putHeader("hasleader", "true");
+        call.end(GrpcFixture.message(0, new byte[0]));
+        return call.response();
+    }
+
+    private static void assertNoLeader(Future<HttpClientResponse> response) {
+        assertThat(GrpcFixture.await(response).getHeader("grpc-message"))
+                .isEqualTo("etcdserver: no leader");
     }
 
     private final class Locks extends LockGrpc.LockImplBase {

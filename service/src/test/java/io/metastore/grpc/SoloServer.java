@@ -14,6 +14,7 @@ import io.metastore.node.SoloMember;
 import io.metastore.node.Tenant;
 import io.metastore.node.access.Callers;
 import io.metastore.node.kv.AmpleMemory;
+import io.metastore.node.replication.LeaderPresence;
 import io.metastore.node.tenancy.TenantService;
 import io.quarkus.grpc.ExceptionHandler;
 import io.quarkus.grpc.ExceptionHandlerProvider;
@@ -102,7 +103,7 @@ public final class SoloServer implements AutoCloseable {
         Callers callers = node.tenant().callers();
         var rules =
                 new CallRules(
-                        () -> true,
+                        () -> LeaderPresence.KNOWN,
                         callers::wantOrigins,
                         new CertificateUsers(false),
                         callers.gate()::standby);

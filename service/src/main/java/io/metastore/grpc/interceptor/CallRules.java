@@ -20,6 +20,7 @@ import io.metastore.grpc.transport.GrpcRoute;
 import io.metastore.message.VertxInternals;
 import io.metastore.node.access.Callers;
 import io.metastore.node.access.RequestRow;
+import io.metastore.node.replication.LeaderPresence;
 import io.metastore.node.runtime.StandbyException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -37,7 +38,9 @@ import java.util.function.Supplier;
  *   <li>The version of the client's API must be valid UTF-8.
  *   <li>A call that requires a leader is rejected if there is none. If it may last for ever, it
  *       ends after {@value #CHECKS_WITHOUT_LEADER_MAX} election timeouts without one, so that a
- *       client on the wrong side of a partition switches to another member.
+ *       client on the wrong side of a partition switches to another member. Such a call is accepted
+ *       while the next leader is expected: the watches of a dead leader arrive just then, and
+ *       etcd's client gives up a watch that is rejected.
  *   <li>A standby rejects the calls that may last for ever and require a leader. When a primary
  *       becomes one, it ends all that may last for ever, so that their clients look for the
  *       primary.
@@ -53,7 +56,7 @@ public final class CallRules implements ServerInterceptor {
     private static final Metadata.Key<String> HAS_LEADER =
             Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
 
-    private final BooleanSupplier leaderKnown;
+    private final Supplier<LeaderPresence> leader;
     private final BooleanSupplier credentialsCount;
     private final CertificateUsers users;
     private final Supplier<StandbyState> standby;
@@ -69,12 +72,12 @@ public final class CallRules implements ServerInterceptor {
     private final Set<CallRules> others = ConcurrentHashMap.newKeySet();
 
     public CallRules(
-            BooleanSupplier leaderKnown,
+            Supplier<LeaderPresence> leader,
             BooleanSupplier credentialsCount,
             CertificateUsers users,
             Supplier<StandbyState> standby) {
         this.standby = standby;
-        this.leaderKnown = leaderKnown;
+        this.leader = leader;
         this.credentialsCount = credentialsCount;
         this.users = users;
     }
@@ -87,13 +90,16 @@ public final class CallRules implements ServerInterceptor {
             return reject(call, EtcdError.INVALID_CLIENT_API_VERSION.toStatus());
         }
         boolean needsLeader = "true".equals(headers.get(HAS_LEADER));
-        if (needsLeader && !leaderKnown.getAsBoolean()) {
-            return reject(call, EtcdError.NO_LEADER.toStatus());
-        }
         MethodDescriptor<Q, A> method = call.getMethodDescriptor();
         RequestRow.Call kind = typeOf(method).call();
-        if (kind != RequestRow.Call.ENDLESS
-                && (kind != RequestRow.Call.FOLLOWS || method.getType().serverSendsOneMessage())) {
+        boolean isEndless =
+                kind == RequestRow.Call.ENDLESS
+                        || (kind == RequestRow.Call.FOLLOWS
+                                && !method.getType().serverSendsOneMessage());
+        if (needsLeader && lacksLeader(isEndless)) {
+            return reject(call, EtcdError.NO_LEADER.toStatus());
+        }
+        if (!isEndless) {
             return start(call, headers, next, kind);
         }
         if (needsLeader && isStandby()) {
@@ -103,6 +109,14 @@ public final class CallRules implements ServerInterceptor {
         endless.put(
                 cuttable, new Needs(needsLeader, headers.containsKey(OwnHeaders.ACCEPT_STANDBY)));
         return cuttable.listen(start(cuttable, headers, next, kind));
+    }
+
+    private boolean lacksLeader(boolean isEndless) {
+        return switch (leader.get()) {
+            case KNOWN -> false;
+            case EXPECTED -> !isEndless;
+            case MISSING -> true;
+        };
     }
 
     /** The row of a method's request. */
@@ -149,7 +163,7 @@ public final class CallRules implements ServerInterceptor {
     /** Checks for a leader. Called once per election timeout by one thread. */
     public void checkLeader() {
         others.forEach(CallRules::checkLeader);
-        checksWithoutLeader = leaderKnown.getAsBoolean() ? 0 : checksWithoutLeader + 1;
+        checksWithoutLeader = leader.get() == LeaderPresence.KNOWN ? 0 : checksWithoutLeader + 1;
         if (isStandby()) {
             // A call may have begun during the demotion.
             cut(Needs::leader, notPrimary());
@@ -160,8 +174,7 @@ public final class CallRules implements ServerInterceptor {
 
     /** The rules for the calls of another tenant, until {@link #end}. */
     public CallRules ofTenant(Callers callers, CertificateUsers itsUsers) {
-        var rules =
-                new CallRules(leaderKnown, callers::wantOrigins, itsUsers, callers.gate()::standby);
+        var rules = new CallRules(leader, callers::wantOrigins, itsUsers, callers.gate()::standby);
         others.add(rules);
         return rules;
     }

@@ -60,12 +60,12 @@ public final class Leadership {
         return leader.memberId() != 0;
     }
 
-    /**
-     * Whether a leader is known, or has been missing for less than an election timeout. Even an
-     * orderly transfer leaves a moment without one.
-     */
-    boolean isExpected() {
-        return isKnown() || nanoTime.getAsLong() - lostNanos < electionTimeoutNanos;
+    public LeaderPresence presence() {
+        if (isKnown()) {
+            return LeaderPresence.KNOWN;
+        }
+        boolean justLost = nanoTime.getAsLong() - lostNanos < electionTimeoutNanos;
+        return justLost ? LeaderPresence.EXPECTED : LeaderPresence.MISSING;
     }
 
     public boolean isSelf() {

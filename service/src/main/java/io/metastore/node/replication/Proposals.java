@@ -167,7 +167,7 @@ public final class Proposals implements Proposer {
 
     @Override
     public boolean isLeaderExpected() {
-        return leadership.isExpected();
+        return leadership.presence() != LeaderPresence.MISSING;
     }
 
     /** The waiting clients of an entry that is about to be applied. Apply thread. */

@@ -20,6 +20,7 @@ import io.metastore.node.Node;
 import io.metastore.node.SoloMember;
 import io.metastore.node.access.Caller;
 import io.metastore.node.kv.AmpleMemory;
+import io.metastore.node.replication.LeaderPresence;
 import io.metastore.node.tenancy.TenantService;
 import io.metastore.node.tenancy.TenantTrust;
 import io.metastore.rest.RestRoutes;
@@ -146,7 +147,10 @@ final class TenantRouterTest {
                 new TenantEdge.Cluster(
                         new GrpcMethods(node, List.of(), List.of(), work),
                         new CallRules(
-                                () -> true, () -> false, users, StandbyState::getDefaultInstance),
+                                () -> LeaderPresence.KNOWN,
+                                () -> false,
+                                users,
+                                StandbyState::getDefaultInstance),
                         users,
                         rest,
                         new GatewayHandler(

@@ -10,6 +10,7 @@ import io.metastore.api.etcdserverpb.PutResponse;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.grpc.GrpcFixture;
+import io.metastore.node.replication.LeaderPresence;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -25,7 +26,7 @@ final class CallContextTest {
     void a_write_shows_where_it_comes_from() {
         var interceptor =
                 new CallRules(
-                        () -> true,
+                        () -> LeaderPresence.KNOWN,
                         () -> false,
                         new CertificateUsers(false),
                         StandbyState::getDefaultInstance);

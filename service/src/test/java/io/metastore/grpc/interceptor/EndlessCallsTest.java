@@ -19,6 +19,7 @@ import io.metastore.api.v3lockpb.LockRequest;
 import io.metastore.api.v3lockpb.LockResponse;
 import io.metastore.grpc.GrpcFixture;
 import io.metastore.grpc.IgnoredRequests;
+import io.metastore.node.replication.LeaderPresence;
 import io.netty.handler.codec.http2.Http2Error;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClient;
@@ -39,7 +40,7 @@ final class EndlessCallsTest {
     private final Semaphore started = new Semaphore(0);
     private final CallRules calls =
             new CallRules(
-                    () -> true,
+                    () -> LeaderPresence.KNOWN,
                     () -> false,
                     new CertificateUsers(false),
                     StandbyState::getDefaultInstance);
