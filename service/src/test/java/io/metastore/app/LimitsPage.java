@@ -60,7 +60,7 @@ final class LimitsPage {
             After SIGTERM or SIGINT, a member sends its clients to the other members before it stops:
 
             1. Its readiness checks fail, and it accepts no more connections.
-            2. If it leads, another member becomes the leader. In that moment, a read or write with `WithRequireLeader` can fail with `no leader`, as on etcd.
+            2. If it leads, another member becomes the leader. In that moment, a call with `WithRequireLeader` can fail with `no leader`, as on etcd, but [not a watch](members.md#a-leader-that-dies).
             3. It asks clients to use other connections. Clients of etcd then choose another member.
                It still serves the calls that are on their way, and gives a client of HTTP/2 two to four seconds to leave.
                The only voter, or a member without a leader, gives it at most 0.2 s, so that the outage stays short.

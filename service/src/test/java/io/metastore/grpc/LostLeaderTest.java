@@ -2,9 +2,13 @@ package io.metastore.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.metastore.api.admin.StandbyState;
+import io.metastore.api.etcdserverpb.AuthGrpc;
+import io.metastore.api.etcdserverpb.AuthenticateRequest;
+import io.metastore.api.etcdserverpb.AuthenticateResponse;
 import io.metastore.api.v3lockpb.LockGrpc;
 import io.metastore.api.v3lockpb.LockRequest;
 import io.metastore.api.v3lockpb.LockResponse;
@@ -21,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** A client that waits for a lock at a member that loses the leader. */
+/** Clients that require a leader, at a member that loses it. */
 final class LostLeaderTest {
     private static final int SECONDS_MAX = 120;
 
@@ -54,8 +58,7 @@ final class LostLeaderTest {
     }
 
     @Test
-    void a_new_call_is_accepted_for_an_election_timeout_but_only_if_it_may_last_for_ever()
-            throws Exception {
+    void a_new_call_is_accepted_for_an_election_timeout_if_it_may_last_for_ever() throws Exception {
         leadership.set(new Leader(1, 1, false));
         leadership.set(new Leader(0, 1, false));
         try (GrpcFixture server = new GrpcFixture(List.of(new Locks()), interceptor)) {
@@ -76,6 +79,20 @@ final class LostLeaderTest {
         }
     }
 
+    @Test
+    void a_client_can_sign_in_for_such_a_call() {
+        leadership.set(new Leader(1, 1, false));
+        leadership.set(new Leader(0, 1, false));
+        try (GrpcFixture server = new GrpcFixture(List.of(new SignIns()), interceptor)) {
+            HttpClient client = server.client(false);
+            var accepted = requiringLeader(client, "etcdserverpb.Auth/Authenticate");
+            assertThat(GrpcFixture.await(accepted).getHeader("grpc-message")).isEqualTo("reached");
+
+            nowNanos.set(TimeUnit.MILLISECONDS.toNanos(1_000));
+            assertNoLeader(requiringLeader(client, "etcdserverpb.Auth/Authenticate"));
+        }
+    }
+
     private static Future<HttpClientResponse> requiringLeader(HttpClient client, String method) {
         var call = GrpcFixture.call(client, method).putHeader("hasleader", "true");
         call.end(GrpcFixture.message(0, new byte[0]));
@@ -85,6 +102,14 @@ final class LostLeaderTest {
     private static void assertNoLeader(Future<HttpClientResponse> response) {
         assertThat(GrpcFixture.await(response).getHeader("grpc-message"))
                 .isEqualTo("etcdserver: no leader");
+    }
+
+    private static final class SignIns extends AuthGrpc.AuthImplBase {
+        @Override
+        public void authenticate(
+                AuthenticateRequest request, StreamObserver<AuthenticateResponse> observer) {
+            observer.onError(Status.INVALID_ARGUMENT.withDescription("reached").asException());
+        }
     }
 
     private final class Locks extends LockGrpc.LockImplBase {

@@ -91,12 +91,15 @@ public final class CallRules implements ServerInterceptor {
         }
         boolean needsLeader = "true".equals(headers.get(HAS_LEADER));
         MethodDescriptor<Q, A> method = call.getMethodDescriptor();
-        RequestRow.Call kind = typeOf(method).call();
+        RequestRow row = typeOf(method);
+        RequestRow.Call kind = row.call();
         boolean isEndless =
                 kind == RequestRow.Call.ENDLESS
                         || (kind == RequestRow.Call.FOLLOWS
                                 && !method.getType().serverSendsOneMessage());
-        if (needsLeader && lacksLeader(isEndless)) {
+        // Before each stream, etcd's client signs in again, with the headers of that stream.
+        boolean passesElection = isEndless || row == RequestRow.AUTHENTICATE;
+        if (needsLeader && lacksLeader(passesElection)) {
             return reject(call, EtcdError.NO_LEADER.toStatus());
         }
         if (!isEndless) {
@@ -111,10 +114,10 @@ public final class CallRules implements ServerInterceptor {
         return cuttable.listen(start(cuttable, headers, next, kind));
     }
 
-    private boolean lacksLeader(boolean isEndless) {
+    private boolean lacksLeader(boolean passesElection) {
         return switch (leader.get()) {
             case KNOWN -> false;
-            case EXPECTED -> !isEndless;
+            case EXPECTED -> !passesElection;
             case MISSING -> true;
         };
     }
