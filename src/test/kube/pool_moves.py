@@ -87,6 +87,13 @@ class Moves:
 
     def unnoticed(self, count: int) -> None:
         pool, backup = self.pool, self.pool.directory / "backup"
+
+        def spans() -> list[dict[str, int]]:
+            return json.loads(output([pool.setup.server, "backup", "list", backup, "-w", "json"]))["spans"]
+
+        def await_backup(revision: int) -> None:
+            until(f"the backup has revision {revision}", lambda: spans()[-1]["lastRevision"] >= revision)
+
         with Step(f"{count} moves fail no call; a lock, its waiter, a quiet watch, a request ID and a backup go along") as step, \
                 pool.beside("lock", *self.etcdctl, "lock", "--ttl", 20, "deploy") as lock, \
                 pool.beside("watch", *self.etcdctl, "watch", "quiet") as watch, \
@@ -98,7 +105,10 @@ class Moves:
             with pool.beside("waiter", *self.etcdctl, "lock", "--ttl", 20, "deploy") as waiter:
                 until("a second client waits", lambda: len(self.queue()) == 2)
                 for _ in range(count):
-                    output([*self.etcdctl, "compaction", self.header()["revision"]])
+                    # A compaction that overtakes the agent leaves a gap, with or without a move.
+                    revision = self.header()["revision"]
+                    await_backup(revision)
+                    output([*self.etcdctl, "compaction", revision])
                     self.move()
                     expect("the revision of the repeated write", self.write_once(), written)
                     header, before = self.header(), header
@@ -111,10 +121,7 @@ class Moves:
             until("the quiet watch has its event", lambda: watch.pid() and "awake" in watch.log.read_text())
             step.note(f"longest pause {self.workload.pause_since(begun):.2f} s")
             expect("failed writes", self.workload.failed, [])
-
-            def spans() -> list[dict[str, int]]:
-                return json.loads(output([pool.setup.server, "backup", "list", backup, "-w", "json"]))["spans"]
-            until("the backup has the last revision", lambda: spans()[-1]["lastRevision"] >= header["revision"])
+            await_backup(header["revision"])
             expect("unbroken spans of the backup", len(spans()), 1)
 
     def consistent(self) -> None:
