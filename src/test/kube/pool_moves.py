@@ -92,7 +92,7 @@ class Moves:
             return json.loads(output([pool.setup.server, "backup", "list", backup, "-w", "json"]))["spans"]
 
         def await_backup(revision: int) -> None:
-            until(f"the backup has revision {revision}", lambda: spans()[-1]["lastRevision"] >= revision)
+            until(f"the backup has revision {revision}", lambda: any(span["lastRevision"] >= revision for span in spans()))
 
         with Step(f"{count} moves fail no call; a lock, its waiter, a quiet watch, a request ID and a backup go along") as step, \
                 pool.beside("lock", *self.etcdctl, "lock", "--ttl", 20, "deploy") as lock, \
