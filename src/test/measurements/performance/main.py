@@ -165,6 +165,7 @@ def smoke(setup: Setup, report: Report) -> None:
                        flags=("--snapshot-count", "400"))
     for product, parts in ("rocksdb", {*size.PARTS, "upkeep"}), ("memory", {*size.MORE, "backup", "restart"}):
         size.measure(setup, report, product, parts, store)
+    size.measure(setup, report, "etcd", {"writes"}, size.Store(400, size.POD_BYTES_MIN, store.budget, store.heap, rounds=1))
     indexes.measure(setup, report, "rocksdb", set(indexes.PARTS), indexes.SMOKE)
 
 

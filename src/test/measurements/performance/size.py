@@ -11,7 +11,6 @@ import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
-import disks
 import load
 import pods
 from cluster import Cluster, Setup, Timing, output
@@ -78,6 +77,7 @@ LONG_PATIENCE = 20
 # Compactions three times as often as in the table of speed allow shorter windows: at 10 s, and then every 5 s.
 COMPACTING = ("-compact", "5s")
 POD_BYTES_MIN = 10_000
+POD_MIX = ("-mix", "-objects", 5000)
 TIMING = Timing(warm_up=60, lead=8, window=15)
 # Before the break of a distant transfer, and again after it.
 DISTANT_BYTES_MAX = 400_000_000
@@ -113,7 +113,7 @@ class Store:
 
     @property
     def load(self) -> list[object]:
-        return [*COMPACTING, *(disks.MIX if self.value_bytes >= POD_BYTES_MIN else [])]
+        return [*COMPACTING, *(POD_MIX if self.value_bytes >= POD_BYTES_MIN else ())]
 
     @property
     def seconds_max(self) -> float:
