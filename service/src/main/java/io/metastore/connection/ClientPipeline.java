@@ -11,7 +11,6 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.ChannelPromise;
-import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.handler.codec.haproxy.HAProxyMessageDecoder;
 import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.netty.handler.codec.http2.Http2ConnectionAdapter;
@@ -29,7 +28,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,11 +55,6 @@ public final class ClientPipeline extends ChannelInboundHandlerAdapter {
 
     /** How often a connection may fill its socket in one task; the second time finds it full. */
     private static final int WRITES_PER_TASK = 2;
-
-    /** As in etcd, the system detects a lost client after two and a half minutes. */
-    private static final int PROBE_SECONDS = 15;
-
-    private static final int PROBES = 9;
 
     private final ClientConnections clients;
     private final Channel channel;
@@ -317,11 +310,7 @@ public final class ClientPipeline extends ChannelInboundHandlerAdapter {
         var config = channel.config();
         config.setRecvByteBufAllocator(new TimedReads(System::nanoTime, this::letOthersRead));
         config.setOption(ChannelOption.WRITE_SPIN_COUNT, WRITES_PER_TASK);
-        config.setOption(ChannelOption.SO_KEEPALIVE, true);
-        config.setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), PROBE_SECONDS);
-        config.setOption(
-                NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL), PROBE_SECONDS);
-        config.setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT), PROBES);
+        ClientSocket.keepAlive(config);
         account.open();
         long millis = clients.limits().startMillisMax();
         deadline =

@@ -6,7 +6,6 @@ import io.metastore.node.limits.MessageMemory;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOutboundBuffer;
-import io.netty.channel.nio.AbstractNioChannel;
 import io.netty.util.collection.IntObjectHashMap;
 import io.netty.util.collection.IntObjectMap;
 import java.util.HashSet;
@@ -270,9 +269,7 @@ final class ConnectionAccount implements MessageMemory.Holder {
                             if (moved > 0 && nanoTime.getAsLong() - askedNanos > LATE_NANOS) {
                                 progressed();
                             }
-                            if (channel.unsafe() instanceof AbstractNioChannel.NioUnsafe socket) {
-                                socket.forceFlush();
-                            }
+                            ClientSocket.forceFlush(channel);
                             // Behind the flush with which HTTP/2 fills that room.
                             channel.eventLoop().execute(then);
                         });

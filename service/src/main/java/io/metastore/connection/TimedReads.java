@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelConfig;
+import io.netty.util.UncheckedBooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
@@ -39,68 +40,86 @@ final class TimedReads extends AdaptiveRecvByteBufAllocator {
     @Override
     @SuppressWarnings("deprecation") // Netty's own signature
     public Handle newHandle() {
-        return new DelegatingHandle(super.newHandle()) {
-            private long startNanos;
-            private long pieceStartNanos;
-            private long bytes;
-            private int pieceBytesMax = PIECE_BYTES_MAX;
-            private boolean wasBusy;
+        return new TimedHandle((ExtendedHandle) super.newHandle());
+    }
 
-            @Override
-            public void reset(ChannelConfig config) {
-                startNanos = nanoTime.getAsLong();
-                pieceStartNanos = startNanos;
-                bytes = 0;
-                super.reset(config);
-            }
+    /** The transport epoll accepts only an {@code ExtendedHandle}. */
+    @SuppressWarnings("deprecation") // Netty's own signature
+    private final class TimedHandle extends DelegatingHandle implements ExtendedHandle {
+        private final ExtendedHandle adaptive;
+        private long startNanos;
+        private long pieceStartNanos;
+        private long bytes;
+        private int pieceBytesMax = PIECE_BYTES_MAX;
+        private boolean wasBusy;
 
-            @Override
-            public int guess() {
-                return Math.min(super.guess(), pieceBytesMax);
-            }
+        TimedHandle(ExtendedHandle adaptive) {
+            super(adaptive);
+            this.adaptive = adaptive;
+        }
 
-            @Override
-            public ByteBuf allocate(ByteBufAllocator allocator) {
-                return allocator.ioBuffer(guess());
-            }
+        @Override
+        public void reset(ChannelConfig config) {
+            startNanos = nanoTime.getAsLong();
+            pieceStartNanos = startNanos;
+            bytes = 0;
+            super.reset(config);
+        }
 
-            @Override
-            public void lastBytesRead(int pieceBytes) {
-                bytes += pieceBytes;
-                super.lastBytesRead(pieceBytes);
-            }
+        @Override
+        public int guess() {
+            return Math.min(super.guess(), pieceBytesMax);
+        }
 
-            @Override
-            public void readComplete() {
-                super.readComplete();
-                if (hasReadMuch()) {
-                    busy.accept(wasBusy ? nanoTime.getAsLong() - startNanos : TURN_NANOS);
-                    wasBusy = true;
-                }
-            }
+        @Override
+        public ByteBuf allocate(ByteBufAllocator allocator) {
+            return allocator.ioBuffer(guess());
+        }
 
-            @Override
-            public boolean continueReading() {
-                long now = nanoTime.getAsLong();
-                resizePieces(now - pieceStartNanos);
-                pieceStartNanos = now;
-                return super.continueReading()
-                        && (wasBusy || !hasReadMuch())
-                        && now - startNanos < TURN_NANOS;
-            }
+        @Override
+        public void lastBytesRead(int pieceBytes) {
+            bytes += pieceBytes;
+            super.lastBytesRead(pieceBytes);
+        }
 
-            /** In bytes, because a pause of the process can make any turn long. */
-            private boolean hasReadMuch() {
-                return bytes >= pieceBytesMax;
+        @Override
+        public void readComplete() {
+            super.readComplete();
+            if (hasReadMuch()) {
+                busy.accept(wasBusy ? nanoTime.getAsLong() - startNanos : TURN_NANOS);
+                wasBusy = true;
             }
+        }
 
-            private void resizePieces(long pieceNanos) {
-                if (pieceNanos > TURN_NANOS) {
-                    pieceBytesMax = Math.max(PIECE_BYTES_MIN, pieceBytesMax / 2);
-                } else if (pieceNanos < TURN_NANOS / 2) {
-                    pieceBytesMax = Math.min(PIECE_BYTES_MAX, pieceBytesMax * 2);
-                }
+        @Override
+        public boolean continueReading() {
+            return turnGoesOn() && adaptive.continueReading();
+        }
+
+        @Override
+        public boolean continueReading(UncheckedBooleanSupplier mayHaveMore) {
+            return turnGoesOn() && adaptive.continueReading(mayHaveMore);
+        }
+
+        /** Called after each piece. */
+        private boolean turnGoesOn() {
+            long now = nanoTime.getAsLong();
+            resizePieces(now - pieceStartNanos);
+            pieceStartNanos = now;
+            return (wasBusy || !hasReadMuch()) && now - startNanos < TURN_NANOS;
+        }
+
+        /** In bytes, because a pause of the process can make any turn long. */
+        private boolean hasReadMuch() {
+            return bytes >= pieceBytesMax;
+        }
+
+        private void resizePieces(long pieceNanos) {
+            if (pieceNanos > TURN_NANOS) {
+                pieceBytesMax = Math.max(PIECE_BYTES_MIN, pieceBytesMax / 2);
+            } else if (pieceNanos < TURN_NANOS / 2) {
+                pieceBytesMax = Math.min(PIECE_BYTES_MAX, pieceBytesMax * 2);
             }
-        };
+        }
     }
 }
