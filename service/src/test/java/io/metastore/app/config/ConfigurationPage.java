@@ -109,7 +109,10 @@ final class ConfigurationPage {
             directories. If a check fails, the server exits with code 1. The message names the setting, the reason and a remedy.
 
             - All `listen-` settings accept several URLs. On Linux, those for clients and metrics also accept `unix:///path` for a Unix
-              socket. As in etcd, `unix://name` is a file in the working directory.
+              socket, and `unixs:///path` for one with TLS. As in etcd, `unix://name` is a file in the working directory.
+              - The path may have about 100 bytes. A longer one passes the check above, and the start then fails with `File name too long`.
+              - With TLS, clients expect the socket's file name in the certificate: `metastore cert member m1 --hosts member.sock`.
+              - `metastore diagnose`, the console and the redirect below need a URL with a port, so listen on one too and advertise it.
             - Host names may contain underscores, as those of Docker Compose and Swarm do.
             - With `listen-client-http-urls`, the client URLs serve only gRPC, as in etcd. Health checks, metrics, the JSON gateway,
               the REST interface and the console are then at the URLs for HTTP. The client URLs redirect there, so `metastore diagnose`,
