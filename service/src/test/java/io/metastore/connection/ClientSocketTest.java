@@ -1,7 +1,6 @@
 package io.metastore.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.metastore.Eventually;
 import io.netty.bootstrap.ServerBootstrap;
@@ -10,7 +9,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.epoll.EpollEventLoopGroup;
 import io.netty.channel.epoll.EpollServerSocketChannel;
@@ -27,10 +25,13 @@ import jdk.net.ExtendedSocketOptions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@EnabledOnOs(OS.LINUX)
 @ParameterizedClass
 @ValueSource(booleans = {false, true})
 final class ClientSocketTest {
@@ -42,7 +43,6 @@ final class ClientSocketTest {
 
     @BeforeEach
     void connect() throws Exception {
-        assumeTrue(!epoll || Epoll.isAvailable());
         loop = epoll ? new EpollEventLoopGroup(1) : new NioEventLoopGroup(1);
         var accepted = new CompletableFuture<Channel>();
         Channel listener =
@@ -71,9 +71,7 @@ final class ClientSocketTest {
     @AfterEach
     void close() throws Exception {
         client.close();
-        if (loop != null) {
-            loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).sync();
-        }
+        loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).sync();
     }
 
     private <T> T onLoop(Callable<T> work) {
@@ -105,7 +103,7 @@ final class ClientSocketTest {
         var unused = onLoop(() -> channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[8 << 20])));
         long full = writtenAfterFlush();
 
-        // With the least buffer that Linux grants here, a third is 140 kB.
+        // The kernel reports room when a third of the buffer is free, which is 140 kB or more.
         client.getInputStream().skipNBytes(100_000);
 
         Eventually.until("more is written", () -> writtenAfterFlush() > full);
