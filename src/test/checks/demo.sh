@@ -23,10 +23,11 @@ await() {
     done
 }
 
-# As on a terminal, it gets a process group of its own. The variables are meant for another cluster.
+# As on a terminal, it gets a process group of its own and Ctrl-C, which a script in the background ignores.
+# The variables are meant for another cluster.
 set -m
 begun=$SECONDS
-TMPDIR="$work/tmp dir" ETCD_NAME=other ETCDCTL_USER=other:secret ./metastore demo >"$work/said" 2>&1 &
+TMPDIR="$work/tmp dir" ETCD_NAME=other ETCDCTL_USER=other:secret env --default-signal=INT ./metastore demo >"$work/said" 2>&1 &
 demo=$!
 set +m
 trap 'kill -- -"$demo" 2>/dev/null || true; wait; rm -rf "$work"' EXIT
