@@ -7,8 +7,8 @@ import io.metastore.tests.client.Await;
 import io.metastore.tests.cluster.Launcher;
 import io.metastore.tests.cluster.Member;
 import io.metastore.tests.cluster.Product;
-import io.metastore.tests.cluster.Program;
 import io.metastore.tests.cluster.Storage;
+import io.metastore.tests.cluster.Tool;
 import io.metastore.tests.http.Http;
 import io.metastore.tests.junit.OnCluster;
 import java.io.OutputStream;
@@ -78,17 +78,9 @@ final class UnixSocketIT {
                 () -> wanted.test(http.metric("metastore_message_memory_bytes")));
     }
 
-    private static String run(Path input, String... arguments) throws Exception {
-        List<String> command = new ArrayList<>(Program.command());
-        command.addAll(List.of(arguments));
+    private static String run(Path input, String... arguments) {
+        List<String> command = new ArrayList<>(List.of(arguments));
         command.addAll(List.of("--command-timeout=60s", "--dial-timeout=60s"));
-        Process process =
-                new ProcessBuilder(command)
-                        .redirectInput(input.toFile())
-                        .redirectErrorStream(true)
-                        .start();
-        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertThat(process.waitFor()).as(output).isZero();
-        return output.strip();
+        return Tool.METASTORE.runFrom(input, command).strip();
     }
 }
