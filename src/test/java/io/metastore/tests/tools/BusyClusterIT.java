@@ -25,7 +25,8 @@ final class BusyClusterIT {
 
     @Test
     void the_leader_stays_under_full_load() {
-        Cluster cluster = launcher.start();
+        // Without compaction, a fast machine fills the quota before the load ends.
+        Cluster cluster = launcher.start("--auto-compaction-retention", "2s");
         Member leader = cluster.leader();
         long term = leader.client().status().getRaftTerm();
         String load =
