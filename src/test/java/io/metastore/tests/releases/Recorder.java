@@ -59,12 +59,41 @@ final class Recorder {
             member.kill();
             pack(member.dataDir(), recording.dataDirectory(engine));
         }
+        if (recording.hasMarks()) {
+            recordMarks();
+        }
         if (recording.hasTenants()) {
             Files.writeString(recording.pool(), PoolSample.FILE);
             Files.write(
                     recording.poolContents(),
                     PoolSample.read(Tool.RELEASE, recording, launcher.newDirectory()));
         }
+    }
+
+    private void recordMarks() throws IOException {
+        Path scratch = launcher.newDirectory();
+        Zip.unpack(recording.backup(false), scratch.resolve("backup"));
+        Member member = launcher.prepare().member(0);
+        member.restoreWithRelease(scratch.resolve("backup/backup.db"));
+        member.startRelease(tenants.flags(member));
+        assertThat(member.awaitReadyOrEnd()).isTrue();
+        member.kill();
+        member.startRelease(
+                tenants.flags(member, "--force-new-cluster", "--force-new-cluster-bump"));
+        assertThat(member.awaitReadyOrEnd()).isTrue();
+        member.kill();
+        pack(member.dataDir(), recording.recovered());
+
+        Path location = scratch.resolve("location");
+        Zip.unpack(recording.continuous(false), location);
+        Path forEtcd = launcher.newDirectory();
+        Tool.RELEASE.run(
+                List.of(
+                        "backup",
+                        "snapshot",
+                        location.toString(),
+                        forEtcd.resolve("etcd.db").toString()));
+        Zip.pack(forEtcd, recording.forEtcd());
     }
 
     private void writeSnapshot(Member member, String authority) throws IOException {

@@ -21,6 +21,7 @@ record Recording(String commit) {
     private static final String LAST_WITHOUT_TENANTS = "b861d4bf";
     private static final String FIRST_WITH_TENANTS = "4fcd9e77";
     private static final String LAST_WITHOUT_HISTORIES = "ea6941fb";
+    private static final String FIRST_WITH_HISTORIES = "fb79ee3f";
     private static final int COMMIT_DIGITS = 8;
 
     /** One for each release, whether or not its files exist. */
@@ -62,6 +63,11 @@ record Recording(String commit) {
         return backsUpTenantSettings() && !commit.equals(LAST_WITHOUT_HISTORIES);
     }
 
+    /** Whether the release marks its recoveries, and its restores into etcd. */
+    boolean hasMarks() {
+        return hasLevelTen() && !commit.equals(FIRST_WITH_HISTORIES);
+    }
+
     Path directory() {
         return root().resolve(commit);
     }
@@ -100,6 +106,16 @@ record Recording(String commit) {
     /** The data directory of a standby of the member with {@link #SAVED_ENGINE}. */
     Path standby() {
         return directory().resolve("standby.zip");
+    }
+
+    /** The data directory of a member that was restored from the backup, and later forced. */
+    Path recovered() {
+        return directory().resolve("recovered.zip");
+    }
+
+    /** The file that {@code backup snapshot} has made of the plain continuous backup. */
+    Path forEtcd() {
+        return directory().resolve("for-etcd.zip");
     }
 
     /** The location of a continuous backup of that member. */
