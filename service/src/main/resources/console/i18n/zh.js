@@ -127,7 +127,7 @@ export default {
 
   'overview.healthy': '健康',
   'overview.tenants.other': '{count} 个租户无法写入',
-  'overview.tenants.left.other': '故障切换遗漏了 {count} 个：请运行 metastore standby promote --all-tenants。',
+  'overview.tenants.left.other': '故障切换遗漏了 {count} 个：请运行 metastore standby promote。',
   'overview.tenants.standby.other': '{count} 个处于备用状态。',
   'overview.tenants.full.other': '{count} 个已满。',
   'overview.tenants.awaiting.other': '{count} 个正在等待数据。',

@@ -6,6 +6,9 @@ import java.util.stream.Stream;
 
 /** The rules for the names of tenants and for their host names. */
 public final class TenantNames {
+    /** A tenant has at most so many host names. */
+    public static final int HOSTS_MAX = 16;
+
     /** The tenant that every cluster has. */
     public static final String DEFAULT = "default";
 

@@ -24,6 +24,7 @@ import io.metastore.api.etcdserverpb.WatchGrpc;
 import io.metastore.api.etcdserverpb.WatchRequest;
 import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.api.tenant.ListTenantsResponse;
 import io.metastore.backup.RestoreOptions;
 import io.metastore.cli.etcdctl.CannedServer;
 import io.metastore.continuous.Catalog;
@@ -342,6 +343,8 @@ final class StandbyTest {
                     }
                 };
         try (var member = new CannedServer(admin)) {
+            member.reply(
+                    "metastore.v1.Tenants/ListTenants", ListTenantsResponse.getDefaultInstance());
             assertThat(tool.run("standby", "status", "--endpoints", member.endpoint()))
                     .as(tool.err())
                     .isEqualTo(code);

@@ -10,6 +10,7 @@ import io.metastore.SavedAs;
 import io.metastore.api.admin.ChangeModeRequest;
 import io.metastore.api.admin.ChangeModeRequest.Action;
 import io.metastore.api.admin.ImportRequest;
+import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.VersionResponse;
 import io.metastore.api.etcdserverpb.AuthenticateRequest;
 import io.metastore.api.tenant.AddTenantRequest;
@@ -186,7 +187,7 @@ class TenantToolsTest {
         var tool = new ToolRun();
         try (var site = SoloServer.ofTenants(standby, tenants)) {
             String promote =
-                    "standby promote --all-tenants --accept-data-loss --allow-two-primaries --endpoints="
+                    "standby promote --accept-data-loss --allow-two-primaries --endpoints="
                             + site.endpoint();
             change(node.tenant(), Action.YIELD);
             var told =
@@ -205,16 +206,19 @@ class TenantToolsTest {
 
             for (int i = 0; i < 2; i++) {
                 assertThat(tool.run(promote.split(" "))).isOne();
-                assertThat(tool.err()).contains("--forget-missing: acme, gone");
+                assertThat(tool.err()).contains("--lost-tenants acme,gone");
+                assertThat(node.tenant().standby().status().now().getState().getMode())
+                        .isEqualTo(Mode.STANDBY);
             }
 
             Tenant acme = node.tenants().present().named("acme");
             change(acme, Action.YIELD);
             change(acme, Action.FORCE_PROMOTE);
             assertThat(tool.run(promote.split(" "))).isOne();
-            assertThat(tool.err()).contains("--forget-missing: gone");
+            assertThat(tool.err()).contains("--lost-tenants gone");
+            assertThat(tool.run((promote + " --lost-tenants=acme").split(" "))).isOne();
 
-            assertThat(tool.run((promote + " --forget-missing").split(" ")))
+            assertThat(tool.run((promote + " --lost-tenants=gone").split(" ")))
                     .as(tool.err())
                     .isZero();
             assertThat(tool.run(promote.split(" "))).as(tool.err()).isZero();

@@ -41,7 +41,7 @@ class TenantStateTest {
         change(shop, Action.FORCE_PROMOTE);
 
         assertThatThrownBy(() -> member.await(probe.primary(null)))
-                .hasMessageContainingAll(": 1;", "standby promote --all-tenants")
+                .hasMessageContainingAll(": 1;", "standby promote")
                 .hasMessageNotContaining("acme");
         assertThatThrownBy(() -> member.await(probe.primary("acme")))
                 .isInstanceOf(StandbyException.class);

@@ -316,7 +316,7 @@ final class TenantOperationsIT {
         limitWrites(old, "taken", 100_000);
         add(standby, "taken", "").kv().put(put("k", "in use"));
         TenantInfo taken = info(standby, "taken").orElseThrow();
-        try (var follower = start("standby follow --all-tenants", from, to)) {
+        try (var follower = start("standby follow", from, to)) {
             awaitEqual(old, standby, "first");
             add(old, "second", "").kv().put(put("k", "second"));
             limitWrites(old, "first", 1_000_000);
@@ -332,16 +332,16 @@ final class TenantOperationsIT {
                     .isInstanceOf(StatusRuntimeException.class);
             assertThat(mode(standby, "second")).isEqualTo("standby");
 
-            assertThat(succeed("standby switch --dry-run", from, to).err())
+            assertThat(succeed("standby switch --dry-run --no-all-tenants", from, to).err())
                     .contains("concerns only the tenant default")
                     .containsPattern("stay at .*: taken\n");
-            Tool refused = run("standby switch --yes --all-tenants", from, to);
+            Tool refused = run("standby switch --yes", from, to);
             assertThat(refused.exitCode()).isEqualTo(1);
             assertThat(refused.err()).contains("1 of 3 tenants", "tenant taken: ");
             assertThat(mode(old, "second")).isEqualTo("primary");
             remove(old, "taken");
-            assertThat(succeed("standby switch --yes --all-tenants", from, to).out())
-                    .containsPattern("standby follow .* --all-tenants\n");
+            assertThat(succeed("standby switch --yes", from, to).out())
+                    .containsPattern("standby follow --from \\S+ --endpoints \\S+\n");
             assertThat(mode(standby, "second")).isEqualTo("primary");
             assertThat(follower.awaitEnd().exitCode()).isZero();
             succeed("standby switch --yes --all-tenants", from, to);

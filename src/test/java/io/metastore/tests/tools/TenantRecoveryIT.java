@@ -168,39 +168,41 @@ final class TenantRecoveryIT {
         try (Client root = root(old);
                 Client there = root(standby)) {
             addTenants(root);
-            try (var unused = start(standby, "standby follow" + from)) {
+            try (var unused = start(standby, "standby follow --no-all-tenants" + from)) {
                 Await.until(
                         "the standby knows what it lacks",
                         SOON,
-                        () ->
-                                run(standby, "standby status")
-                                        .out()
-                                        .contains("--all-tenants): acme, shop"));
-                assertThat(run(standby, "standby status --all-tenants").exitCode()).isEqualTo(3);
+                        () -> run(standby, "standby status").out().contains("follow): acme, shop"));
+                assertThat(run(standby, "standby status").exitCode()).isEqualTo(3);
+                try (Client shop = standby.member().connect("shop")) {
+                    assertThatThrownBy(() -> value(shop)).hasMessageContaining("lead to no tenant");
+                }
             }
-            try (var unused = start(standby, "standby follow --all-tenants" + from)) {
+            try (var unused = start(standby, "standby follow" + from)) {
                 Await.until(
                         "all are followed",
                         SOON,
-                        () -> run(standby, "standby status --all-tenants").exitCode() == 0);
+                        () -> run(standby, "standby status").exitCode() == 0);
                 assertThat(settings(there)).isEqualTo(settings(root));
                 // Longer than a standby may lag.
                 Await.pause(Duration.ofSeconds(12));
-                assertThat(succeed(standby, "standby status --all-tenants").out())
+                assertThat(succeed(standby, "standby status").out())
                         .containsPattern("acme .* standby");
-                assertThat(run(standby, "standby promote --all-tenants --accept-data-loss").err())
+                assertThat(run(standby, "standby promote --accept-data-loss").err())
                         .contains("still responds");
             }
             root.inTenant("shop").kv().put(put("k", "lost"));
             old.member().kill();
 
-            assertThat(succeed(standby, "standby promote --accept-data-loss").err())
+            assertThat(
+                            succeed(standby, "standby promote --no-all-tenants --accept-data-loss")
+                                    .err())
                     .contains("only the tenant default", "acme, shop");
-            assertThat(succeed(standby, "standby promote --all-tenants --accept-data-loss").out())
+            assertThat(succeed(standby, "standby promote --accept-data-loss").out())
                     .contains("All 2 tenants");
             assertThatAcmeIsServed(standby);
             start(old);
-            assertThat(succeed(standby, "standby lost --all-tenants" + from).out())
+            assertThat(succeed(standby, "standby lost" + from).out())
                     .isEqualTo(
                             "{\"tenant\":\"shop\",\"lost\":{\"key\":\"k\",\"value\":\"lost\"}}\n");
         }
@@ -210,8 +212,7 @@ final class TenantRecoveryIT {
     void both_copies_outlast_a_primary_that_starts_with_an_empty_disk() throws IOException {
         Site old = startWithUsers();
         Site standby = start(prepare());
-        String follow =
-                "standby follow --all-tenants --listen-metrics-url=http://127.0.0.1:0" + from(old);
+        String follow = "standby follow --listen-metrics-url=http://127.0.0.1:0" + from(old);
         try (var agent = start(old, "backup run --interval=1s " + backup);
                 var follower = start(standby, follow)) {
             try (Client root = root(old)) {
@@ -254,7 +255,7 @@ final class TenantRecoveryIT {
                                                 .setMemberID(1)
                                                 .build());
             }
-            assertThat(succeed(standby, "standby promote --all-tenants --accept-data-loss").err())
+            assertThat(succeed(standby, "standby promote --accept-data-loss").err())
                     .contains("tenant shop: warning: it has the alarm NOSPACE")
                     .contains("tenant gone: warning: it stays closed")
                     .doesNotContain("behind");

@@ -46,6 +46,7 @@ public final class TenantFollowers implements EachTenant.Work, AutoCloseable {
     private final FollowerStatus own;
     private final Path work;
     private final EndedTenants ended;
+    private final RefusedHosts refused;
     private final @Nullable Function<String, Follower.Backup> backups;
     private final Set<Standby> standbys = ConcurrentHashMap.newKeySet();
     private volatile Map<String, TenantInfo> there = Map.of();
@@ -69,6 +70,7 @@ public final class TenantFollowers implements EachTenant.Work, AutoCloseable {
         this.work = work;
         this.backups = backups;
         this.ended = new EndedTenants(this.target, own);
+        this.refused = new RefusedHosts(this.target, own.log);
     }
 
     @Override
@@ -90,6 +92,13 @@ public final class TenantFollowers implements EachTenant.Work, AutoCloseable {
     public boolean listed(TenantRoll roll) {
         wanted = Rolls.byName(roll).keySet();
         StandbyState state = own.state();
+        if (state != null && own.importing) {
+            try {
+                refused.cover(roll, state.getEpoch());
+            } catch (ExplainedFailure e) {
+                own.log.failed("keep the clients of the tenants out of default", e);
+            }
+        }
         boolean hasNoTenants =
                 wanted.isEmpty() && standbys.isEmpty() && (backups == null || hasLookedForEnded);
         if (state == null || (hasNoTenants && !state.hasTenants())) {
@@ -98,7 +107,7 @@ public final class TenantFollowers implements EachTenant.Work, AutoCloseable {
         if (backups == null && !warned) {
             warned = true;
             own.log.log(
-                    "warning: the cluster has tenants besides default, and the standby gets none of them without --all-tenants: "
+                    "warning: the cluster has tenants besides default, and the standby gets none of them with --no-all-tenants: "
                             + TenantNames.some(wanted));
         }
         try {

@@ -36,6 +36,7 @@ import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.api.mvccpb.Event;
 import io.metastore.api.tenant.AddTenantRequest;
 import io.metastore.api.tenant.ListTenantsRequest;
+import io.metastore.api.tenant.RemoveTenantRequest;
 import io.metastore.api.tenant.SetTenantRequest;
 import io.metastore.api.tenant.TenantResponse;
 import io.metastore.apply.Outcome;
@@ -209,6 +210,12 @@ final class Answers {
                 throw Status.ALREADY_EXISTS.asRuntimeException();
             }
             var unused = cluster.addTenant(add.getName(), add.getSettings(), add.getAwaitsData());
+            return TenantResponse.getDefaultInstance();
+        } else if (request instanceof RemoveTenantRequest remove) {
+            if (!cluster.tenants.containsKey(remove.getName())) {
+                throw Status.NOT_FOUND.asRuntimeException();
+            }
+            cluster.removeTenant(remove.getName());
             return TenantResponse.getDefaultInstance();
         } else if (request instanceof SetTenantRequest set) {
             if (!cluster.tenants.containsKey(set.getName())) {

@@ -23,9 +23,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -254,6 +256,12 @@ final class Tenancy {
                             .isEqualTo(span.source.cluster.leader().leases());
                     assertThat(copy.settings).isEqualTo(span.settings);
                 });
+        Set<String> known = new HashSet<>(stage.standby.formerHosts);
+        stage.standby
+                .tenants
+                .values()
+                .forEach(copy -> known.addAll(copy.settings.getHosts().getValuesList()));
+        assertThat(known).as("names that do not lead to default").containsAll(cluster.formerHosts);
     }
 
     /** The time for which a member of the standby says that it has all of a tenant. */

@@ -107,7 +107,7 @@ public final class KvProbe implements NodeProbe {
         String reason =
                 "tenants that are still standbys after the failover: "
                         + left
-                        + "; run \"metastore standby promote --all-tenants\"";
+                        + "; run \"metastore standby promote\"";
         return left == 0
                 ? serving()
                 : CompletableFuture.failedStage(new IllegalStateException(reason));

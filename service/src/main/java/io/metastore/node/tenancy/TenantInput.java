@@ -1,5 +1,6 @@
 package io.metastore.node.tenancy;
 
+import static io.metastore.api.TenantNames.HOSTS_MAX;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.metastore.api.TenantLimit;
@@ -31,7 +32,6 @@ import java.util.function.Predicate;
 
 /** Checks the settings that a request gives a tenant. Each rejection names the field. */
 final class TenantInput {
-    static final int HOSTS_MAX = 16;
     static final int AUTHORITIES_MAX = 8;
     private static final int CERTIFICATE_BYTES_MAX = 16 << 10;
     private static final int SHOWN_CHARS_MAX = 100;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.api.TenantLimit;
+import io.metastore.api.TenantNames;
 import io.metastore.api.admin.ErrorReason;
 import io.metastore.api.tenant.AddTenantRequest;
 import io.metastore.api.tenant.SetTenantRequest;
@@ -154,7 +155,7 @@ class TenantInputTest {
                                 .getHostsList())
                 .containsExactly("a.test");
         List<String> many =
-                IntStream.rangeClosed(0, TenantInput.HOSTS_MAX)
+                IntStream.rangeClosed(0, TenantNames.HOSTS_MAX)
                         .mapToObj(host -> "h" + host)
                         .toList();
         assertThatThrownBy(() -> values(settings -> settings.getHostsBuilder().addAllValues(many)))

@@ -26,11 +26,15 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Repeats a command for the tenants of a cluster, or says which ones it leaves out. */
 final class AllTenants {
     static final Flag FLAG =
-            Flag.bool("all-tenants", "Do it for default and for each other tenant.");
+            Flag.of(
+                    Flag.Kind.BOOL,
+                    "all-tenants",
+                    "Do it for default and for each other tenant (default: on, unless a tenant is named).");
 
     private static final int THREADS = 16;
 
@@ -42,27 +46,42 @@ final class AllTenants {
 
     private AllTenants() {}
 
-    static boolean areWanted(Arguments flags) {
-        if (flags.isOn(FLAG.name()) && !flags.text("tenant").isEmpty()) {
-            throw new ToolUsageException("--all-tenants excludes --tenant");
+    /** True unless the user has said no, or has named a tenant at one of the clusters. */
+    static boolean areWanted(Arguments flags, ConnectionOptions... clusters) {
+        boolean named = Stream.of(clusters).anyMatch(cluster -> !cluster.tenant().isEmpty());
+        if (named && areDemanded(flags)) {
+            throw new ToolUsageException("--all-tenants excludes --tenant and --from-tenant");
         }
+        return flags.isGiven(FLAG.name()) ? areDemanded(flags) : !named;
+    }
+
+    /** Whether the flag is on the command line, and on. */
+    static boolean areDemanded(Arguments flags) {
         return flags.isOn(FLAG.name());
     }
 
     /** The tenants besides "default". Those in a move belong to {@code tenant move}. */
-    static List<String> of(ClusterClient cluster, Console console) {
-        Map<Boolean, List<String>> names =
+    static List<TenantInfo> settled(ClusterClient cluster, Console console) {
+        Map<Boolean, List<TenantInfo>> tenants =
                 TenantFacts.residents(cluster.listing(true)).stream()
                         .collect(
                                 Collectors.partitioningBy(
-                                        tenant -> TenantPhase.of(tenant).isSettled(),
-                                        Collectors.mapping(
-                                                TenantInfo::getName, Collectors.toList())));
-        warn(console, "left out, because they are in a move", names.getOrDefault(false, List.of()));
-        return names.getOrDefault(true, List.of());
+                                        tenant -> TenantPhase.of(tenant).isSettled()));
+        List<TenantInfo> moving = tenants.getOrDefault(false, List.of());
+        warn(console, "left out, because they are in a move", names(moving));
+        return tenants.getOrDefault(true, List.of());
     }
 
-    /** Names the tenants that a command without the flag leaves out. */
+    /** The names of the {@link #settled} tenants. */
+    static List<String> of(ClusterClient cluster, Console console) {
+        return names(settled(cluster, console));
+    }
+
+    private static List<String> names(List<TenantInfo> tenants) {
+        return tenants.stream().map(TenantInfo::getName).toList();
+    }
+
+    /** Names the tenants that a command for "default" alone leaves out. */
     static void noteLeftOut(
             ClusterClient cluster,
             ConnectionOptions options,
@@ -71,7 +90,7 @@ final class AllTenants {
         try {
             if (options.tenant().isEmpty()) {
                 var names = cluster.tenants().stream().filter(concerned).map(TenantInfo::getName);
-                String text = "this concerns only the tenant default; --all-tenants includes";
+                String text = "this concerns only the tenant default, and leaves out";
                 warn(console, text, names.toList());
             }
         } catch (ExplainedFailure notAllowed) {

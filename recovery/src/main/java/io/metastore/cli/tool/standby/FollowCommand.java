@@ -8,7 +8,6 @@ import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ExitHook;
 import io.metastore.cli.tool.ToolFailure;
-import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.agent.AgentOptions;
 import io.metastore.cli.tool.snapshot.LocationOptions;
 import io.metastore.cli.tool.snapshot.WorkOption;
@@ -46,16 +45,14 @@ final class FollowCommand {
                         FollowCommand::run)
                 .explained(
 """
-The standby gets the same revisions, leases, users and roles. The source is not changed. Of several followers, one imports and the others stand by.
+The standby gets the same revisions, leases, users, roles and tenants. The source is not changed. Of several followers, one imports and the others stand by.
 Exits with 0 after a promotion, and with 3 if revisions are missing for good.""")
                 .with(SourceOptions.FLAGS)
                 .with(
                         Flag.text(
                                 "backup",
                                 "A continuous backup of the source, for revisions that it has compacted."),
-                        Flag.bool(
-                                "all-tenants",
-                                "Also follow each tenant of the source, in a tenant with the same name and settings."))
+                        AllTenants.FLAG)
                 .with(BackupFlags.NAMED_PLACE)
                 .with(AgentOptions.FLAGS)
                 .examples(
@@ -70,10 +67,6 @@ Exits with 0 after a promotion, and with 3 if revisions are missing for good."""
         var running = new AgentOptions(flags);
 
         long spoolBytes = running.spoolBytes();
-        boolean all = AllTenants.areWanted(flags);
-        if (all && !flags.text("from-tenant").isEmpty()) {
-            throw new ToolUsageException("--all-tenants excludes --from-tenant");
-        }
         try (Sites sites = Sites.of(flags);
                 Shelf shelf =
                         flags.text("backup").isEmpty()
@@ -81,6 +74,7 @@ Exits with 0 after a promotion, and with 3 if revisions are missing for good."""
                                 : new LocationOptions(flags, "").shelf(flags.text("backup"));
                 WorkDirectory directory = WorkOption.open(flags);
                 var unused = new ExitHook(directory::close)) {
+            boolean all = AllTenants.areWanted(flags, sites.from(), sites.to());
             AgentLog log = AgentOptions.log(sites.source(), call.console());
             var status = new FollowerStatus(sites.source().platform(), log, spoolBytes);
             Function<String, Follower.Backup> backups =

@@ -41,7 +41,7 @@ final class LostCommand {
     private final boolean events;
     private final long after;
 
-    /** Named in each line; empty without {@code --all-tenants}. */
+    /** Named in each line; empty if the command concerns only one tenant. */
     private final String tenant;
 
     private long keys;
@@ -59,7 +59,7 @@ final class LostCommand {
         String summary = "Prints the keys that an old primary has and its successor lacks.";
         return Command.of("lost", "", summary, StandbyCommands.waiting(LostCommand::run))
                 .explained(
-                        "These are the keys that --from wrote after the last revision that reached --endpoints. The lines are those of export. The old primary needs no majority, and is not changed.")
+                        "These are the keys that --from wrote after the last revision that reached --endpoints. The lines are those of export; if there are tenants, each names its own. The old primary needs no majority, and is not changed.")
                 .with(
                         AllTenants.FLAG,
                         Flag.bool(
@@ -77,19 +77,25 @@ final class LostCommand {
     }
 
     private static int run(Invocation call) throws InterruptedException {
-        try (Sites sites = Sites.of(call.arguments())) {
-            if (!AllTenants.areWanted(call.arguments())) {
+        Arguments flags = call.arguments();
+        boolean demanded = AllTenants.areDemanded(flags);
+        if (demanded && flags.isGiven("after-revision")) {
+            throw new ToolUsageException(
+                    "--all-tenants excludes --after-revision, because each tenant has its own revisions");
+        }
+        try (Sites sites = Sites.of(flags)) {
+            if (!AllTenants.areWanted(flags, sites.from(), sites.to())
+                    || flags.isGiven("after-revision")) {
                 AllTenants.noteLeftOut(
                         sites.source(), sites.from(), call.console(), tenant -> true);
                 return new LostCommand(call, "").run(sites);
             }
-            if (call.arguments().isGiven("after-revision")) {
-                throw new ToolUsageException(
-                        "--all-tenants excludes --after-revision, because each tenant has its own revisions");
-            }
             try (Sites shared = sites.sharing()) {
                 List<String> names =
                         new ArrayList<>(AllTenants.of(shared.source(), call.console()));
+                if (names.isEmpty() && !demanded) {
+                    return new LostCommand(call, "").run(sites);
+                }
                 names.add(TenantNames.DEFAULT);
                 return AllTenants.run(
                         names,

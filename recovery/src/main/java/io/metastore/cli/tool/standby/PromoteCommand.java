@@ -55,13 +55,17 @@ final class PromoteCommand {
         Command.Action action = StandbyCommands.waiting(call -> new PromoteCommand(call).run());
         return Command.of("promote", "", summary, action)
                 .explained(
-                        "Changes that have not arrived are lost. The revision jumps ahead and is compacted, so clients read everything again. While the primary runs, use standby switch.")
+                        "Changes that have not arrived are lost. The revision jumps ahead and is compacted, so clients read everything again. While the primary runs, use standby switch. Nothing is promoted while a tenant has no data here, unless you name it as lost.")
                 .with(
                         AllTenants.FLAG,
                         Flag.bool(
                                 "accept-data-loss",
                                 "Required: the last changes of the primary may be lost."),
-                        Flag.bool("forget-missing", "Give up the tenants that the standby lacked."),
+                        Flag.of(
+                                Flag.Kind.LIST,
+                                "lost-tenants",
+                                "Promote without these tenants, of which the standby has no complete copy."),
+                        Flag.bool("forget-missing", "Like --lost-tenants, for all such tenants."),
                         Flag.bool(
                                 "allow-two-primaries",
                                 "Promote although the primary still responds, as in a drill."),
@@ -78,7 +82,7 @@ final class PromoteCommand {
         }
         var cluster = ConnectionOptions.of(flags);
         Console console = context.console();
-        boolean all = AllTenants.areWanted(flags);
+        boolean all = AllTenants.areWanted(flags, cluster);
         try (ClusterClient site = Members.site(cluster);
                 ClusterClient shared = site.sharing()) {
             if (!all) {
@@ -95,17 +99,13 @@ final class PromoteCommand {
                         site
                                 + " is an empty cluster, and no standby. If it was one, it has lost its data: restore a backup (docs/running/lost.md)");
             }
-            int exitCode = promote(site, before, cluster, console);
-            List<String> missing = settleMissing(site);
-            AllTenants.warn(
-                    console,
-                    "these tenants of the old primary have no data here. Use metastore tenant restore and repeat this command, or give them up with --forget-missing",
-                    missing);
-            if (!all) {
-                return exitCode;
+            MissingTenants missing = MissingTenants.of(site, before.getState(), flags);
+            if (all) {
+                missing.requireGivenUp();
             }
-            exitCode = promoteTenants(shared, cluster, before.getState());
-            return missing.isEmpty() ? exitCode : ExitCode.FAILURE;
+            int exitCode = promote(site, before, cluster, console);
+            missing.settle(site, console);
+            return all ? promoteTenants(shared, cluster, before.getState(), missing) : exitCode;
         }
     }
 
@@ -117,10 +117,14 @@ final class PromoteCommand {
     }
 
     private int promoteTenants(
-            ClusterClient shared, ConnectionOptions cluster, StandbyState ofDefault)
+            ClusterClient shared,
+            ConnectionOptions cluster,
+            StandbyState ofDefault,
+            MissingTenants missing)
             throws InterruptedException {
         Console console = context.console();
-        List<String> names = AllTenants.of(shared, console);
+        List<String> names = new ArrayList<>(AllTenants.of(shared, console));
+        names.removeAll(missing.names());
         Set<String> ended = ConcurrentHashMap.newKeySet();
         AllTenants.Step step =
                 (name, own) -> {
@@ -145,12 +149,14 @@ final class PromoteCommand {
                     return promote(site, before, cluster.inTenant(name), own);
                 };
         int exitCode = AllTenants.run(names, console, step);
-        if (exitCode == ExitCode.OK) {
+        if (exitCode == ExitCode.OK && !names.isEmpty()) {
             console.print(
-                    "All %d tenants besides default%s are primaries too. For them, add --all-tenants to standby lost.\n"
+                    "All %d tenants besides default%s are primaries too.\n"
                             .formatted(
                                     names.size() - ended.size(),
-                                    ended.isEmpty() ? "" : " that have not ended"));
+                                    ended.isEmpty() && missing.names().isEmpty()
+                                            ? ""
+                                            : " that have neither ended nor been lost"));
         }
         return exitCode;
     }
@@ -169,23 +175,6 @@ final class PromoteCommand {
             // That must not hold up a failover.
             console.error("warning: cannot read the alarms: " + e.getMessage());
         }
-    }
-
-    /** The tenants of the old primary that are still to be restored. If none is, the list ends. */
-    private List<String> settleMissing(ClusterClient site) {
-        StandbyStatusResponse status = site.status();
-        List<String> missing = new ArrayList<>(status.getState().getTenants().getMissingList());
-        if (!missing.isEmpty()) {
-            // A tenant that was only added has no epoch.
-            site.tenants().stream()
-                    .filter(tenant -> tenant.getEpoch() != 0 && !tenant.getEnded())
-                    .forEach(tenant -> missing.remove(tenant.getName()));
-            if (missing.isEmpty() || flags.isOn("forget-missing")) {
-                var unused = site.changeMode(ClusterClient.change(Action.FORGET_MISSING, status));
-                missing.clear();
-            }
-        }
-        return missing;
     }
 
     private int promote(

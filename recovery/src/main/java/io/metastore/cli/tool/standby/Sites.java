@@ -5,7 +5,6 @@ import io.metastore.api.TenantNames;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.tool.Console;
-import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.agent.Members;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.cli.tool.connection.MemberDialer;
@@ -31,9 +30,6 @@ record Sites(
 
     /** For {@link #inTenant}, so that all tenants use the same connections. */
     Sites sharing() {
-        if (!from.tenant().isEmpty()) {
-            throw new ToolUsageException("--all-tenants excludes --from-tenant");
-        }
         return new Sites(source.sharing(), target.sharing(), from, to);
     }
 
@@ -63,8 +59,7 @@ record Sites(
         }
         Set<String> left = new TreeSet<>(names(source, true));
         names(target, false).forEach(left::remove);
-        String text =
-                "these tenants stay at %s, because they have no standby (see standby follow --all-tenants)";
+        String text = "these tenants stay at %s, because they have no standby (see standby follow)";
         AllTenants.warn(console, text.formatted(source), left);
     }
 

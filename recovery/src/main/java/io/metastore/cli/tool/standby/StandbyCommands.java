@@ -1,6 +1,9 @@
 package io.metastore.cli.tool.standby;
 
+import com.google.common.collect.Maps;
+import io.grpc.Status;
 import io.metastore.api.TenantFacts;
+import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.api.tenant.TenantInfo;
@@ -14,9 +17,13 @@ import io.metastore.cli.tool.agent.Members;
 import io.metastore.cli.tool.connection.ConnectionFlags;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.copy.ClusterClient;
+import io.metastore.feed.Obstacles;
 import io.metastore.text.ControlCharacters;
+import io.metastore.text.ExplainedFailure;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 
@@ -35,7 +42,7 @@ public final class StandbyCommands {
                                         "Shows whether a cluster is a primary or a standby, and how far it is behind.",
                                         waiting(StandbyCommands::status))
                                 .explained(
-                                        "The exit code is 3 if a standby loads its first copy, is more than 10 s behind, or cannot follow any more.")
+                                        "The exit code is 3 if a standby loads its first copy, is more than 10 s behind, cannot follow any more, or lacks a tenant.")
                                 .with(Form.FLAG, AllTenants.FLAG),
                         SwitchCommand.command(),
                         PromoteCommand.command(),
@@ -63,20 +70,13 @@ public final class StandbyCommands {
 
     private static int status(Invocation call) throws InterruptedException {
         var options = ConnectionOptions.of(call.arguments());
-        boolean all = AllTenants.areWanted(call.arguments());
+        boolean all = AllTenants.areWanted(call.arguments(), options);
         Form form = Form.of(call.arguments());
         try (ClusterClient site = Members.site(options);
                 ClusterClient shared = site.sharing()) {
             StandbyStatusResponse status = site.status();
             Map<String, StandbyStatusResponse> tenants = new ConcurrentSkipListMap<>();
-            int exitCode =
-                    AllTenants.run(
-                            all ? AllTenants.of(shared, call.console()) : List.of(),
-                            call.console(),
-                            (name, console) -> {
-                                tenants.put(name, shared.inTenant(name).status());
-                                return ExitCode.OK;
-                            });
+            int exitCode = all ? askTenants(shared, call, tenants) : ExitCode.OK;
             call.console()
                     .print(
                             form == Form.json
@@ -95,6 +95,56 @@ public final class StandbyCommands {
                             && (!all || status.getState().getTenants().getMissingCount() == 0);
             return keepsUp ? exitCode : FollowCommand.BROKEN;
         }
+    }
+
+    /** Only root may enter the tenants. An observer may list them, and other users may not. */
+    private static int askTenants(
+            ClusterClient shared, Invocation call, Map<String, StandbyStatusResponse> statuses)
+            throws InterruptedException {
+        List<TenantInfo> tenants;
+        try {
+            tenants = AllTenants.settled(shared, call.console());
+        } catch (ExplainedFailure e) {
+            if (!isDenied(e) || AllTenants.areDemanded(call.arguments())) {
+                throw e;
+            }
+            call.console()
+                    .error("warning: this concerns only default; the user may not list tenants");
+            return ExitCode.OK;
+        }
+        Map<String, TenantInfo> listed = Maps.uniqueIndex(tenants, TenantInfo::getName);
+        return AllTenants.run(
+                List.copyOf(listed.keySet()),
+                call.console(),
+                (name, console) -> {
+                    statuses.put(name, statusOf(shared, Objects.requireNonNull(listed.get(name))));
+                    return ExitCode.OK;
+                });
+    }
+
+    private static StandbyStatusResponse statusOf(ClusterClient shared, TenantInfo tenant) {
+        try {
+            return shared.inTenant(tenant.getName()).status();
+        } catch (ExplainedFailure e) {
+            if (!isDenied(e)) {
+                throw e;
+            }
+            var state =
+                    StandbyState.newBuilder()
+                            .setMode(Mode.valueOf(tenant.getMode().toUpperCase(Locale.ROOT)))
+                            .setObstacle(
+                                    tenant.getEnded() ? Obstacles.ENDED + "root sees why" : "");
+            return StandbyStatusResponse.newBuilder()
+                    .setState(state)
+                    .setClusterId(tenant.getClusterId())
+                    .setRevision(tenant.getRevision())
+                    .setLagMillis(tenant.getLagMillis())
+                    .build();
+        }
+    }
+
+    private static boolean isDenied(ExplainedFailure failure) {
+        return Status.fromThrowable(failure).getCode() == Status.Code.PERMISSION_DENIED;
     }
 
     private static String text(StandbyStatusResponse status, Form form) {

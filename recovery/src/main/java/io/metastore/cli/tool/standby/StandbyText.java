@@ -59,9 +59,7 @@ final class StandbyText {
         String missing = TenantNames.some(state.getTenants().getMissingList());
         if (!missing.isEmpty()) {
             String remedy = state.getMode() == Mode.PRIMARY ? "promote" : "follow";
-            facts.put(
-                    "lacks",
-                    "these tenants (see standby %s --all-tenants): %s".formatted(remedy, missing));
+            facts.put("lacks", "these tenants (see standby %s): %s".formatted(remedy, missing));
         }
         if (state.getYielded()) {
             facts.put(

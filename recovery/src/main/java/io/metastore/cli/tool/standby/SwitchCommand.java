@@ -45,6 +45,9 @@ final class SwitchCommand {
     private final Arguments flags;
     private final boolean abort;
 
+    /** Why the tenants of the source are not known, although the switch is for all. */
+    private @Nullable ExplainedFailure unlisted;
+
     private SwitchCommand(Console console, Terminal terminal, Arguments flags) {
         this.console = console;
         this.terminal = terminal;
@@ -106,7 +109,9 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
             throw new ToolUsageException("--target-gone needs --abort");
         }
         try (Sites sites = Sites.of(flags)) {
-            return AllTenants.areWanted(flags) ? switchAll(sites) : switchOne(sites);
+            return AllTenants.areWanted(flags, sites.from(), sites.to())
+                    ? switchAll(sites)
+                    : switchOne(sites);
         }
     }
 
@@ -120,14 +125,25 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
      */
     private int switchAll(Sites sites) throws InterruptedException {
         try (Sites shared = sites.sharing()) {
-            List<String> names = AllTenants.of(shared.source(), console);
+            List<String> names;
+            try {
+                names = AllTenants.of(shared.source(), console);
+            } catch (ExplainedFailure e) {
+                // An etcd that has been stopped, or a source that was switched and is gone.
+                unlisted = e;
+                return switchOne(sites);
+            }
+            if (names.isEmpty()) {
+                return switchOne(sites);
+            }
             if (abort) {
                 return Math.max(each(shared, names, flags), switchOne(sites));
             }
             Set<String> alone = new TreeSet<>(AllTenants.of(shared.target(), console));
             names.forEach(alone::remove);
             AllTenants.warn(console, "left out, because the source has no such tenants", alone);
-            Arguments checking = flags.with("dry-run", "true");
+            Arguments all = flags.with(AllTenants.FLAG.name(), "true");
+            Arguments checking = all.with("dry-run", "true");
             int ofDefault = new SwitchCommand(console, terminal, checking).switchOne(sites);
             int exitCode = Math.max(ofDefault, each(shared, names, checking));
             if (exitCode != ExitCode.OK) {
@@ -140,7 +156,7 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
                 return exitCode;
             }
             confirm();
-            Arguments confirmed = flags.with("yes", "true").with("skip-hash-check", "true");
+            Arguments confirmed = all.with("yes", "true").with("skip-hash-check", "true");
             exitCode = each(shared, names, confirmed);
             List<String> added = new ArrayList<>(AllTenants.of(shared.source(), console));
             added.removeAll(names);
@@ -199,6 +215,8 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
             StandbyStatusResponse status = source.statusUnlessEtcd();
             if (status == null) {
                 AlarmFence.openWithoutTarget(source);
+            } else if (unlisted != null) {
+                throw unlisted;
             } else if (status.getState().getYielded()) {
                 source.changeMode(ClusterClient.change(Action.RESUME, status));
             }
@@ -232,12 +250,15 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
                 stopped || isEtcd(sites, state)
                         ? etcd
                         : new ModeFence(sites.source(), sites.target(), standby.getClusterId());
+        if (unlisted != null && fence instanceof ModeFence) {
+            throw unlisted;
+        }
         var change = new Switch(sites.source(), sites.target(), state, fence);
         if (abort) {
             return undo(change, sites, ExitCode.OK);
         }
         describe(sites, standby, stopped ? null : fence);
-        if (!flags.isOn("all-tenants")) {
+        if (!AllTenants.areDemanded(flags)) {
             AllTenants.noteLeftOut(
                     sites.target(), sites.to(), console, tenant -> !TenantFacts.isPrimary(tenant));
             if (fence instanceof ModeFence) {
@@ -274,8 +295,8 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
                             .formatted(
                                     sites.target(),
                                     sites.source(),
-                                    flags.isOn("all-tenants")
-                                            ? " --all-tenants"
+                                    flags.text(AllTenants.FLAG.name()).equals("false")
+                                            ? sites.tenantsReversed() + " --no-all-tenants"
                                             : sites.tenantsReversed()));
         }
         return ExitCode.OK;

@@ -1,0 +1,63 @@
+package io.metastore.cli.tool.standby;
+
+import io.metastore.api.TenantNames;
+import io.metastore.api.TenantPhase;
+import io.metastore.api.admin.ChangeModeRequest.Action;
+import io.metastore.api.admin.StandbyState;
+import io.metastore.api.admin.StandbyState.Mode;
+import io.metastore.api.admin.StandbyStatusResponse;
+import io.metastore.api.tenant.TenantInfo;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.tool.Console;
+import io.metastore.cli.tool.ToolFailure;
+import io.metastore.copy.ClusterClient;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The tenants of which a standby has no complete copy.
+ *
+ * @param wanted those of them that the user has not named as lost
+ */
+record MissingTenants(Set<String> names, Set<String> wanted) {
+    static MissingTenants of(ClusterClient site, StandbyState state, Arguments flags) {
+        Set<String> names = new TreeSet<>(state.getTenants().getMissingList());
+        for (TenantInfo tenant : site.tenants()) {
+            if (tenant.getEnded()) {
+                continue;
+            }
+            if (TenantPhase.of(tenant) == TenantPhase.LOADING) {
+                names.add(tenant.getName());
+            } else if (tenant.getEpoch() != 0) {
+                // It has been restored. A tenant that was only added has no epoch.
+                names.remove(tenant.getName());
+            }
+        }
+        Set<String> wanted = new TreeSet<>(flags.isOn("forget-missing") ? Set.of() : names);
+        flags.list("lost-tenants", name -> name).forEach(wanted::remove);
+        return new MissingTenants(names, wanted);
+    }
+
+    void requireGivenUp() {
+        if (!wanted.isEmpty()) {
+            throw new ToolFailure(
+                    "nothing was promoted, because these tenants have no data here: %s. Fill them with metastore tenant restore and repeat this command, or go on without them: add --lost-tenants %s"
+                            .formatted(TenantNames.some(wanted), String.join(",", names)));
+        }
+    }
+
+    /** After the promotion of "default", ends its list of them unless one is still wanted. */
+    void settle(ClusterClient site, Console console) {
+        StandbyStatusResponse status = site.status();
+        StandbyState state = status.getState();
+        if (wanted.isEmpty()
+                && state.getMode() == Mode.PRIMARY
+                && state.getTenants().getMissingCount() > 0) {
+            var unused = site.changeMode(ClusterClient.change(Action.FORGET_MISSING, status));
+        }
+        AllTenants.warn(
+                console,
+                "these tenants have no data here until metastore tenant restore fills them",
+                names);
+    }
+}
