@@ -153,7 +153,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: prod, severity: critical}
             exp_annotations:
-              summary: The standby, or one of its tenants, is more than a minute behind its primary. metastore standby status --all-tenants says why.
+              summary: The standby, or one of its tenants, is more than a minute behind its primary. metastore standby status says why.
               runbook_url: running/standby.md
   - interval: 1m
     input_series:

@@ -163,7 +163,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The standby, or one of its tenants, is more than a minute behind its primary. metastore standby status --all-tenants says why.
+          summary: The standby, or one of its tenants, is more than a minute behind its primary. metastore standby status says why.
           runbook_url: "{{ $externalLabels.metastore_docs }}running/standby.md"
       - alert: MetaStoreStandbyOtherHistory
         expr: max by (namespace, job) (metastore_follower_other_history) == 1
