@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * host names (DNS rebinding), adds CORS headers and answers preflight requests. Event loop.
  */
 final class AccessHandler implements Handler<RoutingContext> {
+    private static final int FORBIDDEN = 403;
     private static final int MISDIRECTED_REQUEST = 421;
 
     private final HttpAccess access;
@@ -43,6 +44,25 @@ final class AccessHandler implements Handler<RoutingContext> {
         if (request.method().equals(HttpMethod.OPTIONS)) {
             request.resume();
             response.end();
+        } else {
+            routing.next();
+        }
+    }
+
+    /**
+     * Refuses the pages that are not allowed. Leaving out the CORS headers would only hide the
+     * response of a POST. A page of the member's own origin is no exception, because any site can
+     * make its name point here.
+     */
+    void refusePages(RoutingContext routing) {
+        HttpServerRequest request = routing.request();
+        String origin = request.getHeader(HttpHeaders.ORIGIN);
+        boolean ofBrowser = origin != null || request.headers().contains("Sec-Fetch-Site");
+        if (ofBrowser && !access.allowsPage(origin)) {
+            PlainText.answer(
+                    request,
+                    FORBIDDEN,
+                    "a web page may only use this path if its origin is in --cors; a program must not send the header Origin\n");
         } else {
             routing.next();
         }

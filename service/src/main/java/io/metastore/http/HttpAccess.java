@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Access rules for HTTP requests.
  *
- * @param corsOrigins allowed CORS origins, {@code *} for all
+ * @param corsOrigins allowed CORS origins, {@code *} for all. Without any, pages may only read the
+ *     paths that have no keys
  * @param hosts allowed host names for requests without TLS, {@code *} for all
  */
 public record HttpAccess(Set<String> corsOrigins, Set<String> hosts) {
@@ -23,6 +24,11 @@ public record HttpAccess(Set<String> corsOrigins, Set<String> hosts) {
             return ALL;
         }
         return origin != null && corsOrigins.contains(origin) ? origin : null;
+    }
+
+    /** Whether a page may call the gateway. A browser names no origin when it only reads. */
+    boolean allowsPage(@Nullable String origin) {
+        return corsOrigins.contains(ALL) || (origin != null && corsOrigins.contains(origin));
     }
 
     boolean allowsHost(String host) {

@@ -48,7 +48,8 @@ public final class HttpRoutes {
      */
     public void mount(
             Router router, BiFunction<RoutingContext, GatewayHandler, GatewayHandler> gateways) {
-        Handler<RoutingContext> guard = new AccessHandler(access);
+        var guard = new AccessHandler(access);
+        router.route("/v3*").handler(guard::refusePages);
         for (String path : new String[] {"/v3*", "/version", "/health", "/livez*", "/readyz*"}) {
             router.route(path).handler(guard);
         }

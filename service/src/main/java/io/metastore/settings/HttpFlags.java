@@ -14,10 +14,9 @@ public final class HttpFlags {
 
     public static final Setting<List<String>> CORS =
             SECTION.list("cors")
-                    .byDefault("*")
                     .effective(
-                            "Allowed origins for requests from browsers, separated by commas; *"
-                                    + " allows all.");
+                            "Origins of the web pages that may use the JSON gateway and REST,"
+                                    + " separated by commas; * opens the gateway to all.");
 
     public static final Setting<List<String>> HOST_WHITELIST =
             SECTION.list("host-whitelist")

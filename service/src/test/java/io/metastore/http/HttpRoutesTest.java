@@ -3,6 +3,7 @@ package io.metastore.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.metastore.app.config.NodeConfigMapping;
 import io.metastore.http.gateway.GatewayHandler;
 import io.metastore.http.gateway.GatewayLimits;
 import io.metastore.http.gateway.GatewayMethods;
@@ -12,10 +13,13 @@ import io.metastore.http.health.HealthRoutes;
 import io.metastore.http.health.NodeChecks;
 import io.metastore.message.MessageWork;
 import io.metastore.node.kv.AmpleMemory;
+import io.metastore.settings.HttpFlags;
+import io.metastore.settings.SettingValues;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -38,7 +42,11 @@ final class HttpRoutesTest {
 
     @BeforeEach
     void start() throws Exception {
-        http = serve(new HttpAccess(Set.of("*"), Set.of("*")));
+        http =
+                serve(
+                        new HttpAccess(
+                                Set.copyOf(new SettingValues(Map.of()).get(HttpFlags.CORS)),
+                                Set.of("*")));
     }
 
     @AfterEach
@@ -241,8 +249,30 @@ final class HttpRoutesTest {
         assertThat(http.post("/v3alpha/kv/range", "{}").statusCode()).isEqualTo(404);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "'', Origin, http://page.example, true",
+        "'', Origin, null, true",
+        "'', Sec-Fetch-Site, same-origin, true",
+        "'', Sec-Fetch-Mode, cors, false",
+        "http://a.b, Origin, http://page.example, true",
+        "http://a.b, Origin, http://a.b, false",
+        "*, Origin, http://page.example, false"
+    })
+    void a_page_reaches_the_gateway_only_if_cors_allows_it(
+            String cors, String header, String value, boolean refused) throws Exception {
+        var origins = NodeConfigMapping.from(Map.of("cors", cors)).values().get(HttpFlags.CORS);
+        try (HttpFixture member = serve(new HttpAccess(Set.copyOf(origins), Set.of("*")))) {
+            for (String path : List.of("/v3/kv/range", "/v3beta/kv/range", "//v3/./kv/range")) {
+                var post = member.request(path).POST(BodyPublishers.ofString("{}"));
+                int code = member.send(post.header(header, value).build()).statusCode();
+                assertThat(code == 403).as(path).isEqualTo(refused);
+            }
+        }
+    }
+
     @Test
-    void every_origin_is_allowed_by_default() throws Exception {
+    void answers_have_the_cors_headers_of_etcd() throws Exception {
         for (String path : List.of("/version", "/health", "/readyz", "/v3/nope", "/v3beta/x")) {
             HttpResponse<String> response = http.get(path);
 
