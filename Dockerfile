@@ -19,4 +19,5 @@ WORKDIR /data
 VOLUME /data
 EXPOSE 2379 2380
 ENTRYPOINT ["/opt/metastore/metastore"]
-CMD ["server", "--grpc-addr", ":2379"]
+# Only the container itself reaches this member. To publish the port, run: server --grpc-addr :2379
+CMD ["server"]

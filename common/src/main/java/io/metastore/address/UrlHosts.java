@@ -14,7 +14,15 @@ public final class UrlHosts {
     private static final Pattern NAME_AND_PORT =
             Pattern.compile("(?=.*[A-Za-z_])((?:[\\w-]+\\.)*[\\w-]+\\.?)(?::(\\d{1,5}))?");
 
+    private static final Pattern LOOPBACK =
+            Pattern.compile("(?i)(.*\\.)?localhost\\.?|127(\\.\\d{1,3}){3}|\\[[0:]*:0*1]");
+
     private UrlHosts() {}
+
+    /** Whether a {@link #host} always means the machine that uses it. Asks no name server. */
+    public static boolean isLoopback(String host) {
+        return LOOPBACK.matcher(host).matches();
+    }
 
     /** The name or IP address, with the brackets of IPv6; an empty text if there is none. */
     public static String host(URI url) {

@@ -2,12 +2,15 @@ package io.metastore.app;
 
 import io.metastore.app.config.InitialMember;
 import io.metastore.app.config.NodeConfig;
+import io.metastore.datadir.ChangeToMemory;
 import io.metastore.datadir.ClusterFile;
 import io.metastore.datadir.Conversion;
 import io.metastore.datadir.DirectorySuccession;
 import io.metastore.datadir.EngineChange;
 import io.metastore.datadir.PrivateDirectories;
 import io.metastore.datadir.StartDirectory;
+import io.metastore.datadir.StoredMember;
+import io.metastore.disk.library.UnpackedLibrary;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +46,11 @@ public final class DirectoryGuard {
         if (member.storage() == NodeConfig.Storage.ROCKSDB) {
             EngineChange.requireRoomInRocksDb(
                     new ClusterFile(member.walDirectory()), NodeSettingsMapping.quotaBytes(config));
+        } else if (StoredMember.read(member.walDirectory(), member.stateDirectory())
+                .usesRocksDb()) {
+            UnpackedLibrary.loadForMember(member.dataDirectory(), true);
+            new ChangeToMemory(member.walDirectory(), member.stateDirectory())
+                    .requireRoom(NodeSettingsMapping.quotaBytes(config));
         }
         PrivateDirectories.prepare(
                         member.dataDirectory(), member.walDirectory(), member.stateDirectory())

@@ -12,6 +12,7 @@ import io.metastore.app.config.NodeConfig;
 import io.metastore.app.metrics.ConsensusMetrics;
 import io.metastore.app.stop.OrderlyStop;
 import io.metastore.connection.ClientConnections;
+import io.metastore.datadir.ChangeToMemory;
 import io.metastore.datadir.ClusterFile;
 import io.metastore.datadir.DirectoryLevel;
 import io.metastore.datadir.EtcdBarrier;
@@ -121,6 +122,11 @@ final class NodeProducer {
                                 meters,
                                 new LoggedEvents(config, auditLog, level)));
         node.ready().thenRunAsync(Background.vital(forcedNewCluster(config)::done));
+        NodeConfig.Member member = config.member();
+        if (member.storage() == NodeConfig.Storage.MEMORY) {
+            var change = new ChangeToMemory(member.walDirectory(), member.stateDirectory());
+            node.ready().thenRunAsync(Background.logged(change::finish));
+        }
         node.parts()
                 .environment()
                 .background()

@@ -21,6 +21,7 @@ import static io.metastore.settings.OwnFlags.MESSAGE_MEMORY_BYTES;
 import static io.metastore.settings.OwnFlags.READ_MODE;
 import static io.metastore.settings.OwnFlags.WATCH_BUFFER_BYTES;
 
+import io.metastore.address.UrlHosts;
 import io.metastore.app.config.CurrentConfig;
 import io.metastore.app.config.InitialMember;
 import io.metastore.app.config.NodeConfig;
@@ -28,6 +29,7 @@ import io.metastore.member.Identity;
 import io.metastore.node.NodeSettings;
 import io.metastore.node.limits.SpaceLimits;
 import io.metastore.node.membership.ClusterJoin;
+import io.metastore.node.membership.PeerPort;
 import io.metastore.node.membership.Placement;
 import io.metastore.node.membership.ReconfigurationRules;
 import io.metastore.node.replication.ProposalLimits;
@@ -45,6 +47,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
 /** Says to the node, in its own terms, what the settings say. */
 public final class NodeSettingsMapping {
@@ -87,13 +90,24 @@ public final class NodeSettingsMapping {
                         values.get(STRICT_RECONFIG_CHECK),
                         values.get(MAX_LEARNERS),
                         timeoutMillis,
-                        values.get(AUTO_REPAIR)),
+                        values.get(AUTO_REPAIR),
+                        peerPort(config)),
                 new Placement(values.get(LEADER_PRIORITY), values.get(LEARNER_SERVES_CLIENTS)),
                 config.compaction(),
                 config.verification(),
                 new SpaceLimits(quotaBytes(config), diskReserveBytes(config), messageBytes(config)),
                 config.auth(),
                 current::values);
+    }
+
+    private static PeerPort peerPort(NodeConfig config) {
+        Predicate<URI> local = url -> UrlHosts.isLoopback(UrlHosts.host(url));
+        if (!config.urls().listenPeer().stream().allMatch(local)) {
+            return PeerPort.OPEN;
+        }
+        return config.urls().advertisePeer().stream().anyMatch(local)
+                ? PeerPort.LOCAL
+                : PeerPort.CLOSED;
     }
 
     static OptionalLong diskReserveBytes(NodeConfig config) {

@@ -15,7 +15,7 @@ public final class OwnFlags {
                     .byDefault("memory")
                     .effective(
                             "Storage engine: memory keeps the data in memory, rocksdb on disk. It"
-                                    + " can change between starts and differ between members.");
+                                    + " can differ between members. Without it, a member keeps the engine of its data directory.");
 
     public static final Setting<Long> ROCKSDB_MEMORY_BYTES =
             SECTION.whole("rocksdb-memory-bytes", 0, Long.MAX_VALUE)

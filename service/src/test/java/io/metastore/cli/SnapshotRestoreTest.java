@@ -88,7 +88,7 @@ class SnapshotRestoreTest {
 
         String flags = tool.out().substring(tool.out().indexOf("--name a")).replace("\\", "");
         assertThat(Resolving.flags(flags.trim().split("\\s+")).urls().listenPeer())
-                .hasToString("[http://0.0.0.0:2380]");
+                .hasToString("[http://localhost:2380]");
     }
 
     @Test

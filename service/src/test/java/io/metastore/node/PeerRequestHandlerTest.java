@@ -7,6 +7,7 @@ import com.google.protobuf.UnknownFieldSet;
 import io.metastore.member.Identity;
 import io.metastore.node.membership.ClusterView;
 import io.metastore.node.membership.MembershipController;
+import io.metastore.node.membership.PeerPort;
 import io.metastore.node.membership.Placement;
 import io.metastore.node.membership.ReconfigurationRules;
 import io.metastore.peer.ClusterRequest;
@@ -34,7 +35,7 @@ final class PeerRequestHandlerTest {
                                     new Identity(9, 1, "one", List.of(), List.of()),
                                     member.members,
                                     Placement.DEFAULT),
-                            new ReconfigurationRules(true, 1, 1_000, false),
+                            new ReconfigurationRules(true, 1, 1_000, false, PeerPort.OPEN),
                             member.consensus,
                             member.leadership,
                             member.environment.environment()),

@@ -16,6 +16,7 @@ import io.metastore.node.limits.SpaceLimits;
 import io.metastore.node.maintenance.AutoCompactionSettings;
 import io.metastore.node.maintenance.CompactionSettings;
 import io.metastore.node.maintenance.VerificationSettings;
+import io.metastore.node.membership.PeerPort;
 import io.metastore.node.membership.Placement;
 import io.metastore.node.membership.ReconfigurationRules;
 import io.metastore.node.replication.ProposalLimits;
@@ -180,7 +181,7 @@ public final class SoloMember implements AutoCloseable {
                 NOWHERE,
                 ProposalLimits.of(REQUEST_BYTES_MAX, TIMEOUT_MILLIS, 256 << 20, 32_768, 16 << 20),
                 WatchLimits.defaults(),
-                new ReconfigurationRules(true, 1, TIMEOUT_MILLIS, false),
+                new ReconfigurationRules(true, 1, TIMEOUT_MILLIS, false, PeerPort.OPEN),
                 placement,
                 new CompactionSettings(
                         1_000,

@@ -15,6 +15,7 @@ import io.metastore.node.maintenance.AutoCompactionSettings;
 import io.metastore.node.maintenance.CompactionSettings;
 import io.metastore.node.maintenance.VerificationSettings;
 import io.metastore.node.membership.MemberRemovedException;
+import io.metastore.node.membership.PeerPort;
 import io.metastore.node.membership.Placement;
 import io.metastore.node.membership.ReconfigurationRules;
 import io.metastore.node.replication.ProposalLimits;
@@ -267,7 +268,8 @@ final class SimulatedMember {
                 host.directory(),
                 ProposalLimits.of(1 << 20, REQUEST_MILLIS_MAX, 64 << 20, 32_768, 16 << 20),
                 new WatchLimits(1_000, 100, 4, 2_000, 500, 5, 500, 3, 500, 100, 3_000_000_000L),
-                new ReconfigurationRules(false, 3, REQUEST_MILLIS_MAX, cluster.hasAutoRepair()),
+                new ReconfigurationRules(
+                        false, 3, REQUEST_MILLIS_MAX, cluster.hasAutoRepair(), PeerPort.OPEN),
                 new Placement(leaderPriority, false),
                 new CompactionSettings(
                         7, 10, new AutoCompactionSettings(AutoCompactionSettings.Mode.REVISION, 0)),

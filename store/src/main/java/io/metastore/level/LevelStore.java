@@ -2,6 +2,7 @@ package io.metastore.level;
 
 import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
+import io.metastore.engine.View;
 import io.metastore.engine.WriteBatch;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -76,8 +77,17 @@ public final class LevelStore {
         }
     }
 
+    /** Whether the memory engine would count the deltas of this state. */
+    public static boolean allowsDeltas(View state) {
+        return Math.max(stored(state, KEY), stored(state, PROGRAM_KEY)) >= Level.DELTAS.number();
+    }
+
     private int stored(byte[] key) {
-        byte[] row = engine.get(Keyspace.META, key);
+        return stored(engine, key);
+    }
+
+    private static int stored(View state, byte[] key) {
+        byte[] row = state.get(Keyspace.META, key);
         return row == null ? 0 : ByteBuffer.wrap(row).getInt();
     }
 

@@ -56,6 +56,11 @@ public final class HistoryEncoder implements EncodedHistory {
         return savedBytes.getOrDefault(tenant, 0L);
     }
 
+    /** What they save in all tenants. */
+    public long savedBytes() {
+        return savedBytes.values().stream().mapToLong(Long::longValue).sum();
+    }
+
     @Override
     public void forEach(Keyspace history, Receiver receiver) {
         Keyspace index = history.isTwin() ? Keyspace.TENANT_INDEX : Keyspace.INDEX;

@@ -130,7 +130,8 @@ public final class NodeConfigMapping {
         return changed;
     }
 
-    private static NodeConfig.Member member(SettingValues values) {
+    /** The name, the directories and the engine, without any check. */
+    public static NodeConfig.Member member(SettingValues values) {
         String name = values.get(NAME);
         Path data = values.get(DATA_DIR).orElseGet(() -> Path.of(name + ".etcd"));
         return new NodeConfig.Member(

@@ -18,15 +18,21 @@ import java.util.stream.Collectors;
 /**
  * Derives the address for peers from the advertised peer URLs if there is no listen-peer-urls,
  * because {@code member add} does not print one. The member listens on the advertised address if
- * this machine has it, and otherwise on all interfaces at that port.
+ * this machine has it, and otherwise on all interfaces at that port. Whoever reaches that port can
+ * change everything, so a cluster of one keeps it on this machine.
  */
 final class PeerListenUrls {
     private static final Pattern ADDRESS = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}|\\[.*]");
 
     private PeerListenUrls() {}
 
-    /** Adds the setting, or a warning if the given settings do not match. */
-    static void complete(Map<String, GivenSetting> settings, List<String> warnings) {
+    /**
+     * Adds the setting, or a warning if the given settings do not match.
+     *
+     * @param hasOthers whether the settings or the data directory name further members
+     */
+    static void complete(
+            Map<String, GivenSetting> settings, boolean hasOthers, List<String> warnings) {
         GivenSetting advertised = settings.get(INITIAL_ADVERTISE_PEER_URLS.name());
         GivenSetting listen = settings.get(LISTEN_PEER_URLS.name());
         if (advertised == null || advertised.value().isEmpty()) {
@@ -35,7 +41,7 @@ final class PeerListenUrls {
         if (listen == null || listen.value().isEmpty()) {
             String urls =
                     Arrays.stream(advertised.value().split(",", -1))
-                            .map(PeerListenUrls::local)
+                            .map(url -> hasOthers ? local(url) : onLoopback(url))
                             .distinct()
                             .collect(Collectors.joining(","));
             settings.put(
@@ -57,6 +63,15 @@ final class PeerListenUrls {
         return Arrays.stream(urls.value().split(",", -1))
                 .map(url -> UrlHosts.port(URI.create(url)))
                 .toList();
+    }
+
+    private static String onLoopback(String text) {
+        URI url = URI.create(text);
+        String host = UrlHosts.host(url);
+        boolean everywhere = host.equals("0.0.0.0") || host.equals("[::]");
+        return UnixSocket.is(url) || everywhere || (UrlHosts.isLoopback(host) && isLocal(host))
+                ? text
+                : "%s://localhost:%d".formatted(url.getScheme(), UrlHosts.port(url));
     }
 
     private static String local(String text) {

@@ -10,6 +10,7 @@ import io.metastore.app.config.NodeConfig;
 import io.metastore.app.config.NodeConfigMapping;
 import io.metastore.app.config.QuarkusProperties;
 import io.metastore.app.reload.SettingsFiles;
+import io.metastore.settings.Setting;
 import io.metastore.settings.UrlList;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,6 +33,9 @@ public record ServerSettings(
         Map<String, String> properties,
         List<String> warnings,
         SettingsFiles files) {
+    /** The origin of a value that the user has left to the data directory. */
+    static final String OF_DIRECTORY = "the data directory";
+
     public ServerSettings {
         origins = Map.copyOf(origins);
         properties = Map.copyOf(properties);
@@ -48,6 +52,11 @@ public record ServerSettings(
                 QuarkusProperties.of(node),
                 withUnserved(node, values, warnings),
                 SettingsFiles.NONE);
+    }
+
+    /** Whether the user has chosen the value of a setting. */
+    public boolean isChosen(Setting<?> setting) {
+        return !origins.getOrDefault(setting.name(), OF_DIRECTORY).equals(OF_DIRECTORY);
     }
 
     /** The same settings, and how to read them again. */

@@ -1,16 +1,24 @@
 package io.metastore.app.sources;
 
+import static io.metastore.settings.ClusterFlags.INITIAL_CLUSTER;
+import static io.metastore.settings.DiscoveryFlags.DISCOVERY_SRV;
 import static io.metastore.settings.LoggingFlags.LOGGER;
 import static io.metastore.settings.LoggingFlags.LOG_FORMAT;
 import static io.metastore.settings.MemberFlags.ADVERTISE_CLIENT_URLS;
 import static io.metastore.settings.MemberFlags.CONFIG_FILE;
 import static io.metastore.settings.OwnFlags.OVERRIDE_FILE;
+import static io.metastore.settings.OwnFlags.STORAGE;
 import static io.metastore.settings.TuningFlags.FEATURE_GATES;
 
+import com.google.common.collect.Maps;
 import io.metastore.app.config.FeatureGates;
+import io.metastore.app.config.NodeConfig;
+import io.metastore.app.config.NodeConfigMapping;
 import io.metastore.app.reload.SettingsFiles;
+import io.metastore.datadir.StoredMember;
 import io.metastore.settings.Setting;
 import io.metastore.settings.SettingException;
+import io.metastore.settings.SettingValues;
 import io.metastore.settings.SettingsTable;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,8 +40,15 @@ public final class SettingsResolver {
     private @Nullable Path overrideFile;
     private @Nullable IgnoredSettings ignored;
 
-    private SettingsResolver(boolean reloading) {
-        this.reloading = reloading;
+    /** As at the start, so that a reload finds no change in what the user has left out. */
+    private @Nullable StoredMember stored;
+
+    /**
+     * @param atStart null unless this is a reload
+     */
+    private SettingsResolver(@Nullable StoredMember atStart) {
+        this.reloading = atStart != null;
+        this.stored = atStart;
     }
 
     /**
@@ -48,7 +63,7 @@ public final class SettingsResolver {
             List<String> arguments,
             Map<String, String> environment,
             Map<String, String> properties) {
-        var resolver = new SettingsResolver(false);
+        var resolver = new SettingsResolver(null);
         ServerSettings settings = resolver.resolve(arguments, environment, properties, null);
         if (resolver.ignored != null) {
             resolver.ignored.refuseEmptyStart(settings.node().member());
@@ -74,7 +89,7 @@ public final class SettingsResolver {
         merged.values().forEach(this::judge);
         linesForPrograms(merged);
         var expanded = ShortForms.expand(merged);
-        PeerListenUrls.complete(expanded, warnings);
+        completeFromDirectory(expanded);
         Map<String, String> values = new LinkedHashMap<>();
         Map<String, String> origins = new LinkedHashMap<>();
         expanded.forEach(
@@ -92,10 +107,30 @@ public final class SettingsResolver {
                         overrideFile,
                         other -> {
                             ServerSettings again =
-                                    new SettingsResolver(true)
+                                    new SettingsResolver(stored)
                                             .resolve(arguments, environment, properties, other);
                             return new SettingsFiles.Reading(again.node(), again.warnings());
                         });
+    }
+
+    private void completeFromDirectory(Map<String, GivenSetting> settings) {
+        var given = new SettingValues(Maps.transformValues(settings, GivenSetting::value));
+        if (stored == null) {
+            NodeConfig.Member member = NodeConfigMapping.member(given);
+            stored = StoredMember.read(member.walDirectory(), member.stateDirectory());
+        }
+        if (stored.usesRocksDb() && !given.isGiven(STORAGE)) {
+            settings.put(
+                    STORAGE.name(),
+                    GivenSetting.of(STORAGE, "rocksdb", ServerSettings.OF_DIRECTORY));
+        }
+        PeerListenUrls.complete(settings, stored.hasOthers() || namesOthers(given), warnings);
+    }
+
+    private static boolean namesOthers(SettingValues given) {
+        Stream<String> entries = Stream.of(given.get(INITIAL_CLUSTER).orElse("").split(",", -1));
+        return given.isGiven(DISCOVERY_SRV)
+                || entries.map(entry -> entry.split("=", -1)[0]).distinct().count() > 1;
     }
 
     /** An empty value stays, so that the default replaces a flag, and an experimental one too. */

@@ -4,7 +4,6 @@ import static io.metastore.settings.ClusterFlags.INITIAL_ADVERTISE_PEER_URLS;
 import static io.metastore.settings.ClusterFlags.INITIAL_CLUSTER;
 import static io.metastore.settings.MemberFlags.ADVERTISE_CLIENT_URLS;
 import static io.metastore.settings.MemberFlags.LISTEN_CLIENT_URLS;
-import static io.metastore.settings.MemberFlags.LISTEN_PEER_URLS;
 import static io.metastore.settings.MemberFlags.NAME;
 import static io.metastore.settings.OwnFlags.CLUSTER;
 import static io.metastore.settings.OwnFlags.GRPC_ADDR;
@@ -29,8 +28,7 @@ import java.util.regex.Pattern;
  *
  * <ul>
  *   <li>{@code --id N --cluster URL,URL}: sets the name {@code node<N>}, initial-cluster and this
- *       member's peer URLs. The member listens on the host of its URL if that is an address or
- *       localhost, and otherwise on all interfaces, unless listen-peer-urls is given.
+ *       member's peer URLs.
  *   <li>{@code --port P}: listens for clients on localhost, with TLS if there is a certificate.
  *   <li>{@code --grpc-addr HOST:P} or {@code :P}: listens for clients on that host or on all
  *       interfaces. If both flags are given, this address comes first.
@@ -40,8 +38,6 @@ import java.util.regex.Pattern;
 final class ShortForms {
     private static final int PORT_MAX = 65535;
     private static final Pattern ADDRESS = Pattern.compile("(.*):(\\d{1,5})");
-    private static final Pattern BINDABLE =
-            Pattern.compile("localhost|\\d{1,3}(\\.\\d{1,3}){3}|\\[.*]");
 
     private final Map<String, GivenSetting> settings;
 
@@ -97,14 +93,7 @@ final class ShortForms {
         set(NAME, "node" + own, cluster);
         set(INITIAL_CLUSTER, initialCluster.toString(), cluster);
         set(INITIAL_ADVERTISE_PEER_URLS, ownUrl, cluster);
-        URI url = URI.create(ownUrl);
-        String host = UrlHosts.host(url);
-        if (!settings.containsKey(LISTEN_PEER_URLS.name())) {
-            String bind = BINDABLE.matcher(host).matches() ? host : "0.0.0.0";
-            String listen = "%s://%s:%d".formatted(url.getScheme(), bind, UrlHosts.port(url));
-            set(LISTEN_PEER_URLS, listen, cluster);
-        }
-        return host;
+        return UrlHosts.host(URI.create(ownUrl));
     }
 
     private static int position(GivenSetting id, int members) {

@@ -1,8 +1,11 @@
 package io.metastore.node.membership;
 
 import io.metastore.address.PeerAddress;
+import io.metastore.address.UrlHosts;
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.Member;
+import io.metastore.node.runtime.RejectedException;
+import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongPredicate;
@@ -46,6 +49,24 @@ final class MemberChecks {
         }
         if (voters.size() > 1 && !StartedMembers.isMajority(healthy(voters), voters.size() + 1)) {
             throw EtcdError.UNHEALTHY.exception();
+        }
+    }
+
+    /** Rejects a new member that could not connect to this one. */
+    void reach(List<String> peerUrls) {
+        boolean local =
+                peerUrls.stream()
+                        .anyMatch(url -> UrlHosts.isLoopback(UrlHosts.host(URI.create(url))));
+        boolean reached =
+                switch (rules.peerPort()) {
+                    case OPEN -> true;
+                    case LOCAL -> local;
+                    // If it has others, a proxy leads them here.
+                    case CLOSED -> cluster.voters().size() > 1;
+                };
+        if (rules.strict() && !reached) {
+            throw new RejectedException(
+                    "the new member could not connect, because this one listens for members only on its own machine. Restart it with --listen-peer-urls, and make sure that its peer URL leads there (docs/running/members.md)");
         }
     }
 

@@ -49,6 +49,7 @@ final class MemberListChanges {
                         .setUnixSeconds(unixSeconds.getAsLong())
                         .setLearnersMax(checks.learnersMax())
                         .build();
+        checks.reach(addition.getPeerUrlsList());
         checks.addition(request.getIsLearner());
         var command = Command.newBuilder().setMemberAddition(addition);
         return propose(command, MemberAddResponse.class, executor);

@@ -8,6 +8,11 @@ package io.metastore.node.membership;
  * @param timeoutMillis how long a client waits until a change of members, or of the leader, has
  *     taken effect
  * @param autoRepair whether damaged members are replaced without a person
+ * @param peerPort which new members can connect to this one
  */
 public record ReconfigurationRules(
-        boolean strict, int learnersMax, long timeoutMillis, boolean autoRepair) {}
+        boolean strict,
+        int learnersMax,
+        long timeoutMillis,
+        boolean autoRepair,
+        PeerPort peerPort) {}

@@ -93,8 +93,7 @@ final class ConfigurationPage {
             MetaStore adds a few short flags for common setups:
 
             - `--cluster URL,URL,…` lists the peer URLs of all members and `--id N` says which of them this member is. The members
-              are named `node1`, `node2` and so on. The member listens on the host in its own URL if that is an IP address or
-              localhost, and on all interfaces otherwise. `--listen-peer-urls` overrides this.
+              are named `node1`, `node2` and so on. [Addresses](#addresses) says where the member listens for them.
             - `--port P` listens for clients on `localhost:P`.
             - `--grpc-addr HOST:P` listens for clients on that host, and `--grpc-addr :P` on all interfaces. With `:P`, the
               member advertises the host of its own URL in `--cluster`.
@@ -118,9 +117,10 @@ final class ConfigurationPage {
               the REST interface and the console are then at the URLs for HTTP. The client URLs redirect there, so `metastore diagnose`,
               `console` and `watch --since` work with the usual `--endpoints`, and `curl` with `-L`. If you map ports, for example for a
               container, map the one for HTTP to the same number.
-            - Without `listen-peer-urls`, a member listens on the address in `initial-advertise-peer-urls` if the machine has it,
-              and on all interfaces at that port otherwise. The variables that `member add` prints are therefore enough to
-              start a new member.
+            - Without `listen-peer-urls`, a cluster of one listens for peers only on its own machine, at the port of
+              `initial-advertise-peer-urls`. If its settings or its data directory name other members, a member listens on the advertised
+              address if the machine has it, and on all interfaces otherwise. The variables that `member add` prints are therefore
+              enough to start a new member.
             - `--peer-skip-client-san-verification=false` rejects members whose certificate has names or addresses, but none for the
               address that they connect from. etcd does this by default, MetaStore does not: the rule depends on DNS, and members
               that reconnect while DNS is slow, or after their pod got a new address, would be missing for the majority.

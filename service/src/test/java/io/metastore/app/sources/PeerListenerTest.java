@@ -2,8 +2,12 @@ package io.metastore.app.sources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.command.DataOwner;
+import io.metastore.datadir.ClusterFile;
+import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,6 +39,32 @@ class PeerListenerTest {
 
         assertThat(settings.node().urls().listenPeer()).hasToString("[" + listens + "]");
         assertThat(settings.warnings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--initial-advertise-peer-urls=http://a.example:7, http://localhost:7",
+        "--initial-advertise-peer-urls=http://127.0.0.2:7, http://127.0.0.2:7",
+        "--initial-advertise-peer-urls=http://0.0.0.0:7, http://0.0.0.0:7",
+        "--cluster=http://a.example:7, http://localhost:7",
+        "--cluster=http://a.example:7 --listen-peer-urls=http://0.0.0.0:7, http://0.0.0.0:7",
+        "--initial-advertise-peer-urls=http://a.example:7 --discovery-srv=example, http://0.0.0.0:7"
+    })
+    void a_cluster_of_one_listens_only_on_its_machine(String flags, String listens) {
+        assertThat(Resolving.flags(flags.split(" ", -1)).urls().listenPeer())
+                .hasToString("[" + listens + "]");
+    }
+
+    @Test
+    void stored_members_count_as_named(@TempDir Path data) {
+        var owner = DataOwner.newBuilder().setMemberId(1);
+        owner.getClusterBuilder().addMembersBuilder().setID(1).addPeerURLs("http://a.example:7");
+        owner.getClusterBuilder().addMembersBuilder().setID(2).addPeerURLs("http://b.example:7");
+        new ClusterFile(data.resolve("member")).write(owner.build());
+
+        var node = Resolving.flags("--cluster=http://a.example:7", "--data-dir=" + data);
+
+        assertThat(node.urls().listenPeer()).hasToString("[http://0.0.0.0:7]");
     }
 
     @Test

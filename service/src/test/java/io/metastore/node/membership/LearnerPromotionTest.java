@@ -32,7 +32,8 @@ final class LearnerPromotionTest {
                             new PromotionCheck(
                                     cluster,
                                     member.leadership,
-                                    new ReconfigurationRules(true, 1, TIMEOUT_MILLIS, false),
+                                    new ReconfigurationRules(
+                                            true, 1, TIMEOUT_MILLIS, false, PeerPort.OPEN),
                                     consensus,
                                     requests),
                             member.leadership,

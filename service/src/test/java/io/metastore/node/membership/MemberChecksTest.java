@@ -2,6 +2,7 @@ package io.metastore.node.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.metastore.api.EtcdError;
@@ -11,6 +12,7 @@ import io.metastore.member.Identity;
 import io.metastore.node.FakeConsensus;
 import io.metastore.node.ManualTimer;
 import io.metastore.node.ReplicaFixture;
+import io.metastore.node.runtime.RejectedException;
 import io.metastore.peer.ProgressResponse;
 import io.metastore.peer.PromotionCheckResponse.Verdict;
 import java.util.List;
@@ -28,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 final class MemberChecksTest {
     private static final ReconfigurationRules STRICT =
-            new ReconfigurationRules(true, 1, 7000, false);
+            new ReconfigurationRules(true, 1, 7000, false, PeerPort.OPEN);
     private static final long LEARNER = 8;
 
     private final ManualTimer timer = new ManualTimer();
@@ -133,6 +135,30 @@ final class MemberChecksTest {
         checks.update(2, List.of("http://a:2", "https://a:1"));
         assertThatThrownBy(() -> checks.update(2, List.of("https://a:1")))
                 .hasMessage(EtcdError.PEERS_WITHOUT_TLS.message());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "OPEN, 1, http://b.example:1, false",
+        "LOCAL, 1, http://127.0.0.2:1, false",
+        "LOCAL, 1, http://[::1]:1, false",
+        "LOCAL, 3, http://localhost:1, false",
+        "LOCAL, 3, http://192.0.2.1:1, true",
+        "CLOSED, 1, http://localhost:1, true",
+        "CLOSED, 3, http://b.example:1, false"
+    })
+    void a_new_member_must_be_able_to_connect(
+            PeerPort port, int voters, String url, boolean refused) {
+        ClusterView cluster = cluster(voters, voters);
+        var health =
+                new PeerHealth(
+                        cluster, new PeerRequestSender(consensus), consensus, timer::nanoTime);
+        var rules = new ReconfigurationRules(true, 1, 7000, false, port);
+        var checks = new MemberChecks(cluster, health, id -> false, rules);
+
+        Throwable thrown = catchThrowable(() -> checks.reach(List.of(url)));
+
+        assertThat(thrown instanceof RejectedException).isEqualTo(refused);
     }
 
     private MemberChecks checks(int voters, int started, int answering) {

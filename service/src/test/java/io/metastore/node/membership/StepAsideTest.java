@@ -534,7 +534,7 @@ final class StepAsideTest {
         var controller =
                 new MembershipController(
                         cluster,
-                        new ReconfigurationRules(true, 1, 1000, false),
+                        new ReconfigurationRules(true, 1, 1000, false, PeerPort.OPEN),
                         consensus,
                         new Leadership(timer::nanoTime, 6000),
                         environment.environment());

@@ -55,7 +55,7 @@ final class WatchedMember {
         membership =
                 new MembershipController(
                         cluster,
-                        new ReconfigurationRules(true, 1, 1000, false),
+                        new ReconfigurationRules(true, 1, 1000, false, PeerPort.OPEN),
                         consensus,
                         fixture.leadership,
                         environment.environment());

@@ -21,6 +21,7 @@ import io.metastore.node.maintenance.CompactionSettings;
 import io.metastore.node.maintenance.VerificationSettings;
 import io.metastore.node.membership.ClusterJoin;
 import io.metastore.node.membership.MemberRemovedException;
+import io.metastore.node.membership.PeerPort;
 import io.metastore.node.membership.Placement;
 import io.metastore.node.membership.ReconfigurationRules;
 import io.metastore.node.replication.ProposalLimits;
@@ -340,7 +341,7 @@ final class Machine {
                 volume.directory,
                 ProposalLimits.of(1 << 20, requestMillis, 64 << 20, 32_768, 16 << 20),
                 new WatchLimits(1_000, 100, 4, 2_000, 500, 5, 500, 3, 500, 100, 3_000_000_000L),
-                new ReconfigurationRules(true, 1, requestMillis, false),
+                new ReconfigurationRules(true, 1, requestMillis, false, PeerPort.OPEN),
                 new Placement(Placement.PRIORITY_DEFAULT, false),
                 new CompactionSettings(
                         7, 10, new AutoCompactionSettings(AutoCompactionSettings.Mode.REVISION, 0)),

@@ -234,6 +234,11 @@ public final class MemoryEngine implements Engine {
         return newest.sizeBytes() - shown(newest.savings().bytes());
     }
 
+    /** What a row with a whole value adds to {@link #sizeBytes}. */
+    public static long rowBytes(Keyspace keyspace, byte[] key, int valueBytes) {
+        return StateEditor.sizeOf(keyspace, key, valueBytes);
+    }
+
     /** The whole size, because deleted rows leave no unused space. */
     @Override
     public long sizeInUseBytes() {

@@ -124,8 +124,12 @@ final class StateEditor {
 
     /** The size of a row. The values of LATEST count as part of their HISTORY rows. */
     static long rowBytes(Keyspace keyspace, byte[] key, Object stored) {
-        int valueBytes = keyspace.role() == Keyspace.LATEST ? 0 : Version.length(stored);
-        return (long) key.length + valueBytes + ROW_OVERHEAD_BYTES;
+        return sizeOf(keyspace, key, Version.length(stored));
+    }
+
+    static long sizeOf(Keyspace keyspace, byte[] key, int valueBytes) {
+        int counted = keyspace.role() == Keyspace.LATEST ? 0 : valueBytes;
+        return (long) key.length + counted + ROW_OVERHEAD_BYTES;
     }
 
     /** A snapshot file has the values of LATEST a second time. */

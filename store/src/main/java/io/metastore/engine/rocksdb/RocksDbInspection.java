@@ -64,6 +64,11 @@ public final class RocksDbInspection implements View, AutoCloseable {
         }
     }
 
+    /** Opens the checkpoint in the state of a Raft snapshot. */
+    public static RocksDbInspection openCheckpoint(Path snapshotState, long memoryBytes) {
+        return openDatabase(snapshotState.resolve(CheckpointFormat.FILES), memoryBytes);
+    }
+
     /**
      * Verifies the checksums of all blocks.
      *

@@ -1,6 +1,7 @@
 package io.metastore.cli.tool.restore;
 
 import static io.metastore.settings.MemberFlags.WAL_DIR;
+import static io.metastore.settings.OwnFlags.STORAGE;
 
 import io.metastore.app.NodeSettingsMapping;
 import io.metastore.app.config.InitialMember;
@@ -87,7 +88,10 @@ final class MemberFile {
         NodeConfig.Member member = settings.node().member();
         Function<String, Path> place = text -> Path.of(text).toAbsolutePath().normalize();
         take("name", member.name(), Function.identity());
-        take("storage", member.storage().name().toLowerCase(Locale.ROOT), Function.identity());
+        // Without an engine in its file, the member keeps the one that it is restored for.
+        if (settings.isChosen(STORAGE) || !flags.isGiven("storage")) {
+            take("storage", member.storage().name().toLowerCase(Locale.ROOT), Function.identity());
+        }
         take("data-dir", member.dataDirectory().toString(), place);
         if (flags.isGiven("wal-dir") || settings.node().values().get(WAL_DIR).isPresent()) {
             take("wal-dir", member.walDirectory().toString(), place);
