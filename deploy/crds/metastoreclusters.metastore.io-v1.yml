@@ -362,7 +362,10 @@ spec:
                 properties:
                   from:
                     description: "Who the network policy admits to the ports for clients\
-                      \ and metrics, besides the operator and its pods (default: everybody)."
+                      \ and metrics, besides the operator and its pods. Default: with\
+                      \ tls everybody, and without it only this namespace and scrapes\
+                      \ of the metrics. A cluster from before 0.8.0 goes on admitting\
+                      \ everybody."
                     items:
                       properties:
                         ipBlock:
@@ -1163,6 +1166,10 @@ spec:
                   rule: "!(has(self.toTime) && has(self.toRevision))"
                 - message: "toTime must have a date and a zone, such as 2027-01-05T09:41:07Z"
                   rule: "!has(self.toTime) || self.toTime.matches('^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9]([.][0-9]+)?(Z|[+-][01][0-9]:[0-5][0-9])$')"
+              secureWhenCreated:
+                description: "Whether the operator adds tls and auth to a new cluster\
+                  \ that lacks them. It changes no cluster that exists (default: false)."
+                type: "boolean"
               spread:
                 description: "Nodes requires a node for each member, and Zones also\
                   \ an even spread over at least three zones (default: Preferred)."
@@ -1464,9 +1471,6 @@ spec:
               rule: "!has(self.options) || self.options.all(k, k.matches('^[a-z][a-z0-9-]{0,62}$'))"
             - message: "the operator sets names, URLs, directories, storage and quota"
               rule: "!has(self.options) || !self.options.exists(k, k in ['name','data-dir','wal-dir','config-file','id','cluster','port','grpc-addr','storage','listen-client-urls','advertise-client-urls','listen-peer-urls','initial-advertise-peer-urls','initial-cluster','initial-cluster-state','initial-cluster-token','quota-backend-bytes','force-new-cluster','auto-tls','cert-file','key-file','trusted-ca-file','client-cert-auth','peer-auto-tls','peer-cert-file','peer-key-file','peer-trusted-ca-file','peer-client-cert-auth','peer-cert-allowed-hostname'])"
-            - message: "tls cannot be added or removed; create a new cluster from\
-                \ a backup instead"
-              rule: "has(self.tls) == has(oldSelf.tls)"
             - message: "auth cannot be removed, because everybody could then read\
                 \ and write all keys"
               rule: "has(self.auth) || !has(oldSelf.auth)"
@@ -1698,6 +1702,11 @@ spec:
           rule: "!has(self.spec) || !isQuantity(self.spec.storage.size) || quantity(self.spec.storage.size).compareTo(quantity(oldSelf.spec.storage.size))\
             \ >= 0 || (has(oldSelf.status) && has(oldSelf.status.volumeSize) && quantity(self.spec.storage.size).compareTo(quantity(oldSelf.status.volumeSize))\
             \ >= 0)"
+        - message: "tls cannot be added or removed; create a new cluster from a backup\
+            \ instead"
+          rule: "!has(self.spec) || has(self.spec.tls) == has(oldSelf.spec.tls) ||\
+            \ (has(self.spec.tls) && has(oldSelf.spec.secureWhenCreated) && oldSelf.spec.secureWhenCreated\
+            \ && oldSelf.status.observedGeneration == -1)"
     served: true
     storage: true
     subresources:

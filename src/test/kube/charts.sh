@@ -12,7 +12,12 @@ programs=$("$here/../builders/build.sh" kubernetes)
 PATH=$programs:$("$here/../builders/build.sh" helm):$PATH
 
 store_open
-trap 'status=$?; apiserver_stop; set +e; (exit $status); store_close' EXIT
+operator_pid=
+operator_stop() {
+    [[ -z $operator_pid ]] || { kill "$operator_pid" && wait "$operator_pid"; } || true
+    operator_pid=
+}
+trap 'status=$?; operator_stop; apiserver_stop; set +e; (exit $status); store_close' EXIT
 run=$store_directory
 export KUBECONFIG=$run/kubeconfig KUBECACHEDIR=$run/cache HELM_CACHE_HOME=$run/cache
 store_start "$("$here/../builders/build.sh" etcd)/etcd" 1
@@ -82,6 +87,41 @@ helm upgrade operator "$operator" --namespace stores --set enabled=true,priority
 expect 'high data {}' deployment metastore-operator --namespace stores \
     -o 'jsonpath={.spec.template.spec.priorityClassName} {.spec.template.metadata.annotations.team} {..podAntiAffinity}'
 expect Prune=false,Delete=false crd metastoreclusters.metastore.io -o 'jsonpath={.metadata.annotations.argocd\.argoproj\.io/sync-options}'
+
+# With the operator, but without pods: a new release has TLS and users, and no upgrade adds them.
+QUARKUS_HTTP_HOST=127.0.0.1 QUARKUS_HTTP_PORT=0 "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx256m -XX:TieredStopAtLevel=1 \
+    -jar "$root/operator/target/quarkus-app/quarkus-run.jar" >"$run/operator.log" 2>&1 &
+operator_pid=$!
+# observed CLUSTER TEXT: what it has of tls and auth when the operator has seen its last change.
+observed() {
+    local generation
+    kubectl wait "msc/$1" --for condition=ClientsLimited --timeout 3m >/dev/null || store_fail "$(tail -n 30 "$run/operator.log")"
+    generation=$(kubectl get msc "$1" -o 'jsonpath={.metadata.generation}')
+    kubectl wait "msc/$1" --for "jsonpath={.status.observedGeneration}=$generation" --timeout 3m >/dev/null
+    expect "$2" msc "$1" -o 'jsonpath=tls={.spec.tls} auth={.spec.auth}'
+}
+helm install new "$cluster" >/dev/null
+helm template new-rendered "$cluster" | kubectl apply --server-side -f - >/dev/null
+# These two have the values of the charts before 0.8.0.
+helm install old "$cluster" --set spec.secureWhenCreated=null >/dev/null
+helm template old-rendered "$cluster" --set spec.secureWhenCreated=null | kubectl apply --server-side -f - >/dev/null
+for upgraded in no yes; do
+    observed new 'tls={} auth={}'
+    observed new-rendered 'tls={} auth={}'
+    observed old 'tls= auth='
+    observed old-rendered 'tls= auth='
+    [[ $upgraded == no ]] || break
+    for release in new old; do
+        helm upgrade "$release" "$cluster" --set spec.replicas=5 >/dev/null
+        helm template "$release-rendered" "$cluster" --set spec.replicas=5 | kubectl apply --server-side -f - >/dev/null
+    done
+done
+expect true msc old -o 'jsonpath={.spec.secureWhenCreated}'
+expect 'default default' networkpolicy old -o 'jsonpath={.spec.ingress[1].from[*].namespaceSelector.matchLabels.*}'
+[[ $(helm upgrade old "$cluster" --set-json 'spec.tls={}' 2>&1) == *'tls cannot be added'* ]] || store_fail "a running cluster got TLS"
+helm upgrade new "$cluster" --set-json 'spec.auth.users=[{"name":"shop"}]' >/dev/null
+observed new 'tls={} auth={"users":[{"name":"shop"}]}'
+operator_stop
 
 helm uninstall operator --namespace stores >/dev/null
 expect '' deployments --namespace stores -o name

@@ -15,6 +15,7 @@ class Helm:
                               input=json.dumps(values), check=False, capture_output=True, text=True)
 
     def install_cluster(self, name, spec, seconds):
+        spec = {"secureWhenCreated": False, **spec}
         return self.run("upgrade", "--install", name, REPOSITORY / "deploy/helm/metastore", "--values=-", "--wait",
                         f"--timeout={seconds}s", values={"spec": spec})
 

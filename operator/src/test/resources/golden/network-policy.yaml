@@ -26,9 +26,20 @@ spec:
     ports:
     - port: 2380
       protocol: "TCP"
-  - ports:
+  - from:
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: "team"
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: "operators"
+      podSelector:
+        matchLabels:
+          app.kubernetes.io/name: "metastore-operator"
+    ports:
     - port: 2379
       protocol: "TCP"
+  - ports:
     - port: 2381
       protocol: "TCP"
   podSelector:

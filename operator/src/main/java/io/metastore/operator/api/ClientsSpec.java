@@ -12,7 +12,9 @@ public record ClientsSpec(
         @Size(max = 64)
                 @JsonPropertyDescription(
                         "Who the network policy admits to the ports for clients and metrics,"
-                                + " besides the operator and its pods (default: everybody).")
+                                + " besides the operator and its pods. Default: with tls everybody,"
+                                + " and without it only this namespace and scrapes of the metrics."
+                                + " A cluster from before 0.8.0 goes on admitting everybody.")
                 @Nullable List<NetworkPolicyPeer> from,
         @Pattern("^Prefer(Close|SameZone|SameNode)$")
                 @JsonPropertyDescription(

@@ -44,9 +44,6 @@ import org.jspecify.annotations.Nullable;
         value = "!has(self.options) || !self.options.exists(k, k in " + Options.RESERVED + ")",
         message = "the operator sets names, URLs, directories, storage and quota")
 @ValidationRule(
-        value = "has(self.tls) == has(oldSelf.tls)",
-        message = "tls cannot be added or removed; create a new cluster from a backup instead")
-@ValidationRule(
         value = "has(self.auth) || !has(oldSelf.auth)",
         message = "auth cannot be removed, because everybody could then read and write all keys")
 @ValidationRule(
@@ -118,6 +115,10 @@ public record ClusterSpec(
         @JsonPropertyDescription("Encrypts all connections; {} is enough.") @Nullable TlsSpec tls,
         @JsonPropertyDescription("Turns authentication on, with these users and roles.")
                 @Nullable AuthSpec auth,
+        @JsonPropertyDescription(
+                        "Whether the operator adds tls and auth to a new cluster that lacks them."
+                                + " It changes no cluster that exists (default: false).")
+                @Nullable Boolean secureWhenCreated,
         @JsonPropertyDescription("Scheduled and continuous backups.")
                 @Nullable BackupSchedule backup,
         @JsonPropertyDescription("Backup to create the cluster from.")

@@ -3,13 +3,16 @@ package io.metastore.operator.api;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Kind;
 import io.fabric8.kubernetes.model.annotation.ShortNames;
 import io.fabric8.kubernetes.model.annotation.Version;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /** A MetaStore cluster that the operator manages. */
 @Group(MetaStoreCluster.GROUP)
@@ -33,6 +36,13 @@ import java.util.Objects;
                         + " (has(oldSelf.status) && has(oldSelf.status.volumeSize) &&"
                         + " quantity(self.spec.storage.size).compareTo(quantity(oldSelf.status.volumeSize)) >= 0)",
         message = "storage.size cannot be reduced below status.volumeSize, which a claim has")
+// The exception is for the operator, which adds tls before it first reports on a cluster.
+@ValidationRule(
+        value =
+                "!has(self.spec) || has(self.spec.tls) == has(oldSelf.spec.tls) ||"
+                        + " (has(self.spec.tls) && has(oldSelf.spec.secureWhenCreated) &&"
+                        + " oldSelf.spec.secureWhenCreated && oldSelf.status.observedGeneration == -1)",
+        message = "tls cannot be added or removed; create a new cluster from a backup instead")
 @AdditionalPrinterColumn(
         name = "Desired",
         jsonPath = ".spec.replicas",
@@ -87,6 +97,14 @@ public final class MetaStoreCluster extends CustomResource<ClusterSpec, ClusterS
     /** Whether the operator has ever described this cluster in its status. */
     public boolean wasObserved() {
         return getStatus() != null && !Objects.equals(getStatus().observedGeneration(), -1L);
+    }
+
+    /** The condition that the last reconciliation has left. */
+    public Optional<Condition> lastCondition(String type) {
+        return Optional.ofNullable(getStatus()).map(ClusterStatus::conditions).stream()
+                .flatMap(List::stream)
+                .filter(condition -> type.equals(condition.getType()))
+                .findFirst();
     }
 
     /** Whether the tenant's namespace may use this cluster. */

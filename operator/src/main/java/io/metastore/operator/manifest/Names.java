@@ -33,6 +33,9 @@ public record Names(String namespace, String cluster, boolean tls) {
     /** On claims: the node on which their member was last ready. */
     public static final String NODE_ANNOTATION = "metastore.io/node";
 
+    /** On claims: their cluster has TLS and users. */
+    public static final String SECURE_ANNOTATION = "metastore.io/secure";
+
     /** On backups: the scheduled time. */
     public static final String DUE_ANNOTATION = "metastore.io/due";
 

@@ -2,6 +2,8 @@ package io.metastore.operator.manifest;
 
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRuleBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeerBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
@@ -9,9 +11,13 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import io.metastore.operator.api.MetaStoreCluster;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** Objects that protect a cluster from disruption and unwanted connections. */
 public final class Protections {
+    /** A rule without sources admits all. */
+    private static final List<NetworkPolicyPeer> EVERYBODY = List.of();
+
     private Protections() {}
 
     /**
@@ -31,65 +37,67 @@ public final class Protections {
                 .build();
     }
 
-    /**
-     * Allows only members to connect to the peer port. The ports for clients and metrics are open
-     * unless the clients are listed.
-     */
+    /** Allows only members to connect to the peer port, and its {@link Audience} to the others. */
     public static NetworkPolicy networkPolicy(MetaStoreCluster cluster, String operatorNamespace) {
         Names names = Names.of(cluster);
+        var members =
+                new NetworkPolicyPeerBuilder()
+                        .withNewPodSelector()
+                        .withMatchLabels(names.selector())
+                        .endPodSelector()
+                        .build();
         return new NetworkPolicyBuilder()
                 .withMetadata(Owner.metadata(cluster, names.cluster()))
                 .withNewSpec()
-                .withNewPodSelector()
-                .withMatchLabels(names.selector())
-                .endPodSelector()
+                .withPodSelector(members.getPodSelector())
                 .withPolicyTypes("Ingress")
-                .addNewIngress()
-                .addNewFrom()
-                .withNewPodSelector()
-                .withMatchLabels(names.selector())
-                .endPodSelector()
-                .endFrom()
-                .addNewPort()
-                .withProtocol("TCP")
-                .withNewPort(Ports.PEER)
-                .endPort()
-                .endIngress()
-                .addNewIngress()
-                .withFrom(clients(cluster, operatorNamespace))
-                .addNewPort()
-                .withProtocol("TCP")
-                .withNewPort(Ports.CLIENT)
-                .endPort()
-                .addNewPort()
-                .withProtocol("TCP")
-                .withNewPort(Ports.METRICS)
-                .endPort()
-                .endIngress()
+                .addToIngress(rule(List.of(members), Ports.PEER))
+                .addAllToIngress(clientRules(cluster, operatorNamespace))
                 .endSpec()
                 .build();
     }
 
-    /** An empty list admits everybody. */
-    private static List<NetworkPolicyPeer> clients(
+    private static List<NetworkPolicyIngressRule> clientRules(
             MetaStoreCluster cluster, String operatorNamespace) {
-        List<NetworkPolicyPeer> listed = cluster.getSpec().clientsOrDefault().from();
-        if (listed == null) {
-            return List.of();
+        String namespace = cluster.getMetadata().getNamespace();
+        NetworkPolicyPeer operator = pods(operatorNamespace, Names.NAME_LABEL);
+        return switch (Audience.of(cluster)) {
+            case Listed -> {
+                var listed = Objects.requireNonNull(cluster.getSpec().clientsOrDefault().from());
+                var all = new ArrayList<>(listed);
+                // The jobs of moves and the followers of standbys belong to other clusters.
+                all.add(pods(namespace, Names.MANAGED_BY_LABEL));
+                all.add(operator);
+                yield List.of(rule(all, Ports.CLIENT, Ports.METRICS));
+            }
+            // Prometheus may run anywhere, and the port for metrics serves no keys.
+            case OwnNamespace ->
+                    List.of(
+                            rule(List.of(allOf(namespace).build(), operator), Ports.CLIENT),
+                            rule(EVERYBODY, Ports.METRICS));
+            case Certified, Everybody, NoPolicy ->
+                    List.of(rule(EVERYBODY, Ports.CLIENT, Ports.METRICS));
+        };
+    }
+
+    private static NetworkPolicyIngressRule rule(List<NetworkPolicyPeer> from, int... ports) {
+        var rule = new NetworkPolicyIngressRuleBuilder().withFrom(from);
+        for (int port : ports) {
+            rule.addNewPort().withProtocol("TCP").withNewPort(port).endPort();
         }
-        List<NetworkPolicyPeer> all = new ArrayList<>(listed);
-        // The jobs of moves and the followers of standbys belong to other clusters.
-        all.add(pods(cluster.getMetadata().getNamespace(), Names.MANAGED_BY_LABEL));
-        all.add(pods(operatorNamespace, Names.NAME_LABEL));
-        return all;
+        return rule.build();
+    }
+
+    private static NetworkPolicyPeerBuilder allOf(String namespace) {
+        return new NetworkPolicyPeerBuilder()
+                .withNewNamespaceSelector()
+                .addToMatchLabels("kubernetes.io/metadata.name", namespace)
+                .endNamespaceSelector();
     }
 
     /** The pods of a namespace that have the operator's name in a label. */
     private static NetworkPolicyPeer pods(String namespace, String label) {
-        return new NetworkPolicyPeerBuilder()
-                .withNewNamespaceSelector()
-                .addToMatchLabels("kubernetes.io/metadata.name", namespace)
-                .endNamespaceSelector()
+        return allOf(namespace)
                 .withNewPodSelector()
                 .addToMatchLabels(label, Names.MANAGER)
                 .endPodSelector()

@@ -57,7 +57,7 @@ public final class Conditions {
 
     /** The condition that the last reconciliation has left. */
     public static Optional<Condition> last(MetaStoreCluster cluster, String type) {
-        return find(cluster.getStatus() == null ? null : cluster.getStatus().conditions(), type);
+        return cluster.lastCondition(type);
     }
 
     public static Optional<Condition> find(@Nullable List<Condition> conditions, String type) {

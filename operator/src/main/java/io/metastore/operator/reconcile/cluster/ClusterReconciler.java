@@ -167,13 +167,16 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
         if (cluster.getMetadata().getDeletionTimestamp() != null) {
             return UpdateControl.noUpdate();
         }
+        if (security.completeSpecification(cluster)) {
+            return UpdateControl.<MetaStoreCluster>noUpdate().rescheduleAfter(AFTER_STEP);
+        }
         var failures = new Failures();
         security.keepVolumes(cluster).ifPresent(failures::add);
         if (!cluster.getSpec().isPaused()) {
             failures.attempt(
                     context.managedWorkflowAndDependentResourceContext()::reconcileManagedWorkflow);
         }
-        List<Finding> others = new ArrayList<>();
+        List<Finding> others = new ArrayList<>(List.of(ClusterSecurity.audience(cluster)));
         failures.attempt(() -> security.keepCertificates(cluster).ifPresent(others::add));
         schema.finding().ifPresent(others::add);
         var queue = new ImageQueue(() -> context.getPrimaryCache().list());

@@ -2,6 +2,7 @@ package io.metastore.operator.reconcile.cluster;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.metastore.operator.api.MetaStoreCluster;
+import io.metastore.operator.manifest.Audience;
 import io.metastore.operator.member.MemberCallException;
 import io.metastore.operator.reconcile.Finding;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -13,26 +14,58 @@ import java.util.Optional;
  */
 @ApplicationScoped
 public class ClusterSecurity {
+    private final SecureStart start;
     private final CertificateKeeper certificates;
     private final CaReplacement replacement;
     private final AccessKeeper access;
     private final VolumeKeeper volumes;
 
     ClusterSecurity(
+            SecureStart start,
             CertificateKeeper certificates,
             CaReplacement replacement,
             AccessKeeper access,
             VolumeKeeper volumes) {
+        this.start = start;
         this.replacement = replacement;
         this.certificates = certificates;
         this.access = access;
         this.volumes = volumes;
     }
 
+    /** See {@link SecureStart#complete}. Throws, because nothing may start without it. */
+    boolean completeSpecification(MetaStoreCluster cluster) {
+        return start.complete(cluster);
+    }
+
+    /** The condition that says who reaches the port for clients. */
+    static Finding audience(MetaStoreCluster cluster) {
+        Audience audience = Audience.of(cluster);
+        String type = Audience.CONDITION;
+        String reason = audience.name();
+        return switch (audience) {
+            case Listed -> Finding.holds(type, reason, "the network policy admits clients.from");
+            case Certified -> Finding.holds(type, reason, "each client needs a certificate");
+            case OwnNamespace ->
+                    Finding.holds(
+                            type,
+                            reason,
+                            "the network policy admits only this namespace; name other clients in clients.from");
+            case Everybody ->
+                    Finding.fails(
+                            type,
+                            reason,
+                            "every pod can read and change all keys; name the clients in clients.from");
+            case NoPolicy ->
+                    Finding.lacks(type, reason, "the cluster has neither tls nor a network policy");
+        };
+    }
+
     /** Also for a paused cluster, which can be deleted like any other. */
     Optional<String> keepVolumes(MetaStoreCluster cluster) {
         return attempt(() -> volumes.keep(cluster))
                 .or(() -> attempt(cluster, () -> volumes.recordNodes(cluster)))
+                .or(() -> attempt(cluster, () -> volumes.recordOrigin(cluster)))
                 .or(() -> attempt(cluster, () -> volumes.releaseDeletedClaims(cluster)));
     }
 

@@ -73,6 +73,22 @@ public class VolumeKeeper {
         }
     }
 
+    /** Records on the claims what a later cluster of this name must know before it uses them. */
+    void recordOrigin(MetaStoreCluster cluster) {
+        if (cluster.getStatus() == null || cluster.getStatus().clusterId() == null) {
+            return;
+        }
+        Map<String, String> marks = new HashMap<>();
+        if (cluster.getSpec().auth() != null) {
+            marks.put(Names.SECURE_ANNOTATION, "true");
+        }
+        for (PersistentVolumeClaim claim : ClusterObjects.of(client, cluster).claims()) {
+            if (!claim.getMetadata().getAnnotations().entrySet().containsAll(marks.entrySet())) {
+                patch(claim, "annotations", marks);
+            }
+        }
+    }
+
     /**
      * The pod of a finished restore or recovery keeps a deleted claim from going. It stays until
      * then, for its log. Before the first start it stays anyway, or an empty cluster would take the

@@ -110,6 +110,7 @@ public abstract class ReconcilerFixture {
         reconciler =
                 new ClusterReconciler(
                         new ClusterSecurity(
+                                new SecureStart(client),
                                 certificates,
                                 new CaReplacement(client, certificates, members, clock),
                                 new AccessKeeper(members, clock),
