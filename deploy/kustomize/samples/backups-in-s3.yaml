@@ -17,7 +17,7 @@ spec:
     continuous: {keep: 7d}
     s3:
       bucket: backups
-      # Each cluster its own, so that none writes over another's.
+      # Each cluster needs its own.
       prefix: production/saved-to-s3
       # Without an endpoint: AWS.
       endpoint: https://s3.example.com

@@ -19,23 +19,47 @@ import java.util.stream.Stream;
  * A new backup uses a file that no complete or running backup occupies, so files never have to be
  * deleted.
  *
+ * <p>Each history of the data has its own set of files. A cluster that was lost and created again
+ * is empty, and has the old name; its first backup must not replace what may be the only copy. The
+ * backups of other histories are neither counted nor forgotten.
+ *
  * @param cluster name of the cluster
+ * @param history ID of the history that its data has now
  * @param keep number of complete backups to keep, and of failed ones
  */
-public record BackupPlan(String cluster, CronSchedule schedule, int keep) {
+public record BackupPlan(String cluster, long history, CronSchedule schedule, int keep) {
     private static final DateTimeFormatter SUFFIX =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmm").withZone(ZoneOffset.UTC);
 
     /** The steps that are due now, in order. */
-    public List<BackupStep> steps(List<ScheduledBackup> present, Instant now) {
+    public List<BackupStep> steps(List<ScheduledBackup> all, Instant now) {
+        List<ScheduledBackup> present =
+                all.stream().filter(backup -> backup.file().startsWith(filePrefix())).toList();
         List<ScheduledBackup> surplus =
                 Stream.of(State.COMPLETED, State.FAILED)
                         .flatMap(state -> newestFirst(present, state).skip(keep))
                         .toList();
-        return Stream.concat(
+        return Stream.<BackupStep>concat(
                         surplus.stream().map(backup -> new BackupStep.Forget(backup.name())),
-                        due(present, now).stream().map(time -> make(time, present, surplus)))
+                        due(present, now).stream()
+                                .map(
+                                        time ->
+                                                new BackupStep.Make(
+                                                        name(time, all, now),
+                                                        time,
+                                                        freeFile(present, surplus))))
                 .toList();
+    }
+
+    private String filePrefix() {
+        return "%s-%016x-scheduled-".formatted(cluster, history);
+    }
+
+    /** A backup of another history may have the name of the scheduled time. */
+    private String name(Instant due, List<ScheduledBackup> all, Instant now) {
+        String usual = cluster + "-" + SUFFIX.format(due);
+        boolean taken = all.stream().anyMatch(backup -> backup.name().equals(usual));
+        return taken ? cluster + "-" + SUFFIX.format(now) : usual;
     }
 
     private static Stream<ScheduledBackup> newestFirst(List<ScheduledBackup> all, State state) {
@@ -56,20 +80,17 @@ public record BackupPlan(String cluster, CronSchedule schedule, int keep) {
                         .filter(time -> present.stream().allMatch(b -> b.due().isBefore(time)));
     }
 
-    private BackupStep make(
-            Instant time, List<ScheduledBackup> present, List<ScheduledBackup> surplus) {
+    private String freeFile(List<ScheduledBackup> present, List<ScheduledBackup> surplus) {
         Set<String> taken =
                 present.stream()
                         .filter(backup -> backup.state() != State.FAILED)
                         .filter(backup -> !surplus.contains(backup))
                         .map(ScheduledBackup::file)
                         .collect(Collectors.toSet());
-        String free =
-                IntStream.rangeClosed(0, taken.size())
-                        .mapToObj("%s-scheduled-%%d.db".formatted(cluster)::formatted)
-                        .filter(file -> !taken.contains(file))
-                        .findFirst()
-                        .orElseThrow();
-        return new BackupStep.Make(cluster + "-" + SUFFIX.format(time), time, free);
+        return IntStream.rangeClosed(0, taken.size())
+                .mapToObj(place -> filePrefix() + place + ".db")
+                .filter(file -> !taken.contains(file))
+                .findFirst()
+                .orElseThrow();
     }
 }

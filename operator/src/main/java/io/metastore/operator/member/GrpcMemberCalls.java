@@ -11,6 +11,7 @@ import io.metastore.api.admin.AdminGrpc;
 import io.metastore.api.admin.CheckOverridesRequest;
 import io.metastore.api.admin.ErrorReason;
 import io.metastore.api.admin.FinishUpgradeRequest;
+import io.metastore.api.admin.HistoryRequest;
 import io.metastore.api.admin.SettingsGrpc;
 import io.metastore.api.admin.StandbyStatusRequest;
 import io.metastore.api.admin.VersionRequest;
@@ -32,6 +33,7 @@ import io.netty.channel.ChannelOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -146,6 +148,23 @@ public final class GrpcMemberCalls implements MemberCalls {
                                     QUESTION_MILLIS_MAX)));
         } catch (StatusRuntimeException e) {
             return isUnknown(e) ? Optional.of(ModeReport.UNSUPPORTED) : Optional.empty();
+        }
+    }
+
+    @Override
+    public OptionalLong history(MemberAddress address) {
+        var request = HistoryRequest.getDefaultInstance();
+        try {
+            long id =
+                    call(address, AdminGrpc.getHistoryMethod(), request, QUESTION_MILLIS_MAX)
+                            .getHistory()
+                            .getId();
+            return id == 0 ? OptionalLong.empty() : OptionalLong.of(id);
+        } catch (StatusRuntimeException e) {
+            if (isUnknown(e)) {
+                return OptionalLong.empty();
+            }
+            throw new MemberCallException("History", address.target(), e);
         }
     }
 

@@ -4,6 +4,7 @@ import io.metastore.operator.api.AuthSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** The calls that the operator makes to members. */
 public interface MemberCalls {
@@ -12,6 +13,13 @@ public interface MemberCalls {
 
     /** The mode of the cluster; empty if the member does not respond. */
     Optional<ModeReport> mode(MemberAddress address);
+
+    /**
+     * The ID of the history that the data belongs to; empty if the program knows no histories.
+     *
+     * @throws MemberCallException if the call was rejected or not answered
+     */
+    OptionalLong history(MemberAddress address);
 
     /** The linearizable member list; empty if the member cannot read it. */
     Optional<List<MemberEntry>> members(MemberAddress address);

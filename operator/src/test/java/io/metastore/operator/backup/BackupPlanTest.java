@@ -21,13 +21,14 @@ final class BackupPlanTest {
     private static final Instant NOW = Instant.parse("2026-11-21T20:15:42Z");
     private static final Instant TODAY = Instant.parse("2026-11-21T03:00:00Z");
 
-    private final BackupPlan plan = new BackupPlan("demo", CronSchedule.parse("0 3 * * *"), KEEP);
+    private final BackupPlan plan =
+            new BackupPlan("demo", 0xa1, CronSchedule.parse("0 3 * * *"), KEEP);
 
     private static ScheduledBackup backup(int daysAgo, int place, State state) {
         return new ScheduledBackup(
                 "b" + daysAgo,
                 TODAY.minus(Duration.ofDays(daysAgo)),
-                "demo-scheduled-%d.db".formatted(place),
+                "demo-00000000000000a1-scheduled-%d.db".formatted(place),
                 state);
     }
 
@@ -35,7 +36,10 @@ final class BackupPlanTest {
     void first_backup_is_due_at_once_and_named_after_the_time_in_the_schedule() {
         assertThat(plan.steps(List.of(), NOW))
                 .containsExactly(
-                        new BackupStep.Make("demo-20261121-0300", TODAY, "demo-scheduled-0.db"));
+                        new BackupStep.Make(
+                                "demo-20261121-0300",
+                                TODAY,
+                                "demo-00000000000000a1-scheduled-0.db"));
     }
 
     @Test
@@ -48,7 +52,10 @@ final class BackupPlanTest {
     void missed_times_are_made_up_for_once() {
         assertThat(plan.steps(List.of(backup(5, 0, State.COMPLETED)), NOW))
                 .containsExactly(
-                        new BackupStep.Make("demo-20261121-0300", TODAY, "demo-scheduled-1.db"));
+                        new BackupStep.Make(
+                                "demo-20261121-0300",
+                                TODAY,
+                                "demo-00000000000000a1-scheduled-1.db"));
     }
 
     @Test
@@ -80,7 +87,31 @@ final class BackupPlanTest {
         assertThat(plan.steps(present, NOW))
                 .containsExactly(
                         new BackupStep.Forget("b3"),
-                        new BackupStep.Make("demo-20261121-0300", TODAY, "demo-scheduled-0.db"));
+                        new BackupStep.Make(
+                                "demo-20261121-0300",
+                                TODAY,
+                                "demo-00000000000000a1-scheduled-0.db"));
+    }
+
+    @Test
+    void backups_of_another_history_are_neither_counted_nor_forgotten() {
+        var successor = new BackupPlan("demo", 0xb2, CronSchedule.parse("0 3 * * *"), 1);
+        List<ScheduledBackup> present =
+                List.of(
+                        backup(2, 0, State.COMPLETED),
+                        backup(1, 1, State.COMPLETED),
+                        new ScheduledBackup(
+                                "demo-20261121-0300",
+                                TODAY,
+                                "demo-scheduled-0.db",
+                                State.COMPLETED));
+
+        assertThat(successor.steps(present, NOW))
+                .containsExactly(
+                        new BackupStep.Make(
+                                "demo-20261121-2015",
+                                TODAY,
+                                "demo-00000000000000b2-scheduled-0.db"));
     }
 
     @Test

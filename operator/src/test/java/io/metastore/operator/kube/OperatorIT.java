@@ -385,7 +385,10 @@ final class OperatorIT {
         lab.await(
                 "another scheduled backup instead of the first",
                 () -> lab.backup(firstScheduled) == null && completeScheduled() == 1);
-        assertThat(lab.volume("backups").resolve("demo-scheduled-0.db")).isNotEmptyFile();
+        assertThat(lab.volume("backups"))
+                .isDirectoryContaining("regex:.*/demo-[0-9a-f]{16}-scheduled-0[.]db");
+        assertThat(lab.volume("backups").resolve(lab.status(NAME).lastBackup().file()))
+                .isNotEmptyFile();
         assertThat(lab.status(NAME).lastBackup()).isNotNull();
         assertThat(lab.kubectl("get", "events")).contains("BackupCompleted");
         assertThat(lab.kubectl("patch", "msb", "monday", "--type=merge", "-p", OTHER_CLAIM))

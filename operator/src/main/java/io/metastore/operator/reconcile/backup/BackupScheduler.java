@@ -18,6 +18,8 @@ import io.metastore.operator.backup.ScheduledBackup;
 import io.metastore.operator.manifest.Backups;
 import io.metastore.operator.manifest.Images;
 import io.metastore.operator.manifest.Names;
+import io.metastore.operator.member.MemberAddress;
+import io.metastore.operator.member.MemberCalls;
 import io.metastore.operator.reconcile.backup.BackupState.Continuous;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.net.HttpURLConnection;
@@ -33,11 +35,13 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class BackupScheduler {
     private final KubernetesClient client;
+    private final MemberCalls calls;
     private final Clock clock;
     private final AgentObserver agents;
     private final BackupVerifier verifier;
 
-    public BackupScheduler(KubernetesClient client, Images images, Clock clock) {
+    public BackupScheduler(KubernetesClient client, MemberCalls calls, Images images, Clock clock) {
+        this.calls = calls;
         this.client = client;
         this.clock = clock;
         this.agents = new AgentObserver(client, clock);
@@ -57,14 +61,20 @@ public class BackupScheduler {
      *
      * @param present all backups of the cluster
      */
-    public void keep(MetaStoreCluster cluster, List<MetaStoreBackup> present) {
+    public void keep(
+            MetaStoreCluster cluster, List<MetaStoreBackup> present, MemberAddress leader) {
         @Nullable BackupSchedule desired = cluster.getSpec().backup();
         if (desired == null || desired.schedule() == null) {
             return;
         }
+        // For a program without histories, the UID at least tells a new resource from an old one.
+        long history =
+                calls.history(leader)
+                        .orElse(Integer.toUnsignedLong(cluster.getMetadata().getUid().hashCode()));
         BackupPlan plan =
                 new BackupPlan(
                         cluster.getMetadata().getName(),
+                        history,
                         CronSchedule.parse(String.valueOf(desired.schedule())),
                         desired.keepOrDefault());
         List<ScheduledBackup> scheduled =

@@ -25,6 +25,7 @@ import io.metastore.operator.api.MetaStoreBackup;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.Mode;
 import io.metastore.operator.manifest.Names;
+import io.metastore.operator.member.MemberAddress;
 import io.metastore.operator.member.MemberCallException;
 import io.metastore.operator.plan.Decision;
 import io.metastore.operator.plan.ObservedState;
@@ -192,8 +193,10 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
             security.keepUsers(cluster, observation).ifPresent(failures::add);
         }
         List<MetaStoreBackup> backups = backupScheduler.of(cluster);
-        if (observation.entries().isPresent() && !cluster.getSpec().isPaused() && site.hasData()) {
-            failures.attempt(() -> backupScheduler.keep(cluster, backups));
+        boolean serves = observation.entries().isPresent() && observation.leader().isPresent();
+        if (serves && !cluster.getSpec().isPaused() && site.hasData()) {
+            MemberAddress leader = observation.leaderAddress();
+            failures.attempt(() -> backupScheduler.keep(cluster, backups, leader));
         }
         Outcome outcome = step.and(failures.summary());
         ClusterStatus status =

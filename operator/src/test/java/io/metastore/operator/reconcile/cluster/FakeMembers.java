@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
@@ -39,6 +40,7 @@ final class FakeMembers implements MemberCalls {
     int level;
     long dataBytes = 1;
     long revision = 1;
+    long history = 1;
     Usage usage = Usage.UNKNOWN;
     boolean majority = true;
 
@@ -132,6 +134,11 @@ final class FakeMembers implements MemberCalls {
     @Override
     public synchronized Optional<ModeReport> mode(MemberAddress address) {
         return Optional.of(mode);
+    }
+
+    @Override
+    public synchronized OptionalLong history(MemberAddress address) {
+        return OptionalLong.of(history);
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.api.MemberTrouble;
 import io.metastore.api.TroubleCause;
+import io.metastore.operator.api.MetaStoreBackup;
 import io.metastore.operator.manifest.MemberPods;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.manifest.StatefulSets;
@@ -141,6 +142,25 @@ final class HarmlessnessTest extends ReconcilerFixture {
 
         assertThat(cluster.getStatus().revisions())
                 .isEqualTo(Map.of("demo-0", 93L, "demo-1", 93L, "demo-2", 1L));
+    }
+
+    @Test
+    void a_cluster_that_is_created_again_does_not_replace_the_files_of_the_lost_one() {
+        specify("{replicas: 1, backup: {claimName: backups, schedule: '0 3 * * *'}}");
+        settle();
+        MetaStoreBackup lost = onlyBackup();
+        client.resource(lost).delete();
+        members.history++;
+
+        reconcile();
+
+        assertThat(onlyBackup().getSpec().file()).isNotEqualTo(lost.getSpec().file());
+    }
+
+    private MetaStoreBackup onlyBackup() {
+        var all = client.resources(MetaStoreBackup.class).inNamespace("team").list().getItems();
+        assertThat(all).hasSize(1);
+        return all.get(0);
     }
 
     @Test

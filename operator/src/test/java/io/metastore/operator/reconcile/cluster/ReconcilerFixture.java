@@ -118,7 +118,7 @@ public abstract class ReconcilerFixture {
                         new ClusterObserver(
                                 client, new MemberConnections(client), reports, images, clock),
                         new StepTaker(new KubernetesSteps(client, images, clock), members),
-                        new BackupScheduler(client, images, clock),
+                        new BackupScheduler(client, members, images, clock),
                         new SiteKeeper(client, members, tenants, images),
                         new PodSettings(client, members, new Events(client, metrics, clock)),
                         new Reporter(
