@@ -116,9 +116,9 @@ spec:
                     maxItems: 64
                     type: "array"
                   unlisted:
-                    description: "Delete removes users and roles that are not listed\
-                      \ here. Keep leaves them to others, such as Kamaji. Default:\
-                      \ Delete."
+                    description: "Delete removes all users and roles that are not\
+                      \ listed here, and Keep none. By default, the operator removes\
+                      \ only those that were listed before."
                     enum:
                     - "Delete"
                     - "Keep"
@@ -1574,6 +1574,21 @@ spec:
               level:
                 description: "Level of the cluster. Programs below it cannot be members."
                 type: "integer"
+              managedAccess:
+                description: "Users and roles that are deleted when spec.auth stops\
+                  \ listing them."
+                properties:
+                  roles:
+                    description: "Names of roles."
+                    items:
+                      type: "string"
+                    type: "array"
+                  users:
+                    description: "Names of users."
+                    items:
+                      type: "string"
+                    type: "array"
+                type: "object"
               members:
                 items:
                   properties:

@@ -14,7 +14,7 @@ public record AuthSpec(
                         "Users. Each one gets a secret with a certificate that identifies it.")
                 @Nullable List<UserSpec> users,
         @JsonPropertyDescription(
-                        "Delete removes users and roles that are not listed here. Keep leaves them to others, such as Kamaji. Default: Delete.")
+                        "Delete removes all users and roles that are not listed here, and Keep none. By default, the operator removes only those that were listed before.")
                 @Nullable UnlistedPolicy unlisted) {
 
     public List<RoleSpec> rolesOrEmpty() {

@@ -54,6 +54,9 @@ public record ClusterStatus(
                 @Nullable String observedAt,
         @JsonPropertyDescription("Last known revision of each member, by the name of its pod.")
                 @Nullable Map<String, Long> revisions,
+        @JsonPropertyDescription(
+                        "Users and roles that are deleted when spec.auth stops listing them.")
+                @Nullable ManagedAccess managedAccess,
         @Nullable List<MemberStatus> members,
         @Nullable List<Condition> conditions) {
     /** Whether the cluster is neither a standby nor about to become one. */

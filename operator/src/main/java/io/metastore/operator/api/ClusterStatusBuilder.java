@@ -29,6 +29,7 @@ public final class ClusterStatusBuilder {
     private @Nullable TenantNumbers tenants;
     private @Nullable String observedAt;
     private @Nullable Map<String, Long> revisions;
+    private @Nullable ManagedAccess managedAccess;
     private @Nullable List<MemberStatus> members;
     private @Nullable List<Condition> conditions;
 
@@ -142,6 +143,11 @@ public final class ClusterStatusBuilder {
         return this;
     }
 
+    public ClusterStatusBuilder managedAccess(@Nullable ManagedAccess value) {
+        managedAccess = value;
+        return this;
+    }
+
     public ClusterStatusBuilder members(@Nullable List<MemberStatus> value) {
         members = value;
         return this;
@@ -176,6 +182,7 @@ public final class ClusterStatusBuilder {
                 tenants,
                 observedAt,
                 revisions,
+                managedAccess,
                 members,
                 conditions);
     }

@@ -36,6 +36,9 @@ public record Names(String namespace, String cluster, boolean tls) {
     /** On claims: their cluster has TLS and users. */
     public static final String SECURE_ANNOTATION = "metastore.io/secure";
 
+    /** On claims: the {@code spec.restore} that their data has come from. */
+    public static final String RESTORED_ANNOTATION = "metastore.io/restored-from";
+
     /** On backups: the scheduled time. */
     public static final String DUE_ANNOTATION = "metastore.io/due";
 

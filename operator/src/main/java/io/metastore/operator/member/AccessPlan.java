@@ -12,6 +12,7 @@ import io.metastore.api.etcdserverpb.AuthUserDeleteRequest;
 import io.metastore.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.metastore.api.etcdserverpb.AuthUserRevokeRoleRequest;
 import io.metastore.operator.api.AuthSpec;
+import io.metastore.operator.api.ManagedAccess;
 import io.metastore.operator.api.RoleSpec;
 import io.metastore.operator.api.UnlistedPolicy;
 import io.metastore.operator.api.UserSpec;
@@ -37,9 +38,13 @@ final class AccessPlan {
     /**
      * @param roles the present permissions by role
      * @param users the present roles by user
+     * @param managed what earlier specifications have listed
      */
     static List<AccessChange> changes(
-            Map<String, Set<Permission>> roles, Map<String, Set<String>> users, AuthSpec auth) {
+            Map<String, Set<Permission>> roles,
+            Map<String, Set<String>> users,
+            AuthSpec auth,
+            ManagedAccess managed) {
         var plan = new AccessPlan();
         Map<String, Set<String>> wantedUsers = new TreeMap<>();
         for (UserSpec user : auth.usersOrEmpty()) {
@@ -51,13 +56,17 @@ final class AccessPlan {
             wantedRoles.put(String.valueOf(role.name()), Permissions.of(role));
         }
         if (auth.unlisted() != UnlistedPolicy.Keep) {
+            // The others may have come with a backup, or from a program such as Kamaji.
+            boolean all = auth.unlisted() == UnlistedPolicy.Delete;
             new TreeSet<>(users.keySet())
                     .stream()
                             .filter(user -> !wantedUsers.containsKey(user))
+                            .filter(user -> all || managed.hasUser(user))
                             .forEach(plan::deleteUser);
             new TreeSet<>(roles.keySet())
                     .stream()
                             .filter(role -> !role.equals(ROOT) && !wantedRoles.containsKey(role))
+                            .filter(role -> all || managed.hasRole(role))
                             .forEach(plan::deleteRole);
         }
         wantedRoles.forEach((role, wanted) -> plan.role(role, roles.get(role), wanted));

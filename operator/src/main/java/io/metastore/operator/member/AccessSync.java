@@ -9,6 +9,7 @@ import io.metastore.api.etcdserverpb.AuthStatusRequest;
 import io.metastore.api.etcdserverpb.AuthUserGetRequest;
 import io.metastore.api.etcdserverpb.AuthUserListRequest;
 import io.metastore.operator.api.AuthSpec;
+import io.metastore.operator.api.ManagedAccess;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -22,8 +23,8 @@ final class AccessSync {
     private AccessSync() {}
 
     /** Authentication is turned on last, when the user root exists. */
-    static void run(AuthBlockingStub member, AuthSpec auth) {
-        AccessPlan.changes(roles(member), users(member), auth)
+    static void run(AuthBlockingStub member, AuthSpec auth, ManagedAccess managed) {
+        AccessPlan.changes(roles(member), users(member), auth, managed)
                 .forEach(change -> change.call().accept(limited(member)));
         if (!limited(member).authStatus(AuthStatusRequest.getDefaultInstance()).getEnabled()) {
             limited(member).authEnable(AuthEnableRequest.getDefaultInstance());

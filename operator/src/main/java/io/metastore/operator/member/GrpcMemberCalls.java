@@ -28,6 +28,7 @@ import io.metastore.api.etcdserverpb.MoveLeaderRequest;
 import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.operator.api.AuthSpec;
+import io.metastore.operator.api.ManagedAccess;
 import io.metastore.operator.plan.Usage;
 import io.netty.channel.ChannelOption;
 import java.util.List;
@@ -219,12 +220,12 @@ public final class GrpcMemberCalls implements MemberCalls {
     }
 
     @Override
-    public void secure(MemberAddress address, AuthSpec auth) {
+    public void secure(MemberAddress address, AuthSpec auth, ManagedAccess managed) {
         try {
             at(
                     address,
                     channel -> {
-                        AccessSync.run(AuthGrpc.newBlockingStub(channel), auth);
+                        AccessSync.run(AuthGrpc.newBlockingStub(channel), auth, managed);
                         return channel;
                     });
         } catch (StatusRuntimeException e) {

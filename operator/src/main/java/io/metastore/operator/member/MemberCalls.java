@@ -1,6 +1,7 @@
 package io.metastore.operator.member;
 
 import io.metastore.operator.api.AuthSpec;
+import io.metastore.operator.api.ManagedAccess;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,10 +56,11 @@ public interface MemberCalls {
     /**
      * Makes the users and roles of the cluster as specified, and turns authentication on.
      *
+     * @param managed what earlier specifications have listed
      * @throws MemberCallException if a call was rejected or not answered; the others are repeated
      *     the next time
      */
-    void secure(MemberAddress address, AuthSpec auth);
+    void secure(MemberAddress address, AuthSpec auth, ManagedAccess managed);
 
     /**
      * Whether the member would take these settings from its override file; false if it cannot tell.

@@ -20,6 +20,7 @@ public final class Planner {
     private static final List<Function<ObservedState, Optional<Decision>>> RULES =
             List.of(
                     Start::paused,
+                    Start::hinderedRestore,
                     Start::create,
                     Losses::otherHistory,
                     Recovery::force,

@@ -19,6 +19,13 @@ final class Start {
                 : Optional.empty();
     }
 
+    /** Nothing may serve or change the data of old claims in the place of the backup. */
+    static Optional<Decision> hinderedRestore(ObservedState state) {
+        return state.restore().stage() == Restore.Stage.Hindered
+                ? restore(state)
+                : Optional.empty();
+    }
+
     /**
      * A new cluster starts with one member. If existing volumes contain members, the cluster
      * continues from them.
@@ -52,6 +59,8 @@ final class Start {
     private static Optional<Decision> restore(ObservedState state) {
         return switch (state.restore().stage()) {
             case NotWanted, Done -> Optional.empty();
+            case Hindered ->
+                    Optional.of(new Blocked(Reason.VolumeInTheWay, state.restore().cause()));
             case Due ->
                     Optional.of(
                             new Act(

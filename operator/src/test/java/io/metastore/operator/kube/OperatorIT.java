@@ -594,8 +594,6 @@ final class OperatorIT {
                 new Writer(
                         IntStream.range(0, 3).mapToObj(n -> secure.channel(n, "root")).toList())) {
             Certificate old = secure.age();
-            patchSecure("{auth: {unlisted: Keep}}");
-            lab.await("the operator has seen that", () -> lab.isSettled(SECURE, 3));
             secure.addControlPlane("plane");
             lab.patch(
                     SECURE,

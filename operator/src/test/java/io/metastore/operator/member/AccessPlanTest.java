@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.metastore.api.authpb.Permission;
 import io.metastore.operator.api.AuthSpec;
+import io.metastore.operator.api.ManagedAccess;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,12 +25,16 @@ final class AccessPlanTest {
     private final Map<String, Set<Permission>> roles = new HashMap<>();
     private final Map<String, Set<String>> users = new HashMap<>();
 
+    private ManagedAccess managed = ManagedAccess.NONE;
+
     private static AuthSpec spec(String yaml) {
         return Serialization.unmarshal(yaml, AuthSpec.class);
     }
 
     private List<String> changes(AuthSpec wanted) {
-        return AccessPlan.changes(roles, users, wanted).stream().map(AccessChange::text).toList();
+        return AccessPlan.changes(roles, users, wanted, managed).stream()
+                .map(AccessChange::text)
+                .toList();
     }
 
     @Test
@@ -73,6 +78,7 @@ final class AccessPlanTest {
                                 .rolesOrEmpty()
                                 .get(0)));
         users.put("root", Set.of("root"));
+        managed = new ManagedAccess(List.of("bob"), List.of("old"));
         users.put("bob", Set.of("old"));
         users.put("alice", Set.of("reader", "root"));
 
@@ -87,10 +93,11 @@ final class AccessPlanTest {
     }
 
     @Test
-    void users_and_roles_of_others_can_be_kept() {
+    void users_and_roles_of_others_are_deleted_only_on_request() {
         roles.putAll(Map.of("root", Set.of(), "plane", Set.of()));
         users.putAll(Map.of("root", Set.of("root"), "plane", Set.of("plane")));
 
+        assertThat(changes(spec("users: []"))).isEmpty();
         assertThat(changes(spec("unlisted: Keep"))).isEmpty();
         assertThat(changes(spec("unlisted: Delete")))
                 .containsExactly("delete user plane", "delete role plane");

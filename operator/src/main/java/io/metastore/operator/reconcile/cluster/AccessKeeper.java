@@ -1,12 +1,15 @@
 package io.metastore.operator.reconcile.cluster;
 
 import io.metastore.operator.api.AuthSpec;
+import io.metastore.operator.api.ClusterStatus;
+import io.metastore.operator.api.ManagedAccess;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.member.MemberAddress;
 import io.metastore.operator.member.MemberCalls;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Keeps the users and roles of clusters as specified. */
 @ApplicationScoped
@@ -22,12 +25,23 @@ public class AccessKeeper {
         this.looks = new Looks(PAUSE, clock);
     }
 
-    /** Does nothing for clusters without authentication. */
-    void keep(MetaStoreCluster cluster, MemberAddress member) {
+    /** What is listed, and what has left the list but may still exist. Empty without users. */
+    static Optional<ManagedAccess> managed(MetaStoreCluster cluster) {
+        ManagedAccess before =
+                Optional.ofNullable(cluster.getStatus())
+                        .map(ClusterStatus::managedAccess)
+                        .orElse(ManagedAccess.NONE);
+        return Optional.ofNullable(cluster.getSpec().auth()).map(before::and);
+    }
+
+    /** Returns what the operator manages afterwards. */
+    Optional<ManagedAccess> keep(MetaStoreCluster cluster, MemberAddress member) {
         AuthSpec auth = cluster.getSpec().auth();
-        if (auth != null && looks.areDue(cluster)) {
-            calls.secure(member, auth);
-            looks.succeeded(cluster);
+        if (auth == null || !looks.areDue(cluster)) {
+            return managed(cluster);
         }
+        calls.secure(member, auth, managed(cluster).orElseThrow());
+        looks.succeeded(cluster);
+        return Optional.of(ManagedAccess.NONE.and(auth));
     }
 }

@@ -213,7 +213,9 @@ public class ClusterObserver {
         }
         return new ObservedState(
                 desired(cluster, template),
-                restore(cluster, names),
+                OldClaims.obstacle(cluster, seen.claims().values())
+                        .map(cause -> new Restore(Stage.Hindered, cause))
+                        .orElseGet(() -> restore(cluster, names)),
                 upgrade,
                 Recoveries.observe(client, cluster)
                         .map(recovery -> recovery.heldBy(sizes.memoryObstacle())),

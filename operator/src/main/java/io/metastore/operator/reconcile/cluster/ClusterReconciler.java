@@ -21,6 +21,7 @@ import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
 import io.metastore.operator.api.ClusterStatus;
+import io.metastore.operator.api.ManagedAccess;
 import io.metastore.operator.api.MetaStoreBackup;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.Mode;
@@ -184,14 +185,11 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
         Observation first = observer.observe(cluster, queue);
         boolean changed = failures.test(() -> settings.update(cluster, first));
         Observation observation = changed ? observer.observe(cluster, queue) : first;
-        IgnoredRestore.finding(cluster, observation.state()).ifPresent(others::add);
+        OldClaims.finding(cluster, observation.state()).ifPresent(others::add);
         SiteState site = sites.keep(cluster, observation);
         Outcome step = planAndAct(cluster, observation, failures);
         stepTaker.checkImage(cluster, observation).ifPresent(failures::add);
-        // The users of a standby are those of its primary.
-        if (site.standby().isEmpty()) {
-            security.keepUsers(cluster, observation).ifPresent(failures::add);
-        }
+        Optional<ManagedAccess> access = security.keepUsers(cluster, observation, site, failures);
         List<MetaStoreBackup> backups = backupScheduler.of(cluster);
         boolean serves = observation.entries().isPresent() && observation.leader().isPresent();
         if (serves && !cluster.getSpec().isPaused() && site.hasData()) {
@@ -207,6 +205,7 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
                         new Surroundings(
                                 backupScheduler.state(cluster, backups, site.isPrimary()),
                                 security.separation(cluster),
+                                access,
                                 site,
                                 failures.finding(),
                                 others));

@@ -1,9 +1,12 @@
 package io.metastore.operator.reconcile.cluster;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.metastore.operator.api.ManagedAccess;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.manifest.Audience;
+import io.metastore.operator.member.MemberAddress;
 import io.metastore.operator.member.MemberCallException;
+import io.metastore.operator.reconcile.Failures;
 import io.metastore.operator.reconcile.Finding;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
@@ -87,13 +90,24 @@ public class ClusterSecurity {
                 .or(() -> CaReplacement.withoutOwnCa(cluster));
     }
 
-    /** Does nothing without a quorum. */
-    Optional<String> keepUsers(MetaStoreCluster cluster, Observation observation) {
-        return observation.entries().isEmpty()
-                ? Optional.empty()
-                : observation
-                        .anyAddress()
-                        .flatMap(member -> attempt(cluster, () -> access.keep(cluster, member)));
+    /**
+     * Returns what the operator manages afterwards. Changes nothing without a quorum, or in a
+     * standby, whose users are those of its primary.
+     */
+    Optional<ManagedAccess> keepUsers(
+            MetaStoreCluster cluster, Observation observation, SiteState site, Failures failures) {
+        Optional<MemberAddress> member = observation.anyAddress();
+        if (member.isPresent()
+                && observation.entries().isPresent()
+                && site.standby().isEmpty()
+                && !cluster.getSpec().isPaused()) {
+            try {
+                return access.keep(cluster, member.get());
+            } catch (MemberCallException | IllegalStateException e) {
+                failures.add(String.valueOf(e.getMessage()));
+            }
+        }
+        return AccessKeeper.managed(cluster);
     }
 
     private static Optional<String> attempt(MetaStoreCluster cluster, Runnable work) {
@@ -104,7 +118,7 @@ public class ClusterSecurity {
         try {
             work.run();
             return Optional.empty();
-        } catch (MemberCallException | KubernetesClientException | IllegalStateException e) {
+        } catch (KubernetesClientException | IllegalStateException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
     }

@@ -3,7 +3,6 @@ package io.metastore.operator.reconcile.cluster;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.metastore.operator.api.ClusterSpec;
 import io.metastore.operator.api.MetaStoreCluster;
-import io.metastore.operator.manifest.Names;
 import io.metastore.operator.reconcile.ClusterObjects;
 import jakarta.enterprise.context.ApplicationScoped;
 
@@ -44,13 +43,6 @@ public class SecureStart {
      * members that have stored each other's plain URLs would not meet.
      */
     private boolean continuesWithoutUsers(MetaStoreCluster cluster) {
-        var marks =
-                ClusterObjects.of(client, cluster).claims().stream()
-                        .filter(claim -> !claim.isMarkedForDeletion())
-                        .map(claim -> claim.getMetadata().getAnnotations())
-                        .filter(all -> all.containsKey(Names.MEMBER_ANNOTATION))
-                        .toList();
-        return !marks.isEmpty()
-                && marks.stream().noneMatch(all -> all.containsKey(Names.SECURE_ANNOTATION));
+        return OldClaims.continueWithoutUsers(cluster, ClusterObjects.of(client, cluster).claims());
     }
 }

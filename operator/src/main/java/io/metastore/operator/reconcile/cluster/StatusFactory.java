@@ -111,6 +111,7 @@ public class StatusFactory {
                 .tenants(around.site().tenants())
                 .observedAt(observedAt(before, observation))
                 .revisions(revisions(before, observation))
+                .managedAccess(around.access().orElse(null))
                 .members(members.isEmpty() && before != null ? silent(before) : members)
                 .conditions(all)
                 .build();

@@ -1,5 +1,6 @@
 package io.metastore.operator.reconcile.cluster;
 
+import io.metastore.operator.api.ManagedAccess;
 import io.metastore.operator.reconcile.Finding;
 import io.metastore.operator.reconcile.backup.BackupState;
 import java.util.List;
@@ -9,11 +10,13 @@ import java.util.Optional;
  * What the status says besides the members and the step.
  *
  * @param separation empty without TLS
+ * @param access empty without users
  * @param others conditions that have no bearing on the main ones
  */
 record Surroundings(
         BackupState backups,
         Optional<Separation> separation,
+        Optional<ManagedAccess> access,
         SiteState site,
         Finding applied,
         List<Finding> others) {}

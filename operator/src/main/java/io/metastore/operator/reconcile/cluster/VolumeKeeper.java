@@ -75,10 +75,11 @@ public class VolumeKeeper {
 
     /** Records on the claims what a later cluster of this name must know before it uses them. */
     void recordOrigin(MetaStoreCluster cluster) {
-        if (cluster.getStatus() == null || cluster.getStatus().clusterId() == null) {
+        if (!OldClaims.hasStarted(cluster)) {
             return;
         }
         Map<String, String> marks = new HashMap<>();
+        OldClaims.origin(cluster).ifPresent(text -> marks.put(Names.RESTORED_ANNOTATION, text));
         if (cluster.getSpec().auth() != null) {
             marks.put(Names.SECURE_ANNOTATION, "true");
         }

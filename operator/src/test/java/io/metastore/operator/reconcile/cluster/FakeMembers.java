@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.api.MemberTrouble;
 import io.metastore.operator.api.AuthSpec;
+import io.metastore.operator.api.ManagedAccess;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.member.MemberAddress;
 import io.metastore.operator.member.MemberCalls;
@@ -37,6 +38,7 @@ final class FakeMembers implements MemberCalls {
     private final Map<String, Integer> running = new ConcurrentSkipListMap<>();
 
     @Nullable AuthSpec secured;
+    ManagedAccess deletable = ManagedAccess.NONE;
     int level;
     long dataBytes = 1;
     long revision = 1;
@@ -189,9 +191,10 @@ final class FakeMembers implements MemberCalls {
     }
 
     @Override
-    public synchronized void secure(MemberAddress address, AuthSpec auth) {
+    public synchronized void secure(MemberAddress address, AuthSpec auth, ManagedAccess managed) {
         assertThat(address.tls()).as("users need certificates").isNotNull();
         secured = auth;
+        deletable = managed;
     }
 
     private MemberEntry entry(long id) {

@@ -23,6 +23,9 @@ import org.junit.jupiter.params.provider.CsvSource;
  * harm.
  */
 final class HarmlessnessTest extends ReconcilerFixture {
+    private static final String RESTORED =
+            "{replicas: 3, restore: {claimName: backups, file: a.db}}";
+
     @Test
     void the_only_member_on_a_dead_node_is_to_be_moved_with_its_volume() {
         specify("{replicas: 1}");
@@ -157,6 +160,22 @@ final class HarmlessnessTest extends ReconcilerFixture {
         assertThat(onlyBackup().getSpec().file()).isNotEqualTo(lost.getSpec().file());
     }
 
+    @Test
+    void a_user_is_the_operators_own_until_it_has_been_deleted() {
+        specify("{replicas: 1, tls: {}, auth: {users: [{name: alice}]}}");
+        settle();
+        members.majority = false;
+        specify("{replicas: 1, tls: {}, auth: {}}");
+        reconcile();
+        members.majority = true;
+        startOperator();
+
+        reconcile();
+
+        assertThat(members.deletable.users()).containsExactly("alice");
+        assertThat(cluster.getStatus().managedAccess().users()).isEmpty();
+    }
+
     private MetaStoreBackup onlyBackup() {
         var all = client.resources(MetaStoreBackup.class).inNamespace("team").list().getItems();
         assertThat(all).hasSize(1);
@@ -164,13 +183,41 @@ final class HarmlessnessTest extends ReconcilerFixture {
     }
 
     @Test
-    void a_restore_that_old_claims_override_is_reported() {
+    void a_restore_waits_until_claims_with_other_data_are_gone() {
+        var old = client.resource(StatefulSets.claim(cluster, 0, 1));
+        old.create();
+        specify(RESTORED);
+
+        reconcile();
+        reconcile();
+
+        assertThat(statefulSet()).isNull();
+        assertThat(stateOf("Restored")).isEqualTo("False VolumeInTheWay");
+        assertThat(cluster.getStatus().step()).contains("data-demo-0", "delete them");
+
+        old.delete();
+        reconcile();
+
+        assertThat(eventReasons()).contains("BeginRestore");
+        assertThat(cluster.lastCondition("Restored")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a.db, true", "b.db, false"})
+    void a_restored_cluster_that_is_created_again_continues_only_with_the_same_backup(
+            String file, boolean continues) {
         client.resource(StatefulSets.claim(cluster, 0, 1)).create();
-        specify("{replicas: 1, restore: {claimName: backups, file: a.db}}");
-
         settle();
+        specify(RESTORED);
+        reconcile();
+        client.resource(statefulSet()).delete();
+        runPods();
+        cluster.setStatus(null);
+        specify(RESTORED.replace("a.db", file));
 
-        assertThat(stateOf("Restored")).isEqualTo("False ExistingVolumes");
+        reconcile();
+
+        assertThat(statefulSet() != null).isEqualTo(continues);
     }
 
     @ParameterizedTest
