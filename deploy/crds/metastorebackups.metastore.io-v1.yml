@@ -55,7 +55,8 @@ spec:
                 type: "string"
               keySecret:
                 description: "Secret in the same namespace whose entry backup.key\
-                  \ encrypts the backup: 32 random bytes in base64 or hexadecimal."
+                  \ encrypts the backup: 32 random bytes in base64 or hexadecimal.\
+                  \ Default: the key in spec.backup of the cluster."
                 maxLength: 253
                 minLength: 1
                 type: "string"

@@ -102,7 +102,8 @@ spec:
                         type: "string"
                       keySecret:
                         description: "Secret in the same namespace whose entry backup.key\
-                          \ encrypts the backup: 32 random bytes in base64 or hexadecimal."
+                          \ encrypts the backup: 32 random bytes in base64 or hexadecimal.\
+                          \ Default: backup.keySecret of a cluster."
                         maxLength: 253
                         minLength: 1
                         type: "string"
@@ -133,6 +134,10 @@ spec:
                               x-kubernetes-int-or-string: true
                             type: "object"
                         type: "object"
+                      unencrypted:
+                        description: "Whether to store all values in the clear. A\
+                          \ new backup needs this or a key."
+                        type: "boolean"
                       verify:
                         description: "Proves regularly that the backup can be restored."
                         properties:
@@ -192,6 +197,8 @@ spec:
                     - message: "keep must be a whole number with the unit s, m, h\
                         \ or d, such as 7d"
                       rule: "!has(self.keep) || self.keep.matches('^[1-9][0-9]{0,4}[smhd]$')"
+                    - message: "set either keySecret or unencrypted, not both"
+                      rule: "!has(self.keySecret) || !has(self.unencrypted) || !self.unencrypted"
                   pod:
                     description: "Changes to the pods of the agent and of the verification."
                     properties:

@@ -86,10 +86,18 @@ try_agent() {
 
     printf '%s\n' "LOCATION=$location" 'OPTIONS="--interval=1s --keep=1d"' >>/etc/metastore/backup.env
     start_service backup
+    expect_end backup 2 RestartPreventExitStatus
+    grep -q 'needs a key' /tmp/service.log || fail "the agent does not ask for a key: $(</tmp/service.log)"
+
+    head -c 32 /dev/urandom | base64 >/tmp/backup.key
+    install -m 640 -g metastore /tmp/backup.key /etc/metastore
+    sed -i 's/^#METASTORE_BACKUP_KEY_FILE=/METASTORE_BACKUP_KEY_FILE=/' /etc/metastore/backup.env
+    start_service backup
     await grep -q 'can restore' /tmp/service.log
     kill "$service"
     expect_end backup 143 SuccessExitStatus
-    [[ $(metastore export --backup "$location" greeting) == *hello* ]] || fail "the backup lacks the key"
+    [[ $(metastore export --backup "$location" --key-file /tmp/backup.key greeting) == *hello* ]] || fail "the backup lacks the key"
+    rm /etc/metastore/backup.key
 }
 
 try_follower() {

@@ -91,7 +91,7 @@ def check(cluster: Cluster, files: Path) -> None:
     access = ["--endpoints", f"https://{cluster.endpoints()[0]}", "--cacert", tls["ca_file"], "--cert", tls["cert_file"],
               "--key", tls["key_file"]]
     backup = [cluster.setup.server, "backup", "run", cluster.directory / "backup", "--listen-metrics-url", f"http://{agent}",
-              *access, "--work-dir", cluster.directory / "work"]
+              "--allow-unencrypted", *access, "--work-dir", cluster.directory / "work"]
     scraping = ["prometheus", f"--config.file={settings}", f"--storage.tsdb.path={cluster.directory}/series",
                 f"--web.listen-address={prometheus}"]
     context = ssl.create_default_context(cafile=tls["ca_file"])

@@ -61,7 +61,7 @@ try_undo() (
     export ETCDCTL_ENDPOINTS=$store_scheme://$store_endpoints
     local backups=$store_directory/backups agent revision from=() expected=$'/config/a\n1\n/config/b\n2'
     # The agent has no class archive.
-    METASTORE_JAVA_OPTS='' "$store_launcher" backup run "$backups" --interval 1s 2>"$backups.log" &
+    METASTORE_JAVA_OPTS='' "$store_launcher" backup run "$backups" --allow-unencrypted --interval 1s 2>"$backups.log" &
     agent=$!
     trap 'kill "$agent" 2>/dev/null' EXIT
     "$store_launcher" put /config/a 1 >/dev/null

@@ -113,7 +113,7 @@ test('a continuous backup shows its times, also if its agent reports to another 
   await page.getByText('spec.backup.continuous').waitFor();
 
   const started = Date.now();
-  const agent = await startCommand([`--endpoints=${follower}`, 'backup', 'run', 'vault', '--interval=1s']);
+  const agent = await startCommand([`--endpoints=${follower}`, 'backup', 'run', 'vault', '--interval=1s', '--allow-unencrypted']);
   t.after(agent.stop);
   const section = page.locator('.continuous');
   await section.getByText('Ready', {exact: true}).waitFor();

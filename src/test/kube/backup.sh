@@ -7,7 +7,7 @@ backup_start() {
     local port
     port=$(store_free_ports 1)
     echo "http://127.0.0.1:$port" >"$store_directory/agent.url"
-    "$store_launcher" backup run "$store_directory/backup" --interval 1s --work-dir "$store_directory" \
+    "$store_launcher" backup run "$store_directory/backup" --allow-unencrypted --interval 1s --work-dir "$store_directory" \
         --listen-metrics-url "http://127.0.0.1:$port" "$@" </dev/null >"$store_directory/agent.log" 2>&1 &
     backup_pid=$!
     disown

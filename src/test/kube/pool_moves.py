@@ -98,7 +98,7 @@ class Moves:
                 pool.beside("lock", *self.etcdctl, "lock", "--ttl", 20, "deploy") as lock, \
                 pool.beside("watch", *self.etcdctl, "watch", "quiet") as watch, \
                 pool.beside("agent", pool.setup.server, "backup", "run", backup, "--interval", "1s", "--work-dir", pool.directory,
-                       *pool.access("acme")) as agent:
+                       "--allow-unencrypted", *pool.access("acme")) as agent:
             until("the lock is held", lambda: lock.pid() and "deploy/" in lock.log.read_text())
             until("the backup has a base", lambda: agent.pid() and list(backup.rglob("*base*")))
             holder, written, header, begun = lock.log.read_text().strip(), self.write_once(), self.header(), time.monotonic()

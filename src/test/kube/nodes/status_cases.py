@@ -25,7 +25,7 @@ def rejected_object(fixture):
     store = fixture.shared()
     members = {pod: store.member_at(pod) for pod in store.starts()}
     backup = {"claimName": fixture.claim("scheduled"), "schedule": "0 3 1 7 *",
-              "continuous": {"resources": ABOVE_THE_LIMIT}}
+              "continuous": {"unencrypted": True, "resources": ABOVE_THE_LIMIT}}
     with store.changed({"backup": backup}):
         store.await_condition("Applied", "False", "must be less than or equal to memory limit")
         await_true("a scheduled backup", lambda: store.status()["lastBackup"], WAIT_SECONDS)

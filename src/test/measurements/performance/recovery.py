@@ -152,7 +152,7 @@ def disaster(source: Cluster, standby: Cluster, scale: Scale) -> None:
     fill(source, names)
     source.report.say("the tenants are filled; the first copies take several minutes")
     with contextlib.ExitStack() as running:
-        copiers = [Copier(source, "agent", "backup", "run", location, "--endpoints", old.client),
+        copiers = [Copier(source, "agent", "backup", "run", location, "--allow-unencrypted", "--endpoints", old.client),
                    Copier(source, "follower", "standby", "follow", "--all-tenants", "--from", old.client, "--endpoints", new.client)]
         for copier in copiers:
             running.callback(copier.process.kill)

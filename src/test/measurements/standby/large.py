@@ -88,7 +88,7 @@ def backing_up(both: Sites) -> Iterator[Member]:
     """Gives an agent that has stored its first base."""
     target, files = both.target, both.source.certificates or Path()
     agent = Member("agent", target.directory, target.ports)
-    agent.start([target.setup.server, "backup", "run", agent.data, "--endpoints", f"https://{both.link[0]}",
+    agent.start([target.setup.server, "backup", "run", agent.data, "--allow-unencrypted", "--endpoints", f"https://{both.link[0]}",
                  "--cacert", files / "ca.crt", "--cert", files / "client.crt", "--key", files / "client.key", "--user", USER,
                  "--work-dir", target.directory, "--listen-metrics-url", f"http://{agent.client}"], target.environment)
     try:

@@ -37,7 +37,7 @@ export default function Page() {
         <${Backup} mayRead=${session.all} />
         ${session.observes && html`<${ContinuousBackup}>
           <p class="quiet">${t('continuous.start')}</p>
-          <div class="row"><${AsCommand} commands=${{metastore: ['backup', 'run', 's3://BUCKET/PREFIX']}} /></div>
+          <div class="row"><${AsCommand} commands=${{metastore: ['backup', 'run', 's3://BUCKET/PREFIX', '--key-file', 'backup.key']}} /></div>
         <//>`}`}
     <//>`;
 }

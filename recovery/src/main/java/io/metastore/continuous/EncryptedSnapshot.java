@@ -50,6 +50,11 @@ public final class EncryptedSnapshot {
         return HexFormat.of().toHexDigits((int) sum.getValue());
     }
 
+    /** Whether a file is encrypted. */
+    public static boolean isAt(Path file) {
+        return head(file).startsWith(TITLE.strip());
+    }
+
     /**
      * The snapshot itself: the file, or a decrypted copy.
      *
@@ -58,9 +63,7 @@ public final class EncryptedSnapshot {
     public static Path plain(
             Path file, @Nullable BackupKey key, Path room, ProgressListener progress)
             throws IOException {
-        String head = head(file);
-        boolean encrypted = head.startsWith(TITLE.strip());
-        if (encrypted != (key != null)) {
+        if (isAt(file) != (key != null)) {
             throw new LocationException(
                     file
                             + (key == null
@@ -70,7 +73,7 @@ public final class EncryptedSnapshot {
         if (key == null) {
             return file;
         }
-        String header = checked(file, head, key);
+        String header = checked(file, head(file), key);
         Path copy = PrivateFiles.createDirectory(room).resolve("decrypted.db");
         long total = Files.size(file);
         try (InputStream stored = Files.newInputStream(file);

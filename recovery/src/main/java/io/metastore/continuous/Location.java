@@ -81,6 +81,19 @@ public final class Location {
         return shelf.exists(FORMAT) || !numbered(shelf, SEGMENTS).isEmpty();
     }
 
+    /** Whether {@link #create} would begin a backup. */
+    public static boolean isNew(Shelf shelf) throws IOException {
+        try {
+            return !isAt(shelf);
+        } catch (Damage archived) {
+            return false;
+        }
+    }
+
+    public boolean isEncrypted() {
+        return key != null;
+    }
+
     /** Opens the location of a tenant for reading, in that of its cluster. */
     public static Location ofTenant(Shelf cluster, @Nullable BackupKey key, String name)
             throws IOException {
@@ -198,7 +211,7 @@ public final class Location {
             String advice =
                     key == null
                             ? " is encrypted; name its key with --key-file"
-                            : " is not encrypted; leave out --key-file, or use a new location";
+                            : " is not encrypted; leave out --key-file and METASTORE_BACKUP_KEY_FILE, or use a new location";
             throw new LocationException(shelf.show("") + advice);
         }
         try {

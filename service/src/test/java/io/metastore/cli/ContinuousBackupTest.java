@@ -282,7 +282,8 @@ class ContinuousBackupTest {
     }
 
     @Test
-    void variables_name_the_location_and_its_key_but_no_key_of_a_snapshot() throws IOException {
+    void variables_name_the_location_and_its_key_and_plain_snapshots_still_open()
+            throws IOException {
         Path key = Files.writeString(directory.resolve("key"), KEY);
         new Feed(BackupKey.read(key)).puts(4);
         var settled =

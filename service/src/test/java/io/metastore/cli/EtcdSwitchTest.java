@@ -212,6 +212,7 @@ final class EtcdSwitchTest {
                         List.of(
                                 "backup",
                                 "run",
+                                "--allow-unencrypted",
                                 directory.resolve("location").toString(),
                                 "--endpoints=" + etcd.urls.get(0),
                                 "--work-dir=" + directory.resolve("agent")));

@@ -133,6 +133,20 @@ class SnapshotSaveTest {
         assertThat(tool.err()).contains("wrong key");
     }
 
+    @Test
+    void the_key_of_the_variable_encrypts_a_snapshot_and_reads_it_back() throws IOException {
+        Path key = Files.writeString(directory.resolve("key"), "1".repeat(64));
+        var settled = new ToolRun(Map.of("METASTORE_BACKUP_KEY_FILE", key.toString()), false);
+        String name = file.toString();
+
+        assertThat(settled.run("snapshot", "save", name, "--endpoints", endpoint())).isZero();
+
+        assertThat(Files.readString(file, ISO_8859_1)).doesNotContain("members");
+        assertThat(settled.run("snapshot", "status", name)).as(settled.err()).isZero();
+        String restored = "--data-dir=" + directory.resolve("new");
+        assertThat(settled.run("snapshot", "restore", name, restored)).as(settled.err()).isZero();
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {60, 1000, -1})
     void damage_to_an_encrypted_snapshot_is_not_taken_for_a_wrong_key(int place)

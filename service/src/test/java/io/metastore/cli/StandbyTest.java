@@ -361,6 +361,7 @@ final class StandbyTest {
                         List.of(
                                 "backup",
                                 "run",
+                                "--allow-unencrypted",
                                 location,
                                 "--interval=100ms",
                                 "--endpoints=" + a.url,
@@ -403,6 +404,30 @@ final class StandbyTest {
     }
 
     @Test
+    void a_plain_backup_begins_only_on_request_and_then_goes_on_and_says_so() throws Exception {
+        Path location = directory.resolve("location");
+        List<String> words =
+                List.of(
+                        "backup",
+                        "run",
+                        location.toString(),
+                        "--endpoints=" + a.url,
+                        "--work-dir=" + directory.resolve("agent"));
+        var refused = new BackgroundRun(running, words);
+        assertThat(refused.exitCode()).isEqualTo(2);
+        assertThat(refused.run.err()).contains("--key-file", "--allow-unencrypted");
+        assertThat(location.resolve(Location.FORMAT)).doesNotExist();
+
+        Location.create(new DirectoryShelf(location), null);
+        var agent = new BackgroundRun(running, words);
+
+        agent.await("a base", () -> agent.run.err().contains("can restore"));
+        assertThat(agent.run.err()).contains("not encrypted");
+        assertThat(tool.run("backup", "list", location.toString())).isZero();
+        assertThat(tool.err()).contains("not encrypted");
+    }
+
+    @Test
     void a_standby_and_a_continuous_backup_follow_the_declarations_of_indexes() throws Exception {
         a.put("k", "{\"f\":1}");
         a.addIndex("first");
@@ -413,6 +438,7 @@ final class StandbyTest {
                         List.of(
                                 "backup",
                                 "run",
+                                "--allow-unencrypted",
                                 location.toString(),
                                 "--interval=100ms",
                                 "--endpoints=" + a.url,

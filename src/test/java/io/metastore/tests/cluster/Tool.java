@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -68,12 +69,16 @@ public enum Tool {
 
     /** Starts a command that keeps running. The caller ends it. */
     public Process start(Path log, List<String> arguments) throws IOException {
+        return start(log, arguments, Map.of());
+    }
+
+    public Process start(Path log, List<String> arguments, Map<String, String> variables)
+            throws IOException {
         List<String> whole = new ArrayList<>(command());
         whole.addAll(arguments);
-        return new ProcessBuilder(whole)
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
+        var builder = new ProcessBuilder(whole);
+        builder.environment().putAll(variables);
+        return builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
     }
 
     private String run(List<String> arguments, Redirect input, @Nullable Path result) {

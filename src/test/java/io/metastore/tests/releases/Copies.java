@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.DoublePredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -99,7 +100,10 @@ final class Copies implements AutoCloseable {
         command.addAll(List.of("--work-dir=" + launcher.newDirectory(), "--command-timeout=60s"));
         processes.add(
                 program.start(
-                        launcher.logs().resolve("copy-" + processes.size() + ".log"), command));
+                        launcher.logs().resolve("copy-" + processes.size() + ".log"),
+                        command,
+                        // Not the flag, which a release before 0.8.0 would refuse.
+                        Map.of("METASTORE_BACKUP_ALLOW_UNENCRYPTED", "true")));
     }
 
     private static double now() {

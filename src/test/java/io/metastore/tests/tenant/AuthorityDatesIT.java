@@ -87,6 +87,7 @@ final class AuthorityDatesIT {
                 List.of(
                         "backup",
                         "run",
+                        "--allow-unencrypted",
                         directory.resolve("backup").toString(),
                         "--endpoints=" + secure.url(),
                         "--cacert=" + trusted,

@@ -25,7 +25,7 @@ final class Agent implements AutoCloseable {
     private final RunningTool tool;
 
     Agent(Path scratch, Map<String, String> environment, Cluster cluster, String... arguments) {
-        List<String> command = new ArrayList<>(List.of("backup", "run"));
+        List<String> command = new ArrayList<>(List.of("backup", "run", "--allow-unencrypted"));
         command.addAll(List.of(arguments));
         command.add(
                 "--endpoints="

@@ -285,6 +285,7 @@ final class LongHistoryIT {
                         scratch,
                         "backup",
                         "run",
+                        "--allow-unencrypted",
                         location,
                         "--endpoints=" + member.clientUrl(),
                         "--work-dir=" + scratch.resolve("work"))) {

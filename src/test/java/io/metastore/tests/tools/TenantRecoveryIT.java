@@ -68,7 +68,7 @@ final class TenantRecoveryIT {
     void one_command_brings_back_all_tenants_as_they_were() throws IOException {
         Site site = startWithUsers();
         try (Client root = root(site);
-                var agent = start(site, "backup run " + backup)) {
+                var agent = start(site, "backup run --allow-unencrypted " + backup)) {
             var tenants = new Tenants(root);
             addTenants(root);
             tenants.addOpen("gone");
@@ -213,7 +213,7 @@ final class TenantRecoveryIT {
         Site old = startWithUsers();
         Site standby = start(prepare());
         String follow = "standby follow --listen-metrics-url=http://127.0.0.1:0" + from(old);
-        try (var agent = start(old, "backup run --interval=1s " + backup);
+        try (var agent = start(old, "backup run --allow-unencrypted --interval=1s " + backup);
                 var follower = start(standby, follow)) {
             try (Client root = root(old)) {
                 addTenants(root);

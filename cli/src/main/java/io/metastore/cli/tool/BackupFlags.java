@@ -16,6 +16,9 @@ public final class BackupFlags {
     /** Names the continuous backup for commands that are given none. */
     public static final String LOCATION_VARIABLE = "METASTORE_BACKUP";
 
+    /** Names the key for commands that are given none. */
+    public static final String KEY_VARIABLE = "METASTORE_BACKUP_KEY_FILE";
+
     /** For the commands that read a cluster's history. */
     public static final Flag FOR_COMPACTED =
             Flag.text(
@@ -39,10 +42,10 @@ public final class BackupFlags {
                             "s3-force-path-style",
                             "Put the bucket name in the URL path instead of the host name (default: only with --s3-endpoint)."));
 
-    /** For the commands that obey {@link #LOCATION_VARIABLE}. Their key has a variable too. */
-    public static final List<Flag> LOCATION = withS3(KEY_FILE.orFrom("METASTORE_BACKUP_KEY_FILE"));
+    /** How to reach and decrypt a continuous backup or a snapshot. */
+    public static final List<Flag> LOCATION = withS3(KEY_FILE.orFrom(KEY_VARIABLE));
 
-    /** For the others. A variable must not encrypt a snapshot that is meant for etcdutl. */
+    /** For the backup of another cluster, whose key need not be that of the variable. */
     public static final List<Flag> NAMED_PLACE = withS3(KEY_FILE);
 
     /** For commands without a connection, whose flags have another one of this name. */

@@ -35,7 +35,7 @@ public record BackupSchedule(
                 @Nullable ContinuousBackup continuous,
         @Size(min = 1, max = 253)
                 @JsonPropertyDescription(
-                        "Secret in the same namespace whose entry backup.key encrypts the scheduled backups: 32 random bytes in base64 or hexadecimal.")
+                        "Secret in the same namespace whose entry backup.key encrypts all new backups of the cluster: 32 random bytes in base64 or hexadecimal. Default: continuous.keySecret.")
                 @Nullable String keySecret)
         implements BackupPlace {
 

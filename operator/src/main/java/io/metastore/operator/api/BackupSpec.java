@@ -30,6 +30,6 @@ public record BackupSpec(
                 @Nullable String file,
         @Size(min = 1, max = 253)
                 @JsonPropertyDescription(
-                        "Secret in the same namespace whose entry backup.key encrypts the backup: 32 random bytes in base64 or hexadecimal.")
+                        "Secret in the same namespace whose entry backup.key encrypts the backup: 32 random bytes in base64 or hexadecimal. Default: the key in spec.backup of the cluster.")
                 @Nullable String keySecret)
         implements BackupPlace {}

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
         value = "!has(self.keep) || self.keep" + ContinuousBackup.IS_DURATION,
         message = "keep must be a whole number with the unit s, m, h or d, such as 7d")
+@ValidationRule(
+        value = "!has(self.keySecret) || !has(self.unencrypted) || !self.unencrypted",
+        message = "set either keySecret or unencrypted, not both")
 public record ContinuousBackup(
         @Size(max = 16)
                 @JsonPropertyDescription(
@@ -36,14 +39,21 @@ public record ContinuousBackup(
         @Size(min = 1, max = 253)
                 @JsonPropertyDescription(
                         "Secret in the same namespace whose entry backup.key encrypts the backup:"
-                                + " 32 random bytes in base64 or hexadecimal.")
+                                + " 32 random bytes in base64 or hexadecimal. Default: backup.keySecret of a cluster.")
                 @Nullable String keySecret,
+        @JsonPropertyDescription(
+                        "Whether to store all values in the clear. A new backup needs this or a key.")
+                @Nullable Boolean unencrypted,
         @JsonPropertyDescription("Resource requests and limits of the agent.")
                 @Nullable ResourceRequirements resources,
         @JsonPropertyDescription("Proves regularly that the backup can be restored.")
                 @Nullable VerifySpec verify) {
 
     static final String IS_DURATION = ".matches('^[1-9][0-9]{0,4}[smhd]$')";
+
+    public boolean wantsNoKey() {
+        return Boolean.TRUE.equals(unencrypted);
+    }
 
     public VerifySpec verifyOrDefault() {
         return verify == null ? VerifySpec.DEFAULT : verify;
@@ -52,7 +62,7 @@ public record ContinuousBackup(
     public ContinuousBackup withDefaultDirectory(String name) {
         return directory == null
                 ? new ContinuousBackup(
-                        interval, baseEvery, keep, name, keySecret, resources, verify)
+                        interval, baseEvery, keep, name, keySecret, unencrypted, resources, verify)
                 : this;
     }
 }

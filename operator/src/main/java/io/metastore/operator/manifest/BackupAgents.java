@@ -51,6 +51,11 @@ public final class BackupAgents {
                 .orElse(Ports.METRICS);
     }
 
+    public static boolean hasKey(Pod agent) {
+        return agent.getSpec().getVolumes().stream()
+                .anyMatch(volume -> BackupAccess.KEY_VOLUME.equals(volume.getName()));
+    }
+
     public static Deployment deployment(MetaStoreCluster cluster, Images images) {
         // Unlike a list of the members, the service stays the same when the cluster is scaled.
         return deployment(cluster, images, Names.of(cluster).clientUrl());
@@ -61,7 +66,10 @@ public final class BackupAgents {
         ContinuousBackup settings = Objects.requireNonNull(backup.continuous());
         Names names = Names.of(cluster);
         BackupAccess place = BackupAccess.to(backup, directory(cluster, settings), false);
-        BackupAccess access = place.withKey(settings.keySecret()).asRoot(names);
+        BackupAccess access = place.withKey(BackupKeys.ofContinuous(cluster)).asRoot(names);
+        if (settings.wantsNoKey()) {
+            access = access.allowingNoKey();
+        }
         List<String> args = new ArrayList<>(List.of("backup", "run", access.address()));
         args.add("--endpoints=" + endpoints);
         args.addAll(Agents.FLAGS);

@@ -42,7 +42,7 @@ public final class Backups {
                         desired.claimName(),
                         desired.s3(),
                         file,
-                        desired.keySecret()));
+                        BackupKeys.ofSnapshots(cluster)));
         return backup;
     }
 
@@ -62,9 +62,10 @@ public final class Backups {
 
     public static Job job(MetaStoreBackup backup, MetaStoreCluster cluster, Images images) {
         Names names = Names.of(cluster);
+        String ownKey = backup.getSpec().keySecret();
         BackupAccess access =
                 BackupAccess.to(backup.getSpec(), file(backup), false)
-                        .withKey(backup.getSpec().keySecret())
+                        .withKey(ownKey == null ? BackupKeys.ofSnapshots(cluster) : ownKey)
                         .asRoot(names);
         List<String> args =
                 List.of(

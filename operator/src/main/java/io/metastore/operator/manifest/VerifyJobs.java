@@ -30,7 +30,7 @@ public final class VerifyJobs {
         // Some drivers cannot attach a volume read-only while the agent writes to it.
         BackupAccess access =
                 BackupAccess.to(backup, BackupAgents.directory(cluster, settings), false)
-                        .withKey(settings.keySecret());
+                        .withKey(BackupKeys.ofContinuous(cluster));
         List<String> args = List.of("backup", "verify", access.address(), Agents.WORK_DIRECTORY);
         Tool tool = Agents.tool(cluster, "verify", args, access, resources(settings));
         Job job = ToolJobs.job(Names.of(cluster).verifyJob(), cluster, images, tool);

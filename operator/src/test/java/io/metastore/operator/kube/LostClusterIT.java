@@ -65,7 +65,7 @@ final class LostClusterIT {
           tls: {}
           auth: {}
           tenants: {namespaces: [team, doomed]}
-          backup: {claimName: backups, continuous: {}}
+          backup: {claimName: backups, continuous: {unencrypted: true}}
         """;
 
     /** An API server rewrites these keys by itself. */

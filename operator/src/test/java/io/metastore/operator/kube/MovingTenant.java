@@ -173,7 +173,7 @@ final class MovingTenant implements AutoCloseable {
         String claim = Files.readString(Path.of("src/test/resources/backups-claim.yaml"));
         lab.admin().resource(claim.replace(KubeLab.NAMESPACE, TEAM)).create();
         patch(
-                "{backup: {claimName: backups, continuous: {interval: 1s, verify: {enabled: false}}}}");
+                "{backup: {claimName: backups, continuous: {unencrypted: true, interval: 1s, verify: {enabled: false}}}}");
         await("BackupCurrent", "Current");
     }
 

@@ -577,7 +577,7 @@ final class OperatorIT {
         Kv.put(secure.channel(0, "root"), KEY, VALUE);
         assertThat(
                         patchSecure(
-                                "{backup: {s3: %s, continuous: {interval: 1s, keySecret: key}}}"
+                                "{backup: {s3: %s, keySecret: key, continuous: {interval: 1s}}}"
                                         .formatted(minio.place("team"))))
                 .contains("patched");
     }

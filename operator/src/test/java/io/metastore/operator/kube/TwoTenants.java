@@ -50,7 +50,7 @@ final class TwoTenants {
         create("red", "kamaji: true");
         create(
                 "blue",
-                "backup: {claimName: backups, continuous: {interval: 1s, verify: {enabled: false}}}");
+                "backup: {claimName: backups, continuous: {unencrypted: true, interval: 1s, verify: {enabled: false}}}");
         await("red", "Ready", "ClusterMissing");
         assertThat(
                         patch(

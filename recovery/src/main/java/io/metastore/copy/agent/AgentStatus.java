@@ -53,6 +53,8 @@ public final class AgentStatus implements Health {
     /** The name of the location, for users. */
     volatile String location = "";
 
+    volatile boolean encrypted;
+
     private volatile SegmentHeader newest = SegmentHeader.getDefaultInstance();
     private volatile @Nullable Finding finding;
     private volatile long respondedMillis;
@@ -217,6 +219,7 @@ public final class AgentStatus implements Health {
                         "interval_seconds",
                         settings.interval().toMillis() / 1e3,
                         "The setting --interval.")
+                + metric("encrypted", encrypted ? 1 : 0, "1 if the backup has a key.")
                 + metric("ready", ready ? 1 : 0, "1 while /readyz passes.")
                 + metric(
                         "writing",

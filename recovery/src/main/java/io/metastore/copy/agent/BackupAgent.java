@@ -77,6 +77,7 @@ public final class BackupAgent {
         this.audit = new Audit(location);
         this.stored = new Signal(platform);
         status.location = location.shelf().show("");
+        status.encrypted = location.isEncrypted();
     }
 
     /** Lets the marks say which tenants the cluster has. Call it before {@link #run}. */

@@ -34,6 +34,7 @@ final class Variables {
             Set.of(
                     "METASTORE_JAVA_OPTS",
                     "METASTORE_BACKUP",
+                    "METASTORE_BACKUP_ALLOW_UNENCRYPTED",
                     "METASTORE_BACKUP_KEY_FILE",
                     "METASTORE_CONTEXT",
                     "METASTORE_POOL");

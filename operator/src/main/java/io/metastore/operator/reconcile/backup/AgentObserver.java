@@ -10,9 +10,11 @@ import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.ContinuousStatus;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.manifest.BackupAgents;
+import io.metastore.operator.manifest.BackupKeys;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.member.ReleasedWords;
 import io.metastore.operator.reconcile.Conditions;
+import io.metastore.operator.reconcile.Finding;
 import io.metastore.operator.reconcile.JobTroubles;
 import io.metastore.operator.reconcile.backup.BackupState.Continuous;
 import java.io.IOException;
@@ -74,7 +76,12 @@ public final class AgentObserver {
         Optional<Double> restorable = value(metrics, AgentMetrics.RESTORABLE_TIMESTAMP);
         if (restorable.isEmpty()) {
             String cause = pod.flatMap(troubles::of).orElse("see kubectl describe " + agent);
-            return withoutPoint(cluster, location, "NoAgent", "no agent responds: " + cause);
+            String choice =
+                    BackupKeys.isUndecided(cluster)
+                            ? ". A new backup needs keySecret, or continuous.unencrypted: true"
+                            : "";
+            return withoutPoint(
+                    cluster, location, "NoAgent", "no agent responds: " + cause + choice);
         }
         // Rounded down, because a restore rejects a time after the newest point.
         long second = restorable.get().longValue();
@@ -86,19 +93,39 @@ public final class AgentObserver {
                         .orElseGet(() -> ReleasedWords.hasLocationTrouble(ready.text()));
         String until = second == 0 ? null : Instant.ofEpochSecond(second).toString();
         var status = new ContinuousStatus(location, until, known(cluster, location).verification());
+        // An agent runs only with the key of its location, or without one in a plain location.
+        Optional<Finding> encryption = pod.map(AgentObserver::encryption);
         if (trouble && !ready.ok()) {
             String words = ready.text().lines().findFirst().orElse("the location has a problem");
             return new Continuous(
-                    status, "False", "NotRestorable", JobTroubles.start(words) + advice);
+                    status,
+                    "False",
+                    "NotRestorable",
+                    JobTroubles.start(words) + advice,
+                    encryption);
         }
         if (second == 0) {
             return withoutPoint(
                     cluster, location, "NoBase", "the agent has stored nothing yet" + advice);
         }
         return ready.ok()
-                ? new Continuous(status, "True", "Current", "the latest changes can be restored")
+                ? new Continuous(
+                        status, "True", "Current", "the latest changes can be restored", encryption)
                 : new Continuous(
-                        status, "False", "Behind", "the latest changes are not stored" + advice);
+                        status,
+                        "False",
+                        "Behind",
+                        "the latest changes are not stored" + advice,
+                        encryption);
+    }
+
+    private static Finding encryption(Pod agent) {
+        return BackupAgents.hasKey(agent)
+                ? Finding.holds(BackupKeys.CONDITION, "Encrypted", "the backup has a key")
+                : Finding.lacks(
+                        BackupKeys.CONDITION,
+                        "NoKey",
+                        "the continuous backup has all values in the clear. To encrypt it, give it keySecret and a new directory");
     }
 
     private static Optional<Double> value(String metrics, String name) {
@@ -121,8 +148,12 @@ public final class AgentObserver {
             MetaStoreCluster cluster, String location, String reason, String message) {
         boolean overdue =
                 Conditions.last(cluster, BackupState.CONDITION).filter(this::isOverdue).isPresent();
-        return new Continuous(
-                known(cluster, location), overdue ? "False" : "Unknown", reason, message);
+        ContinuousStatus known = known(cluster, location);
+        Optional<Finding> encryption =
+                cluster.lastCondition(BackupKeys.CONDITION)
+                        .filter(last -> known.restorableUntil() != null)
+                        .map(Finding::unchanged);
+        return new Continuous(known, overdue ? "False" : "Unknown", reason, message, encryption);
     }
 
     private boolean isOverdue(Condition last) {

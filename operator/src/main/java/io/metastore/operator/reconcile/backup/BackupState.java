@@ -5,8 +5,10 @@ import io.metastore.operator.api.LastBackup;
 import io.metastore.operator.api.VerifyStatus;
 import io.metastore.operator.reconcile.Finding;
 import io.metastore.operator.reconcile.backup.BackupVerifier.Verdict;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * What the status says about backups.
@@ -29,15 +31,21 @@ public record BackupState(
      * A continuous backup and its condition.
      *
      * @param current the status of the condition: True, False or Unknown
+     * @param encryption empty until an agent has stored something
      */
     public record Continuous(
-            ContinuousStatus status, String current, String reason, String message) {
-        public Finding finding() {
-            return new Finding(CONDITION, current, reason, message, current.equals("False"));
+            ContinuousStatus status,
+            String current,
+            String reason,
+            String message,
+            Optional<Finding> encryption) {
+        public List<Finding> findings() {
+            var own = new Finding(CONDITION, current, reason, message, current.equals("False"));
+            return Stream.concat(Stream.of(own), encryption.stream()).toList();
         }
 
         Continuous withNote(String note) {
-            return new Continuous(status, current, reason, message + "; " + note);
+            return new Continuous(status, current, reason, message + "; " + note, encryption);
         }
     }
 }

@@ -73,7 +73,9 @@ public class StatusFactory {
             String message = known.message(finish);
             all.add(conditions.of(Levels.CONDITION, known.isFinished(), known.reason(), message));
         }
-        backups.continuous().ifPresent(backup -> all.add(conditions.of(backup.finding())));
+        backups.continuous()
+                .ifPresent(
+                        backup -> backup.findings().stream().map(conditions::of).forEach(all::add));
         backups.verified().ifPresent(verdict -> all.add(conditions.of(verdict.finding())));
         around.site().findings().stream().map(conditions::of).forEach(all::add);
         around.others().stream().map(conditions::of).forEach(all::add);

@@ -97,7 +97,7 @@ public final class TenantPass {
         }
         List<Finding> findings = new ArrayList<>(List.of(ready(), applied()));
         BackupState backup = extras.backup(standIn);
-        backup.continuous().map(BackupState.Continuous::finding).ifPresent(findings::add);
+        backup.continuous().map(BackupState.Continuous::findings).ifPresent(findings::addAll);
         backup.verified().map(BackupVerifier.Verdict::finding).ifPresent(findings::add);
         findings.forEach(receiver);
 

@@ -7,12 +7,21 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobStatusBuilder;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.metastore.api.AgentMetrics;
+import io.metastore.operator.api.BackupSpec;
 import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.ContinuousStatus;
+import io.metastore.operator.api.MetaStoreBackup;
 import io.metastore.operator.api.VerifyStatus;
+import io.metastore.operator.manifest.BackupAgents;
+import io.metastore.operator.manifest.Backups;
+import io.metastore.operator.manifest.Images;
+import io.metastore.operator.manifest.VerifyJobs;
 import io.metastore.operator.reconcile.Conditions;
 import io.metastore.operator.reconcile.JobState;
 import io.metastore.operator.reconcile.cluster.ReconcilerFixture;
@@ -34,6 +43,10 @@ import org.junit.jupiter.api.Test;
 final class ContinuousStatusTest extends ReconcilerFixture {
     private static final ContinuousStatus STORED =
             new ContinuousStatus("pvc://backups/demo-continuous", "2026-01-01T00:00:07Z", null);
+
+    private static final Images IMAGES = new Images("metastore", "1");
+    private static final String WITH_KEY =
+            "{replicas: 1, backup: {claimName: backups, keySecret: k, continuous: {}}}";
 
     private HttpServer agent;
     private volatile String restorable = "1.76722560795E9";
@@ -91,6 +104,76 @@ final class ContinuousStatusTest extends ReconcilerFixture {
                 .filter(event -> event.getReason().equals("BackupBehind"))
                 .map(Event::getMessage)
                 .toList();
+    }
+
+    private List<String> keysOf(PodTemplateSpec pod) {
+        return pod.getSpec().getVolumes().stream()
+                .filter(volume -> volume.getName().equals("key"))
+                .map(volume -> volume.getSecret().getSecretName())
+                .toList();
+    }
+
+    private List<String> keysOfAgent() {
+        return keysOf(BackupAgents.deployment(cluster, IMAGES).getSpec().getTemplate());
+    }
+
+    @Test
+    void a_key_of_the_cluster_covers_a_new_continuous_backup_and_its_verification() {
+        specify(WITH_KEY);
+
+        assertThat(keysOfAgent()).containsExactly("k");
+        assertThat(keysOf(VerifyJobs.job(cluster, IMAGES).getSpec().getTemplate()))
+                .containsExactly("k");
+    }
+
+    @Test
+    void the_key_of_the_continuous_backup_covers_single_ones() {
+        specify("{replicas: 1, backup: {claimName: backups, continuous: {keySecret: k}}}");
+        var single = new MetaStoreBackup();
+        single.setMetadata(cluster.getMetadata());
+        single.setSpec(new BackupSpec("demo", "backups", null, "a.db", null));
+
+        assertThat(keysOf(Backups.job(single, cluster, IMAGES).getSpec().getTemplate()))
+                .containsExactly("k");
+    }
+
+    @Test
+    void a_plain_backup_goes_on_without_that_key_and_says_so() {
+        settle();
+        specify(WITH_KEY);
+        reconcile();
+
+        assertThat(keysOfAgent()).isEmpty();
+        assertThat(conditionOf("BackupEncrypted").getStatus()).isEqualTo("False");
+        specify(WITH_KEY.replace("{}", "{directory: next}"));
+        assertThat(keysOfAgent()).containsExactly("k");
+    }
+
+    @Test
+    void an_encrypted_backup_keeps_its_key_while_no_agent_responds() {
+        specify(WITH_KEY);
+        client.pods()
+                .inNamespace("team")
+                .withName("demo-backup-agent-abc")
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"spec\":{\"volumes\":[{\"name\":\"key\"}]}}");
+        settle();
+        agent.stop(0);
+
+        reconcile();
+
+        assertThat(conditionOf("BackupEncrypted").getStatus()).isEqualTo("True");
+        assertThat(keysOfAgent()).containsExactly("k");
+    }
+
+    @Test
+    void an_agent_that_refuses_to_begin_without_a_key_is_explained() {
+        agent.stop(0);
+
+        settle();
+
+        assertThat(condition().getMessage()).contains("keySecret, or continuous.unencrypted");
     }
 
     @Test

@@ -94,6 +94,10 @@ public final class BackupListCommand {
                         });
         if (Form.of(call.arguments()) != Form.json) {
             options.noteOtherTenants(place, call.console());
+            if (!catalog.location().isEncrypted()) {
+                call.console()
+                        .error("note: this backup is not encrypted; a key needs a new location");
+            }
         }
         catalog.undecided().ifPresent(question -> call.console().error("warning: " + question));
         catalog.explainedDamage().forEach(call.console()::error);
@@ -192,6 +196,7 @@ public final class BackupListCommand {
         }
         Map<String, Object> summary =
                 new TreeMap<>(Map.of("spans", all, "damage", catalog.explainedDamage()));
+        summary.put("encrypted", catalog.location().isEncrypted());
         if (catalog.heldTimeline() > 0) {
             summary.put("heldTimeline", catalog.heldTimeline());
         }

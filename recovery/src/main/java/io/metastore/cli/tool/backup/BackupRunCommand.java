@@ -14,7 +14,9 @@ import io.metastore.cli.tool.connection.ConnectionFlags;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.cli.tool.snapshot.LocationOptions;
 import io.metastore.cli.tool.snapshot.WorkOption;
+import io.metastore.continuous.BackupKey;
 import io.metastore.continuous.Location;
+import io.metastore.continuous.Shelf;
 import io.metastore.continuous.WorkDirectory;
 import io.metastore.copy.AgentLog;
 import io.metastore.copy.ClusterClient;
@@ -31,9 +33,16 @@ import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the agent of a continuous backup. */
 public final class BackupRunCommand {
+    private static final Flag ALLOW_UNENCRYPTED =
+            Flag.bool(
+                            "allow-unencrypted",
+                            "Begin a new backup without a key. Whoever can read its files can then read all values.")
+                    .orFrom("METASTORE_BACKUP_ALLOW_UNENCRYPTED");
+
     private BackupRunCommand() {}
 
     public static Command command() {
@@ -61,6 +70,7 @@ public final class BackupRunCommand {
                                 "all-tenants",
                                 "Back up each tenant too, in the folder tenants of the location (default: on, except with --tenant)."))
                 .with(BackupFlags.LOCATION)
+                .with(ALLOW_UNENCRYPTED)
                 .with(AgentOptions.FLAGS)
                 .with(ConnectionFlags.OF_TOOLS)
                 .examples(
@@ -101,11 +111,14 @@ public final class BackupRunCommand {
                 return options.use(
                         location,
                         (shelf, key) -> {
-                            Location opened = Location.create(shelf, key);
+                            Location opened = open(shelf, key, flags);
                             WorkDirectory directory = WorkOption.open(flags);
                             log.log(
-                                    "backing up %s to %s"
-                                            .formatted(connection.endpoints(), location));
+                                    "backing up %s to %s%s"
+                                            .formatted(
+                                                    connection.endpoints(),
+                                                    location,
+                                                    opened.isEncrypted() ? "" : ", not encrypted"));
                             var agent =
                                     new BackupAgent(
                                             cluster, opened, settings, status, directory.path());
@@ -122,6 +135,15 @@ public final class BackupRunCommand {
                         });
             }
         }
+    }
+
+    private static Location open(Shelf shelf, @Nullable BackupKey key, Arguments flags)
+            throws IOException {
+        if (key == null && !flags.isOn(ALLOW_UNENCRYPTED.name()) && Location.isNew(shelf)) {
+            throw new ToolUsageException(
+                    "a new backup needs a key: run \"openssl rand -base64 32 > backup.key\", keep a copy elsewhere, and add --key-file backup.key. To store all values in the clear, add --allow-unencrypted");
+        }
+        return Location.create(shelf, key);
     }
 
     private static int run(BackupAgent agent, EachTenant tenants, WorkDirectory directory)

@@ -5,7 +5,6 @@ import io.metastore.cli.tool.Progress;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.transfer.PartialFile;
 import io.metastore.cli.tool.transfer.SnapshotTarget;
-import io.metastore.continuous.BackupKey;
 import io.metastore.continuous.EncryptedSnapshot;
 import io.metastore.text.ByteSize;
 import java.io.File;
@@ -14,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** A snapshot in a file. */
 public record FilePlace(Path file) implements SnapshotPlace {
@@ -42,7 +40,7 @@ public record FilePlace(Path file) implements SnapshotPlace {
     }
 
     @Override
-    public BackupReader open(Path room, @Nullable BackupKey key, Progress progress)
+    public BackupReader open(Path room, LocationOptions options, Progress progress)
             throws IOException {
         if (MistakenFile.isLocation(file)) {
             throw new ToolFailure(
@@ -54,7 +52,8 @@ public record FilePlace(Path file) implements SnapshotPlace {
         }
         MistakenFile.refuseAsSnapshot(file, file.toString());
         return BackupReader.open(
-                EncryptedSnapshot.plain(file, key, room, progress::at), progress::at);
+                EncryptedSnapshot.plain(file, options.keyOf(file), room, progress::at),
+                progress::at);
     }
 
     @Override

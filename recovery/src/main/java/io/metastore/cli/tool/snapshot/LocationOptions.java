@@ -14,6 +14,7 @@ import io.metastore.continuous.BackupKey;
 import io.metastore.continuous.BucketShelf;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.DirectoryShelf;
+import io.metastore.continuous.EncryptedSnapshot;
 import io.metastore.continuous.Location;
 import io.metastore.continuous.Shelf;
 import io.metastore.continuous.TenantLocations;
@@ -197,12 +198,18 @@ public final class LocationOptions {
                         .formatted(tenant, TenantNames.some(names)));
     }
 
-    /** Null without {@code --key-file}. */
+    /** The key of the variable is meant for many files, so a plain snapshot does without it. */
+    @Nullable BackupKey keyOf(Path snapshot) {
+        return hasKey() || EncryptedSnapshot.isAt(snapshot) ? key() : null;
+    }
+
+    /** Null without {@code --key-file} and its variable. */
     public @Nullable BackupKey key() {
         try {
             return keyFile == null ? null : BackupKey.read(keyFile);
         } catch (IOException e) {
-            throw new ToolFailure("cannot read --key-file: " + Reasons.of(e), e);
+            String source = hasKey() ? "--key-file" : BackupFlags.KEY_VARIABLE;
+            throw new ToolFailure("cannot read %s: %s".formatted(source, Reasons.of(e)), e);
         }
     }
 

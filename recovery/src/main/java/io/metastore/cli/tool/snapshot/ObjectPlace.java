@@ -3,7 +3,6 @@ package io.metastore.cli.tool.snapshot;
 import io.metastore.backup.BackupReader;
 import io.metastore.cli.tool.Progress;
 import io.metastore.cli.tool.transfer.SnapshotTarget;
-import io.metastore.continuous.BackupKey;
 import io.metastore.continuous.EncryptedSnapshot;
 import io.metastore.disk.PrivateFiles;
 import io.metastore.s3.ObjectLocation;
@@ -43,7 +42,7 @@ final class ObjectPlace implements SnapshotPlace {
     }
 
     @Override
-    public BackupReader open(Path room, @Nullable BackupKey key, Progress progress)
+    public BackupReader open(Path room, LocationOptions options, Progress progress)
             throws IOException {
         Path file = PrivateFiles.createDirectory(room).resolve("fetched.db");
         fetched = file;
@@ -55,7 +54,8 @@ final class ObjectPlace implements SnapshotPlace {
         }
         MistakenFile.refuseAsSnapshot(file, location.toString());
         return BackupReader.open(
-                EncryptedSnapshot.plain(file, key, room, progress::at), progress::at);
+                EncryptedSnapshot.plain(file, options.keyOf(file), room, progress::at),
+                progress::at);
     }
 
     @Override

@@ -4,12 +4,10 @@ import io.metastore.backup.BackupReader;
 import io.metastore.cli.tool.Progress;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.transfer.SnapshotTarget;
-import io.metastore.continuous.BackupKey;
 import io.metastore.s3.ObjectLocation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** The location of a snapshot: a file or an object in S3. Used by one thread. */
 public sealed interface SnapshotPlace extends AutoCloseable permits FilePlace, ObjectPlace {
@@ -57,7 +55,7 @@ public sealed interface SnapshotPlace extends AutoCloseable permits FilePlace, O
      * @param room directory for downloads and decrypted copies, created if needed; the caller
      *     deletes it
      */
-    BackupReader open(Path room, @Nullable BackupKey key, Progress progress) throws IOException;
+    BackupReader open(Path room, LocationOptions options, Progress progress) throws IOException;
 
     /** Explains an error, with the location as the user has given it. */
     String named(String message);

@@ -60,12 +60,12 @@ public final class SnapshotSaveCommand {
                         "Saves a snapshot of a running MetaStore or etcd cluster to a file or to S3.",
                         call -> new SnapshotSaveCommand(call).run())
                 .explained(
-                        "The member keeps serving requests. The file gets its name only after it is complete, verified and synced to disk. A snapshot for s3://bucket/key is streamed and needs no local disk space.")
+                        "The member keeps serving requests. The file gets its name only after it is complete, verified and synced to disk. A snapshot for s3://bucket/key is streamed and needs no local disk space. With a key, also that of the variable, the snapshot is encrypted, and etcdutl cannot read it.")
                 .with(
                         Flag.bool("force", "Overwrite an existing file."),
                         ToolContext.PROGRESS,
                         Form.FLAG)
-                .with(BackupFlags.NAMED_PLACE)
+                .with(BackupFlags.LOCATION)
                 .with(ConnectionFlags.OF_TOOLS)
                 .examples(
                         "# With a timestamp in its name:",

@@ -54,7 +54,7 @@ public final class SnapshotStatusCommand {
                                 "Directory for the temporary copy of a snapshot that is in S3 or encrypted."),
                         ToolContext.PROGRESS,
                         Form.FLAG)
-                .with(BackupFlags.NAMED_PLACE)
+                .with(BackupFlags.LOCATION)
                 .with(BackupFlags.TENANT)
                 .examples("snapshot status backup.db -w table");
     }
@@ -73,8 +73,7 @@ public final class SnapshotStatusCommand {
         Path room = Files.createTempDirectory(temporary, "metastore-snapshot");
         try (var interrupted = new ExitHook(() -> DirectoryTree.delete(room));
                 var shown = context.progress("");
-                BackupReader reader =
-                        location.ofTenant(snapshot.open(room, location.key(), shown))) {
+                BackupReader reader = location.ofTenant(snapshot.open(room, location, shown))) {
             // A database copied from a data directory has no checksum, which is not an error.
             if (reader.hasHash()) {
                 reader.verifyHash();

@@ -150,7 +150,7 @@ public final class DemoCommand {
     private void startAgent() throws IOException, InterruptedException {
         processes.start(
                 "agent",
-                "backup run @/backup --interval %ds --base-every 30m --keep 1h --endpoints %s --listen-metrics-url %s"
+                "backup run @/backup --allow-unencrypted --interval %ds --base-every 30m --keep 1h --endpoints %s --listen-metrics-url %s"
                         .formatted(BACKUP_INTERVAL_SECONDS, joined(this::url), url(2 * MEMBERS)));
         awaitReady(2 * MEMBERS);
     }

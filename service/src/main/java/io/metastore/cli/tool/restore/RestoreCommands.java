@@ -65,7 +65,7 @@ The source is a snapshot of MetaStore or of etcd 3.4 to 3.7, the location of a c
 Run this command once for each new member, with the same source, --initial-cluster and token, but a different --name, or with each member's own --config-file. The new cluster begins its own history, so members of the old cluster cannot join it by mistake.
 etcd cannot read the result. For a continuous backup, see backup restore --help.""")
                 .with(OF_ETCD_FILES)
-                .with(BackupFlags.NAMED_PLACE)
+                .with(BackupFlags.LOCATION)
                 .examples(
                         "# One member:",
                         "snapshot restore backup.db --data-dir new",

@@ -242,7 +242,7 @@ public final class SnapshotRestoreCommand {
 
     private StateSource open(SnapshotPlace snapshot, Path room, Progress shown) throws IOException {
         if (!(snapshot instanceof FilePlace named) || !Files.isDirectory(named.file())) {
-            BackupReader backup = location.ofTenant(snapshot.open(room, location.key(), shown));
+            BackupReader backup = location.ofTenant(snapshot.open(room, location, shown));
             snapshotOfEtcd = backup.etcdCluster().isPresent();
             space.checkDisk(backup.sizeBytes(), room);
             space.checkQuota(backup.sizeBytes(), options());

@@ -117,7 +117,7 @@ public final class TenantRestoreCommand {
                         so that watchers start over. Until then, the cluster needs room for both. It asks first, unless the tenant is empty.""")
                 .with(from, TenantCommands.YES, BackupFlags.WORK_DIR, ToolContext.PROGRESS)
                 .with(PointOptions.FLAGS)
-                .with(BackupFlags.NAMED_PLACE)
+                .with(BackupFlags.LOCATION)
                 .examples(
                         "tenant restore acme acme.db",
                         "# From a continuous backup, as it was just before a time:",
@@ -233,7 +233,7 @@ public final class TenantRestoreCommand {
                     snapshot -> {
                         try (Progress shown = call.context().progress("")) {
                             BackupReader reader =
-                                    location.ofTenant(snapshot.open(room, location.key(), shown));
+                                    location.ofTenant(snapshot.open(room, location, shown));
                             reader.verifyHash();
                             refuseDefault(own -> reader.hasMember(own.getMemberId()));
                             settings = reader.settings();
