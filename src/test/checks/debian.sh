@@ -164,7 +164,8 @@ try_package() {
     [[ -f $settings && -d /var/lib/metastore/data ]] || fail "removing the package has removed settings or data"
     [[ ! -e /usr/lib/metastore ]] || fail "removing the package has left the program"
     dpkg --purge metastore >/dev/null
-    [[ ! -e /etc/metastore && ! -e /var/lib/metastore ]] || fail "purging the package has left settings or data"
+    [[ ! -e /etc/metastore ]] || fail "purging the package has left settings"
+    [[ -d /var/lib/metastore/data/member ]] || fail "purging the package has removed the data of a member"
     [[ ! -e /var/cache/metastore-backup ]] || fail "purging the package has left temporary files"
     [[ -f /var/lib/metastore-backup/main/format ]] || fail "purging the package has removed a backup"
 }

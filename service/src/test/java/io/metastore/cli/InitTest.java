@@ -133,10 +133,10 @@ final class InitTest {
     }
 
     @Test
-    void backup_on_the_disk_of_a_member_gets_a_warning() {
+    void backup_in_a_directory_of_a_member_needs_another_disk() {
         assertThat(init("prod --members a,b,c --backup /var/lib/metastore-backup")).isZero();
 
-        assertThat(tool.err()).contains("lost together with the member c");
+        assertThat(tool.out()).contains("On c, mount another machine's disk");
     }
 
     @Test

@@ -6,16 +6,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.metastore.SavedAs;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * How init's install.sh reads backup.env. The programs that would change this machine are replaced;
- * the tier "production" of .ci/long runs it with real members.
+ * How init's install.sh reads and judges backup.env. The programs that would change this machine
+ * are replaced; the tier "production" of .ci/long runs it with real members.
  */
 @Tag("real-time")
 final class InstallScriptTest {
@@ -23,7 +27,7 @@ final class InstallScriptTest {
             """
             id() { echo 0; }
             chgrp() { :; }
-            systemctl() { :; }
+            systemctl() { [ "$1" != is-active ]; }
             metastore() { printenv ETCDCTL_ENDPOINTS ETCDCTL_CERT ETCDCTL_PASSWORD >seen; }
             """;
     private static final String SETTINGS =
@@ -57,7 +61,28 @@ final class InstallScriptTest {
         assertThat(directory.resolve("etc/ca.crt")).doesNotExist();
     }
 
-    private int install(byte[] settings) throws Exception {
+    @Test
+    void backup_on_the_disk_of_the_data_changes_nothing() throws Exception {
+        assertThat(installOnMember(directory.resolve("backups/prod").toString())).isOne();
+
+        assertThat(Files.readString(directory.resolve("log"))).contains("on the same disk");
+        assertThat(directory.resolve("etc/ca.crt")).doesNotExist();
+    }
+
+    /** Nothing is written to /dev, which only stands for another file system. */
+    @ParameterizedTest
+    @ValueSource(strings = {"/dev/backups", "s3://backups/prod"})
+    void member_may_run_the_agent_of_a_backup_elsewhere(String location) throws Exception {
+        assertThat(installOnMember(location)).isZero();
+    }
+
+    private int installOnMember(String location) throws Exception {
+        String settings = "name: m1\ninitial-cluster: m1\ndata-dir: " + directory.resolve("data");
+        Files.writeString(directory.resolve("metastore.yaml"), settings + "\n");
+        return install(("LOCATION=" + location + "\n").getBytes(UTF_8), "--files-only");
+    }
+
+    private int install(byte[] settings, String... flags) throws Exception {
         Path etc = Files.createDirectory(directory.resolve("etc"));
         Files.writeString(etc.resolve("backup.env"), "LOCATION=\"\"\r\n");
         Files.write(directory.resolve("backup.env"), settings);
@@ -69,10 +94,13 @@ final class InstallScriptTest {
                     script,
                     STAND_INS
                             + new String(original.readAllBytes(), UTF_8)
-                                    .replace("/etc/metastore", "etc"));
+                                    .replace("/etc/metastore", "etc")
+                                    .replace("/var/lib/metastore", "lib"));
         }
+        List<String> command = new ArrayList<>(List.of("sh", script.toString()));
+        command.addAll(List.of(flags));
         Process process =
-                new ProcessBuilder("sh", script.toString())
+                new ProcessBuilder(command)
                         .redirectErrorStream(true)
                         .redirectOutput(directory.resolve("log").toFile())
                         .start();

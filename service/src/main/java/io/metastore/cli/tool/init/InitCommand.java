@@ -62,12 +62,6 @@ public final class InitCommand {
             throw new ToolFailure("cannot create " + Reasons.of(directory, e), e);
         }
         call.console().print(remainingSteps(plan, directory));
-        if (plan.members().contains(plan.agent()) && !plan.usesS3()) {
-            call.console()
-                    .error(
-                            "warning: the backup would be lost together with the member %s; mount another machine's disk at %s there"
-                                    .formatted(plan.agent().name(), ClusterPlan.BACKUP_DIRECTORY));
-        }
         return ExitCode.OK;
     }
 
@@ -84,11 +78,6 @@ public final class InitCommand {
 
     private static String remainingSteps(ClusterPlan plan, Path directory) {
         String place = ShellWord.quote(directory.toString());
-        String credentials =
-                plan.usesS3()
-                        ? "Put the credentials for S3 into %s/%s/backup.env.\n   "
-                                .formatted(place, plan.agent().name())
-                        : "";
         String installations =
                 plan.machines().stream()
                         .map(
@@ -114,6 +103,19 @@ public final class InitCommand {
                      . %1$s/admin/env
                      %4$s diagnose --production
                 """
-                .formatted(place, credentials, installations, ShellWord.program(), agent);
+                .formatted(
+                        place, preparation(plan, place), installations, ShellWord.program(), agent);
+    }
+
+    /** What the place of the backup needs first, if anything. */
+    private static String preparation(ClusterPlan plan, String place) {
+        String agent = plan.agent().name();
+        if (plan.usesS3()) {
+            return "Put the credentials for S3 into %s/%s/backup.env.\n   ".formatted(place, agent);
+        }
+        return plan.members().contains(plan.agent())
+                ? "On %s, mount another machine's disk at %s, for the user metastore.\n   "
+                        .formatted(agent, ClusterPlan.BACKUP_DIRECTORY)
+                : "";
     }
 }

@@ -120,9 +120,31 @@ refuse_joining_member() {
     fi
 }
 
+# file_system PATH: the number of the file system that has the path, or will have it.
+file_system() (
+    path=$1
+    while [ ! -e "$path" ]; do path=$(dirname "$path"); done
+    stat -L -c %d "$path"
+)
+
+# One failed disk would take the member and the backup.
+refuse_backup_beside_data() (
+    LOCATION=
+    eval "$(exports backup.env LOCATION)"
+    data=$(setting metastore.yaml data-dir)
+    case $LOCATION in
+        /*) [ "$(file_system "$LOCATION")" != "$(file_system "$data")" ] ||
+            fail "the backup in $LOCATION would be on the same disk as the member's data in $data; nothing was changed." \
+                "Mount another machine's disk there, or set LOCATION in $PWD/backup.env to s3://bucket/prefix, and repeat this" ;;
+    esac
+)
+
 check_machine() {
     refuse_other_keys
     [ ! -f backup.env ] || refuse_other_encoding
+    if [ -f metastore.yaml ] && [ -f backup.env ] && ! agent_is_installed; then
+        refuse_backup_beside_data
+    fi
     if [ -f metastore.yaml ]; then
         member_is_installed || refuse_other_member
         [ "$mode" != --new-cluster ] || refuse_joining_member
