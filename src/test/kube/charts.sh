@@ -89,6 +89,7 @@ expect 'high data {}' deployment metastore-operator --namespace stores \
 expect Prune=false,Delete=false crd metastoreclusters.metastore.io -o 'jsonpath={.metadata.annotations.argocd\.argoproj\.io/sync-options}'
 
 # With the operator, but without pods: a new release has TLS and users, and no upgrade adds them.
+kubectl config set-context --current --namespace default >/dev/null
 QUARKUS_HTTP_HOST=127.0.0.1 QUARKUS_HTTP_PORT=0 "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx256m -XX:TieredStopAtLevel=1 \
     -jar "$root/operator/target/quarkus-app/quarkus-run.jar" >"$run/operator.log" 2>&1 &
 operator_pid=$!
