@@ -1267,6 +1267,14 @@ spec:
                     maxLength: 2048
                     minLength: 1
                     type: "string"
+                  lostTenants:
+                    description: "Tenants of the primary that AcceptDataLoss gives\
+                      \ up. It fails while another one has no complete copy here.\
+                      \ Needs an image of 0.8.0 or later."
+                    items:
+                      type: "string"
+                    maxItems: 1024
+                    type: "array"
                   promote:
                     description: "Makes this cluster the primary, once. Switch loses\
                       \ nothing. AcceptDataLoss is for a primary that is gone: if\

@@ -5,6 +5,7 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The primary that a cluster follows. */
@@ -35,6 +36,10 @@ public record StandbySpec(
                         "Makes this cluster the primary, once. Switch loses nothing. AcceptDataLoss is"
                                 + " for a primary that is gone: if it still runs, there are two.")
                 @Nullable Promotion promote,
+        @Size(max = 1024)
+                @JsonPropertyDescription(
+                        "Tenants of the primary that AcceptDataLoss gives up. It fails while another one has no complete copy here. Needs an image of 0.8.0 or later.")
+                @Nullable List<String> lostTenants,
         @JsonPropertyDescription("Resource requests and limits of the follower.")
                 @Nullable ResourceRequirements resources) {
     static final String URL = "https?://[][A-Za-z0-9.:_-]+:[0-9]+";

@@ -78,10 +78,10 @@ public final class Standbys {
         return follower;
     }
 
-    /** Older programs would exit at the flag. */
+    /** Programs before 0.8.0 need the flag, and those without tenants would exit at it. */
     private static boolean followsTenants(MetaStoreCluster cluster) {
         Integer level = cluster.getStatus() == null ? null : cluster.getStatus().level();
-        return cluster.getSpec().tenants() != null && level != null && level >= TenantsSpec.LEVEL;
+        return level != null && level >= TenantsSpec.LEVEL;
     }
 
     public static boolean coversTenants(Job promotion) {
@@ -93,7 +93,6 @@ public final class Standbys {
     private static boolean promotesTenants(MetaStoreCluster cluster) {
         ClusterStatus status = cluster.getStatus();
         return status != null
-                && (status.tenants() != null || followsTenants(cluster))
                 && Objects.requireNonNullElse(status.targetLevel(), 0)
                         >= TenantsSpec.RECOVERY_LEVEL;
     }
@@ -114,6 +113,10 @@ public final class Standbys {
                         : command(names, "promote", from, "--accept-data-loss");
         if (promotesTenants(cluster)) {
             args = BackupAccess.joined(args, List.of("--all-tenants"));
+        }
+        if (!planned && spec.lostTenants() != null && !spec.lostTenants().isEmpty()) {
+            String lost = "--lost-tenants=" + String.join(",", spec.lostTenants());
+            args = BackupAccess.joined(args, List.of(lost));
         }
         String secret = planned ? spec.secretName() : null;
         BackupAccess access = BackupAccess.NONE.asRoot(names).withPrimary(secret, entries);

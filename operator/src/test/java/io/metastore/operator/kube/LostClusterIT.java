@@ -279,7 +279,6 @@ final class LostClusterIT {
         spec:
           replicas: 1
           tls: {}
-          tenants: {}
           standby: {from: 'https://shared-client.default.svc:2379', secretName: shared.root}
         """);
         awaitNumbers("second", new TenantNumbers(20, 20, 0));

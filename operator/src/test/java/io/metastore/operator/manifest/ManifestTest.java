@@ -497,7 +497,7 @@ final class ManifestTest {
     void a_standby_with_tenants_follows_them_if_its_program_can() {
         MetaStoreCluster standby =
                 cluster(
-                        "metadata: {name: b, namespace: team}\nspec: {standby: {from: 'http://a:1'}, tenants: {}}");
+                        "metadata: {name: b, namespace: team}\nspec: {standby: {from: 'http://a:1'}}");
         Supplier<List<String>> flags =
                 () ->
                         Standbys.follower(standby, IMAGES, Set.of(), "")

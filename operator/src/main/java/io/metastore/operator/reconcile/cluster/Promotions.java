@@ -89,9 +89,15 @@ final class Promotions {
             return new Progress(
                     null, Optional.ofNullable(abort).map(present -> undo(present, job == null)));
         }
-        // Only the job knows which tenants the old primary had.
+        // Only the job knows which tenants the old primary had. A switch has compared the two
+        // clusters first, and one without tenants may have been finished by hand.
+        boolean mayLackTenants =
+                wanted == Promotion.AcceptDataLoss
+                        || Optional.ofNullable(cluster.getStatus())
+                                .map(ClusterStatus::tenants)
+                                .isPresent();
         boolean done =
-                (job != null && !outdated && Standbys.coversTenants(job))
+                (job != null && !outdated && mayLackTenants && Standbys.coversTenants(job))
                         ? isPrimary(report) && JobState.of(job) == JobState.COMPLETE
                         : primary;
         if (done) {
@@ -163,7 +169,11 @@ final class Promotions {
                                     ? running(name, "")
                                     : stale(report));
             case FAILED -> {
-                String cause = troubles.lastWords(job) + ". " + AGAIN;
+                String lost =
+                        wanted == Promotion.AcceptDataLoss
+                                ? "If tenants are missing, spec.standby.lostTenants gives them up. "
+                                : "";
+                String cause = troubles.lastWords(job) + ". " + lost + AGAIN;
                 yield new Progress(wanted, Finding.fails(CONDITION, "PromotionFailed", cause));
             }
             case RUNNING -> {

@@ -254,6 +254,22 @@ final class StandbyTest extends ReconcilerFixture {
     }
 
     @Test
+    void a_failover_asks_for_all_tenants_although_none_has_arrived_and_gives_up_the_named() {
+        image = "level:8";
+        follow();
+        twice();
+        promote("AcceptDataLoss");
+        assertThat(command()).contains("--all-tenants").noneMatch(flag -> flag.contains("lost"));
+        endJob("Failed");
+        assertThat(conditionOf("Promoted").getMessage()).contains("spec.standby.lostTenants");
+
+        promote("null");
+        promote("AcceptDataLoss, lostTenants: [team.a, team.b]");
+
+        assertThat(command()).contains("--lost-tenants=team.a,team.b");
+    }
+
+    @Test
     void a_tenant_that_the_old_primary_has_removed_does_not_fail_a_switch() {
         followWithATenant(8);
         promote("Switch");
