@@ -105,9 +105,16 @@ public final class NodeSettingsMapping {
         if (!config.urls().listenPeer().stream().allMatch(local)) {
             return PeerPort.OPEN;
         }
-        return config.urls().advertisePeer().stream().anyMatch(local)
-                ? PeerPort.LOCAL
-                : PeerPort.CLOSED;
+        if (config.urls().advertisePeer().stream().anyMatch(local)) {
+            return PeerPort.LOCAL;
+        }
+        // An address such as 127.0.0.2 is no default. It gives each member on one machine its own,
+        // to which a hosts file leads the names.
+        boolean chosen =
+                config.urls().listenPeer().stream()
+                        .map(UrlHosts::host)
+                        .anyMatch(host -> host.startsWith("127.") && !host.equals("127.0.0.1"));
+        return chosen ? PeerPort.OPEN : PeerPort.CLOSED;
     }
 
     static OptionalLong diskReserveBytes(NodeConfig config) {
