@@ -4,7 +4,12 @@ import {readFile} from 'node:fs/promises';
 import {promisify} from 'node:util';
 import {newPage} from './browser.js';
 import {answer, checkAccessibility, envelope, keyPath, openConsole, sharedMember, test} from './harness.js';
+import {startCluster} from './members.js';
+import {share} from './shared.js';
 import {Store} from './store.js';
+
+/** A member that gets users, so that its tenants can have passwords. */
+const guarded = share(startCluster);
 
 /** Adds a tenant to the shared member until the test ends. */
 async function addTenant(t, name, settings = {}) {
@@ -133,9 +138,14 @@ test('a page does not go on in another tenant that has taken the name', async t 
 
 test("a tenant's own users get nothing about the cluster, and no refusals", async t => {
   // Browsers find every name below localhost on their own machine.
-  const url = (await sharedMember()).url.replace('127.0.0.1', 'shop.localhost');
+  const member = (await guarded()).members[0].url;
+  const url = member.replace('127.0.0.1', 'shop.localhost');
   const {page, turnTo} = await openConsole(t, {url});
-  await addTenant(t, 'shop', {hosts: ['shop.localhost'], rootPassword: 'secret'});
+  const root = new Store(member, {Authorization: `Basic ${btoa('root:other')}`});
+  await root.post('/api/v1/users', {name: 'root', password: 'other'});
+  await root.post('/api/v1/users/root/roles', {role: 'root'});
+  await root.post('/v3/auth/enable', {});
+  await root.post('/api/v1/tenants', {name: 'shop', limits: {quotaBytes: 1 << 20}, hosts: ['shop.localhost'], rootPassword: 'secret'});
   const refused = [];
   page.on('response', response => response.status() > 401 && refused.push(response.url()));
   await page.goto(`${url}/console/#/tenants`);

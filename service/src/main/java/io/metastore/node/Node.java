@@ -367,6 +367,10 @@ public final class Node implements AutoCloseable {
         return limits().messages();
     }
 
+    public TenantProtection protection() {
+        return shared.protection;
+    }
+
     /** What the member allows all tenants together. */
     public MemberLimits limits() {
         return shared.limits;

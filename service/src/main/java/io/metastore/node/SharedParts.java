@@ -40,6 +40,7 @@ final class SharedParts {
     final Stores stores;
 
     final Tenants tenants;
+    final TenantProtection protection;
     final NodeStats stats;
     final Replication replication;
     final MemberLimits limits;
@@ -78,6 +79,13 @@ final class SharedParts {
                         tenants,
                         environment);
         cluster = new ClusterView(settings.identity(), stores.members(), settings.placement());
+        protection =
+                new TenantProtection(
+                        tenants,
+                        settings.values(),
+                        () ->
+                                cluster.members().stream()
+                                        .flatMap(member -> member.getClientURLsList().stream()));
         membership =
                 new MembershipController(
                         cluster,

@@ -169,7 +169,8 @@ final class TenantWiring {
                 headers,
                 environment,
                 audience,
-                shared.limits.cache());
+                shared.limits.cache(),
+                on -> shared.protection.checkSwitch(stores.state().tenant(), on));
     }
 
     Callers callers(Authentication authentication) {

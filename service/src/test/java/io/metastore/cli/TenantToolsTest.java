@@ -84,7 +84,7 @@ class TenantToolsTest {
                 Certificates.open(
                         "clients",
                         TestTls.of(own, TrustSettings.in(write("cluster.crt", cluster))));
-        member = new SoloMember();
+        member = SoloMember.askingForCertificates();
         var trust =
                 new TenantTrust(
                         member.node(), Optional.of(certificates), Optional.empty(), List.of());

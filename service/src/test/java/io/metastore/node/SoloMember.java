@@ -30,6 +30,7 @@ import io.metastore.settings.SettingValues;
 import io.metastore.verification.Inconsistency;
 import io.metastore.watch.WatchLimits;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -53,6 +54,8 @@ public final class SoloMember implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 120_000;
 
     private static final long PATIENCE_SECONDS = 120;
+
+    private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
 
     private final Node node;
 
@@ -90,11 +93,25 @@ public final class SoloMember implements AutoCloseable {
         return member;
     }
 
+    /** A member whose settings admit only clients with certificates. */
+    public static SoloMember askingForCertificates() throws Exception {
+        var tls = Map.of("listen-client-urls", "https://127.0.0.1:2", "client-cert-auth", "true");
+        var member =
+                new SoloMember(
+                        settings(false, Placement.DEFAULT, CLUSTER, HEAP_BYTES, tls), AuditLog.OFF);
+        member.regainMajority();
+        return member;
+    }
+
     private SoloMember(boolean learner, Placement placement, AuditLog auditLog) {
         this(learner, placement, auditLog, CLUSTER);
     }
 
     private SoloMember(boolean learner, Placement placement, AuditLog auditLog, long clusterId) {
+        this(settings(learner, placement, clusterId, HEAP_BYTES), auditLog);
+    }
+
+    private SoloMember(NodeSettings settings, AuditLog auditLog) {
         var engine = new MemoryEngine();
         var storage =
                 new StateStorage(
@@ -104,7 +121,7 @@ public final class SoloMember implements AutoCloseable {
                         new SnapshotFormats(List.of(new SnapshotFileFormat())));
         node =
                 new Node(
-                        settings(learner, placement, clusterId, Runtime.getRuntime().maxMemory()),
+                        settings,
                         storage,
                         consensus,
                         NodeEnvironment.ofThisMachine(256, Meters.NONE, new Events(auditLog)));
@@ -146,6 +163,15 @@ public final class SoloMember implements AutoCloseable {
 
     static NodeSettings settings(
             boolean learner, Placement placement, long clusterId, long heapBytes) {
+        return settings(learner, placement, clusterId, heapBytes, Map.of());
+    }
+
+    private static NodeSettings settings(
+            boolean learner,
+            Placement placement,
+            long clusterId,
+            long heapBytes,
+            Map<String, String> more) {
         Member self =
                 Member.newBuilder()
                         .setID(1)
@@ -154,8 +180,8 @@ public final class SoloMember implements AutoCloseable {
                         .addPeerURLs("http://127.0.0.1:1")
                         .build();
         Peer peer = new Peer(1, "127.0.0.1", 1, false);
-        var values =
-                new SettingValues(
+        var given =
+                new HashMap<>(
                         Map.of(
                                 "snapshot-count",
                                 "1000000",
@@ -163,8 +189,11 @@ public final class SoloMember implements AutoCloseable {
                                 "PT100S",
                                 "max-concurrent-snapshots",
                                 "" + BACKUPS_MAX));
+        given.putAll(more);
+        var values = new SettingValues(given);
+        String clientUrl = more.getOrDefault("listen-client-urls", "http://127.0.0.1:2");
         return new NodeSettings(
-                new Identity(clusterId, 1, "m1", List.of("http://127.0.0.1:2"), List.of(self)),
+                new Identity(clusterId, 1, "m1", List.of(clientUrl), List.of(self)),
                 new ConsensusConfig(
                         "m1",
                         peer,

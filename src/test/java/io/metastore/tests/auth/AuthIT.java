@@ -54,6 +54,12 @@ final class AuthIT {
         Cluster cluster = launcher.steady().start("--bcrypt-cost", "4");
         Client first = cluster.client();
         Client other = cluster.member(1).client();
+        if (launcher.setup().inTenant()) {
+            // Otherwise anybody could enter the tenant, so it could have no passwords.
+            AuthBlockingStub ofDefault = cluster.member(0).administrator().auth();
+            addUser(ofDefault, "root", "root");
+            ofDefault.authEnable(AuthEnableRequest.getDefaultInstance());
+        }
         prepare(first.auth());
 
         Client root = other.signedIn(signIn(first, "root"));

@@ -64,7 +64,7 @@ public final class Users {
     }
 
     /** The flags with which a tool signs in. */
-    static String flag(String name) {
+    public static String flag(String name) {
         return "--user=" + name + ":" + password(name);
     }
 
@@ -79,7 +79,7 @@ public final class Users {
         assertRefused(Code.PERMISSION_DENIED, () -> user.kv().put(put("foreign", "v")));
     }
 
-    static String password(String name) {
+    public static String password(String name) {
         return "password-of-" + name;
     }
 }

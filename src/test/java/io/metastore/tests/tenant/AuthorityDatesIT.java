@@ -7,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.metastore.client.grpc.ConnectionOptions;
 import io.metastore.client.grpc.GrpcConnection;
 import io.metastore.tests.client.Await;
+import io.metastore.tests.client.Client;
 import io.metastore.tests.client.Tenants;
 import io.metastore.tests.cluster.Launcher;
 import io.metastore.tests.cluster.Product;
 import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.cluster.Tool;
 import io.metastore.tests.junit.OnCluster;
+import io.metastore.tests.releases.Users;
 import io.metastore.tls.KeyFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -52,7 +54,9 @@ final class AuthorityDatesIT {
             tenant.getSettingsBuilder()
                     .getAuthoritiesBuilder()
                     .addValues(new Authority("alpha").textEndingIn(TWO_DAYS));
-            new Tenants(secure.member().client()).add(tenant);
+            Client root = secure.member().client();
+            Users.enable(root);
+            new Tenants(root.signedIn(Users.token(root, Users.ROOT))).add(tenant);
 
             String url = secure.member().clientUrl();
             awaitDays(url, "clients-ca", -1);

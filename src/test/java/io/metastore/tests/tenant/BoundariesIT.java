@@ -88,15 +88,19 @@ final class BoundariesIT {
         this.launcher = launcher;
         secure = new SecureMember(launcher);
         tenants = new Tenants(secure.member().client());
-        alpha = add("alpha", ofAlpha);
-        bravo = add("bravo", ofBravo);
+        secure.withOnlyTls(
+                administrator -> {
+                    add(administrator, "alpha", ofAlpha);
+                    add(administrator, "bravo", ofBravo);
+                });
+        alpha = visit(DEFAULT, ofAlpha, Map.of()).client();
+        bravo = visit(DEFAULT, ofBravo, Map.of()).client();
     }
 
-    private Client add(String name, Authority authority) {
+    private static void add(Client administrator, String name, Authority authority) {
         var request = Tenants.request(name);
         request.getSettingsBuilder().getAuthoritiesBuilder().addValues(authority.text());
-        tenants.add(request);
-        return visit(DEFAULT, authority, Map.of()).client();
+        new Tenants(administrator).add(request);
     }
 
     private Visitor visit(String host, Authority authority, Map<String, String> headers) {

@@ -21,6 +21,7 @@ import io.metastore.tests.cluster.Member;
 import io.metastore.tests.cluster.Product;
 import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.junit.OnCluster;
+import io.metastore.tests.releases.Users;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -59,6 +60,8 @@ final class GreedyTenantIT {
         member.start(HEAP);
         member.awaitReady();
         // Its rates would only make the test longer.
+        Users.enable(member.client());
+        member.signIn(Users.token(member.client(), Users.ROOT));
         add(
                 member,
                 Greed.GREEDY,

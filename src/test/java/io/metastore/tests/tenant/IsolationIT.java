@@ -128,7 +128,8 @@ final class IsolationIT {
                         "POST /api/v1/tenants",
                         "GET /metrics",
                         "GET /debug/threads");
-        addTenants();
+        secure.withOnlyTls(this::addTenants);
+        administrator.reconnect();
 
         // Meanwhile, every client of "default" is an administrator.
         Map<String, Object> before = others();
@@ -161,14 +162,14 @@ final class IsolationIT {
         softly.assertAll();
     }
 
-    private void addTenants() throws Exception {
-        var tenants = new Tenants(administrator);
+    private void addTenants(Client root) throws Exception {
+        var tenants = new Tenants(root);
         var alpha = Tenants.request(ALPHA).setRootPassword(PASSWORD);
         alpha.getSettingsBuilder()
                 .getAuthoritiesBuilder()
                 .addValues(ofAlpha.text() + company.text());
         tenants.add(alpha);
-        var users = administrator.inTenant(ALPHA).auth();
+        var users = root.inTenant(ALPHA).auth();
         users.userAdd(
                 AuthUserAddRequest.newBuilder()
                         .setName(Surface.USER)
@@ -186,7 +187,7 @@ final class IsolationIT {
         tenants.add(bravo);
         tenants.add(Tenants.request(BRAVO_USERS).setRootPassword("of-bravo"));
         for (String name : List.of(BRAVO, BRAVO_USERS, "default")) {
-            Client inside = administrator.inTenant(name);
+            Client inside = root.inTenant(name);
             inside.lease().leaseGrant(grant(3600).toBuilder().setID(Surface.LEASE).build());
             inside.kv().put(put(Surface.KEY, BRAVO, Surface.LEASE));
             inside.kv().put(put(BRAVO, BRAVO));

@@ -2,6 +2,7 @@ package io.metastore.tests.tenant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.tests.client.Client;
 import io.metastore.tests.cluster.Launcher;
 import io.metastore.tests.cluster.Member;
 import io.metastore.tests.tenant.Visitor.Tls;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.assertj.core.api.ThrowingConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** A member that has a client port with TLS, one without, and TLS for its peers. */
@@ -54,6 +56,20 @@ final class SecureMember implements AutoCloseable {
                 "--listen-client-urls", member.clientUrl() + "," + url, "--auth-token", tokens);
         // With authentication, only users get its status.
         assertThat(member.awaitReadyOrEnd()).as("the member is ready").isTrue();
+    }
+
+    /**
+     * Lets the administrator give tenants passwords and CAs. That needs a member at which "default"
+     * asks everybody for a certificate, so the port without TLS is closed meanwhile.
+     */
+    void withOnlyTls(ThrowingConsumer<Client> administrator) {
+        member.stop();
+        member.start("--listen-client-urls", url, "--advertise-client-urls", url);
+        assertThat(member.awaitReadyOrEnd()).as("the member is ready").isTrue();
+        administrator.accept(visit(DEFAULT, authority.client("root"), Map.of()).client());
+        member.stop();
+        start("simple");
+        member.awaitReady();
     }
 
     void restartWithJwt() {

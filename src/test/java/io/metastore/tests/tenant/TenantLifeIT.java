@@ -43,6 +43,9 @@ final class TenantLifeIT {
     TenantLifeIT(Launcher launcher) {
         this.launcher = launcher;
         cluster = launcher.steady().start("--snapshot-count", "20", "--bcrypt-cost", "4");
+        Users.enable(cluster.client());
+        String token = Users.token(cluster.client(), Users.ROOT);
+        cluster.members().forEach(member -> member.signIn(token));
     }
 
     @Test
@@ -71,6 +74,7 @@ final class TenantLifeIT {
                         "snapshot",
                         "save",
                         file.toString(),
+                        Users.flag(Users.ROOT),
                         "--endpoints",
                         cluster.member(0).clientUrl()));
         cluster.members().forEach(Member::kill);
@@ -149,7 +153,9 @@ final class TenantLifeIT {
             try (var single = new Launcher(setup, "TenantLifeIT-" + setup.directory())) {
                 Cluster restored = single.prepare();
                 restored.member(0).restore(file);
-                restored.start();
+                restored.member(0).start();
+                assertThat(restored.member(0).awaitReadyOrEnd()).isTrue();
+                restored.member(0).signIn(Users.token(restored.client(), Users.ROOT));
                 assertServes(restored.member(0), expected);
                 add(restored.member(0), "new");
                 assertThat(Contents.ofAll(restored.client())).containsAllEntriesOf(expected);

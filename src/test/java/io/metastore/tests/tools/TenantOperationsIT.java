@@ -20,6 +20,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
 import io.metastore.api.OwnHeaders;
+import io.metastore.api.etcdserverpb.AuthDisableRequest;
 import io.metastore.api.etcdserverpb.AuthUserAddRequest;
 import io.metastore.api.etcdserverpb.AuthUserListRequest;
 import io.metastore.api.etcdserverpb.AuthenticateRequest;
@@ -40,6 +41,7 @@ import io.metastore.tests.cluster.Member;
 import io.metastore.tests.cluster.Product;
 import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.junit.OnCluster;
+import io.metastore.tests.releases.Users;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -51,6 +53,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,6 +79,9 @@ final class TenantOperationsIT {
     private final Member member;
     private final Path scratch;
     private final String backup;
+
+    /** The variables with which the commands sign in. */
+    private Map<String, String> user = Map.of();
 
     TenantOperationsIT(Launcher launcher) {
         this.launcher = launcher;
@@ -136,13 +142,26 @@ final class TenantOperationsIT {
 
     @Test
     void a_tenant_is_restored_to_a_second_while_its_neighbour_writes_and_watches() {
+        Users.enable(member.client());
+        member.signIn(Users.token(member.client(), Users.ROOT));
+        user = Map.of("ETCDCTL_USER", Users.ROOT + ":" + Users.password(Users.ROOT));
+        try {
+            restoreBesideNeighbour();
+        } finally {
+            all(member).forEach(tenant -> remove(member, tenant.getName()));
+            var unused =
+                    member.client().auth().authDisable(AuthDisableRequest.getDefaultInstance());
+        }
+    }
+
+    private void restoreBesideNeighbour() {
         Client shop = add(member, "shop", "secret");
         add(member, "next", "");
         long lease = shop.lease().leaseGrant(grant(600)).getID();
         shop.kv().put(put("k", "good", lease));
         TenantSettings settings = info(member, "shop").orElseThrow().getSettings();
         var done = new AtomicBoolean();
-        try (var agent = new Agent(scratch, Map.of(), cluster, backup);
+        try (var agent = new Agent(scratch, user, cluster, backup);
                 Client next = atHost("next");
                 WatchStream watch = next.watch()) {
             watch.create(watchPrefix("k").build());
@@ -310,7 +329,7 @@ final class TenantOperationsIT {
         String from = "--from=" + old.clientUrl();
         Member standby = launcher.start().member(0);
         String to = "--to=" + standby.clientUrl();
-        Client first = add(old, "first", "secret");
+        Client first = add(old, "first", "");
         first.kv().put(put("k", "first"));
         add(old, "taken", "");
         limitWrites(old, "taken", 100_000);
@@ -409,9 +428,12 @@ final class TenantOperationsIT {
     }
 
     private RunningTool start(String words, String... more) {
+        Map<String, String> variables = new HashMap<>(user);
+        variables.putAll(
+                Map.of("ETCDCTL_ENDPOINTS", member.clientUrl(), "TMPDIR", scratch.toString()));
         return RunningTool.start(
                 scratch,
-                Map.of("ETCDCTL_ENDPOINTS", member.clientUrl(), "TMPDIR", scratch.toString()),
+                variables,
                 Stream.concat(Stream.of(words.split(" ", -1)), Stream.of(more))
                         .toArray(String[]::new));
     }

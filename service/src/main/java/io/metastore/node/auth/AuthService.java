@@ -52,13 +52,25 @@ import java.util.function.Supplier;
  * caller's executor with the response or an {@code EtcdException}. Any thread.
  */
 public final class AuthService {
+    /** Throws if authentication must stay as it is, for the sake of other tenants. */
+    @FunctionalInterface
+    public interface SwitchCheck {
+        void check(boolean on);
+    }
+
+    private final SwitchCheck switchCheck;
     private final AuthReader reader;
     private final LinearizableReads reads;
     private final Proposer proposals;
     private final Passwords passwords;
 
     AuthService(
-            AuthReader reader, LinearizableReads reads, Proposer proposals, Passwords passwords) {
+            AuthReader reader,
+            LinearizableReads reads,
+            Proposer proposals,
+            Passwords passwords,
+            SwitchCheck switchCheck) {
+        this.switchCheck = switchCheck;
         this.reader = reader;
         this.reads = reads;
         this.proposals = proposals;
@@ -152,12 +164,22 @@ public final class AuthService {
     /** Before the first user exists, nobody could sign in, so there must be a root user. */
     public CompletionStage<AuthEnableResponse> enable(AuthEnableRequest request, Caller caller) {
         var command = Command.newBuilder().setAuthEnable(request);
-        return change(request, command, AuthEnableResponse.class, caller);
+        return change(
+                request, () -> switched(true, command, caller), AuthEnableResponse.class, caller);
     }
 
     public CompletionStage<AuthDisableResponse> disable(AuthDisableRequest request, Caller caller) {
         var command = Command.newBuilder().setAuthDisable(request);
-        return change(request, command, AuthDisableResponse.class, caller);
+        return change(
+                request, () -> switched(false, command, caller), AuthDisableResponse.class, caller);
+    }
+
+    /** The check must see what another member has just acknowledged. */
+    private CompletionStage<Command.Builder> switched(
+            boolean on, Command.Builder command, Caller caller) {
+        return reads.latest(caller.executor())
+                .thenRun(() -> switchCheck.check(on))
+                .thenApply(checked -> command);
     }
 
     public CompletionStage<AuthUserDeleteResponse> userDelete(

@@ -31,7 +31,8 @@ public final class Authentication {
             Headers headers,
             NodeEnvironment environment,
             String realm,
-            SharedCache cache) {
+            SharedCache cache,
+            AuthService.SwitchCheck switchCheck) {
         turns =
                 new PasswordTurns(
                         settings.waitingPasswordsMax(),
@@ -58,7 +59,9 @@ public final class Authentication {
             tokens = new JwtTokens(settings.jwt(), environment.wallMillis(), realm, cache);
         }
         signIn = new SignIn(users, reads, headers, passwords, tokens);
-        service = new AuthService(new AuthReader(users, headers), reads, proposals, passwords);
+        service =
+                new AuthService(
+                        new AuthReader(users, headers), reads, proposals, passwords, switchCheck);
     }
 
     public void measure(Meters meters) {

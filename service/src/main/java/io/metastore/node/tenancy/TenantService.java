@@ -5,6 +5,7 @@ import static io.metastore.settings.OwnFlags.MAX_TENANTS;
 import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdException;
 import io.metastore.api.TenantLimit;
+import io.metastore.api.TenantNames;
 import io.metastore.api.admin.ErrorReason;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.api.tenant.AddTenantRequest;
@@ -35,6 +36,7 @@ import io.metastore.command.TenantRecord;
 import io.metastore.level.Level;
 import io.metastore.node.Node;
 import io.metastore.node.Tenant;
+import io.metastore.node.TenantProtection;
 import io.metastore.node.Tenants;
 import io.metastore.node.access.Caller;
 import io.metastore.node.limits.MemberLimits;
@@ -253,6 +255,41 @@ public final class TenantService {
     }
 
     private CompletionStage<TenantResponse> propose(TenantChange.Builder change, Caller caller) {
+        if (!protects(change)) {
+            return submit(change, caller);
+        }
+        // Authentication may just have been turned on at another member.
+        return parts.reads()
+                .latest(caller.executor())
+                .thenRun(node.protection()::requireClosedDefault)
+                .thenCompose(checked -> submit(change, caller));
+    }
+
+    /**
+     * Whether a change gives a tenant its first password or CA. A standby gets those of its primary
+     * in any case: without them, its data would be no safer, and its clients could not fail over.
+     */
+    private boolean protects(TenantChange.Builder change) {
+        TenantRecord values = change.getValues();
+        Tenant tenant = node.tenants().present().named(values.getName());
+        if (change.getAction() == Action.ADD) {
+            return !change.getRootPassword().isEmpty()
+                    || values.getAuthoritiesCount() > 0
+                    || (TenantProtection.excludesStrangers(values)
+                            && (change.getAwaitsData()
+                                    || values.getPlace() == TenantPlace.COPYING));
+        }
+        if (tenant == null || TenantProtection.isProtected(tenant)) {
+            return false;
+        }
+        if (change.getAction() == Action.FINISH_RESTORE) {
+            Tenant copy = node.tenants().present().named(values.getName() + TenantNames.RESTORE);
+            return copy != null && copy.hasAuthentication();
+        }
+        return values.getAuthoritiesCount() > 0 && trust.isPrimary(values.getName());
+    }
+
+    private CompletionStage<TenantResponse> submit(TenantChange.Builder change, Caller caller) {
         if (addsTenant(change) && !node.limits().admitTenant()) {
             throw new Rejected(
                     Rejection.CONFLICT,

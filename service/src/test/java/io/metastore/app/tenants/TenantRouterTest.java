@@ -92,7 +92,7 @@ final class TenantRouterTest {
         PemFiles.write(keys, own, true);
         Path trusted = Files.writeString(files.resolve("ca.crt"), pem(ofCluster));
         certificates = Certificates.open("clients", TestTls.of(keys, TrustSettings.in(trusted)));
-        member = new SoloMember();
+        member = SoloMember.askingForCertificates();
         var trust =
                 new TenantTrust(
                         member.node(), Optional.of(certificates), Optional.empty(), List.of());

@@ -55,7 +55,7 @@ class TenantInputTest {
 
     @BeforeAll
     static void start() throws Exception {
-        member = new SoloMember();
+        member = SoloMember.askingForCertificates();
         root = Draft.authority("company").bySelf();
         ofClientsDraft = Draft.authority("clients");
         ofClients = ofClientsDraft.by(root);
