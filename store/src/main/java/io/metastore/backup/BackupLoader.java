@@ -3,7 +3,6 @@ package io.metastore.backup;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.metastore.alarm.AlarmStore;
 import io.metastore.api.etcdserverpb.AlarmMember;
-import io.metastore.backup.format.StoredLease;
 import io.metastore.bbolt.BoltBucket;
 import io.metastore.bbolt.BoltCursor;
 import io.metastore.bbolt.BoltReader;
@@ -76,27 +75,14 @@ final class BackupLoader {
 
     private void loadLeases(BoltReader database) {
         LeaseStore leases = new LeaseStore(engine);
+        var stored = new LeaseBuckets(database);
         inBatches(
                 database,
                 Buckets.LEASE,
                 batch -> {
                     LeaseWriter writer = leases.write(batch);
-                    return (key, value) -> restore(writer, value);
+                    return (key, value) -> stored.restore(writer, key, value);
                 });
-    }
-
-    private static void restore(LeaseWriter writer, byte[] row) {
-        try {
-            StoredLease lease = StoredLease.parseFrom(row);
-            long remaining =
-                    lease.getRemainingTtlSeconds() > 0
-                            ? lease.getRemainingTtlSeconds()
-                            : lease.getTtlSeconds();
-            writer.restore(
-                    lease.getId(), lease.getTtlSeconds(), Math.multiplyExact(remaining, 1000L));
-        } catch (InvalidProtocolBufferException e) {
-            throw new IllegalArgumentException("lease of " + row.length + " bytes is damaged", e);
-        }
     }
 
     /** Like etcd, attaches each live key to its lease, unless the lease does not exist. */

@@ -1,10 +1,8 @@
 package io.metastore.backup;
 
 import io.metastore.alarm.AlarmRows;
-import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.Member;
-import io.metastore.backup.format.StoredLease;
 import io.metastore.bbolt.BoltRows;
 import io.metastore.bbolt.BoltSource;
 import io.metastore.engine.Cursor;
@@ -13,12 +11,8 @@ import io.metastore.engine.Keyspace;
 import io.metastore.engine.Snapshot;
 import io.metastore.engine.TenantSnapshot;
 import io.metastore.engine.delta.Scratch;
-import io.metastore.lease.Lease;
-import io.metastore.lease.LeaseRows;
 import io.metastore.member.MemberRows;
 import io.metastore.mvcc.CompactionState;
-import io.metastore.standby.StandbyStore;
-import io.metastore.tenant.TenantStore;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
@@ -52,11 +46,12 @@ final class SnapshotRows implements BoltSource {
         // Without a version of the cluster, the etcd that starts on this file chooses its own.
         rows.bucket(Buckets.text(Buckets.CLUSTER));
         writeHistory(rows);
-        writeLeases(rows);
+        LeaseBuckets.writeLeases(snapshot, rows);
         writeMembers(rows);
         rows.bucket(Buckets.text(Buckets.MEMBERS_REMOVED));
         writeMeta(rows);
         IndexBucket.write(snapshot, rows);
+        LeaseBuckets.writeTimesLeft(snapshot, rows);
         TimeBucket.write(snapshot, rows);
     }
 
@@ -104,39 +99,6 @@ final class SnapshotRows implements BoltSource {
     private static ByteBuffer ofSameSize(Cursor row, Scratch filler) {
         int bytes = row.valueBytes();
         return ByteBuffer.wrap(filler.atLeast(bytes), 0, bytes);
-    }
-
-    private void writeLeases(BoltRows rows) throws IOException {
-        rows.bucket(Buckets.text(Buckets.LEASE));
-        long clockMillis = leaseClockMillis();
-        LeaseRows.forEach(snapshot, lease -> writeLease(rows, lease, clockMillis));
-    }
-
-    private long leaseClockMillis() {
-        long clockMillis = LeaseRows.clock(snapshot);
-        // The clock of a tenant moves only with its own commands.
-        if (snapshot instanceof TenantSnapshot tenant
-                && StandbyStore.read(tenant).getMode() == Mode.PRIMARY) {
-            clockMillis = Math.max(clockMillis, TenantStore.clockMillis(tenant.cluster()));
-        }
-        return clockMillis;
-    }
-
-    private static void writeLease(BoltRows rows, Lease lease, long clockMillis)
-            throws IOException {
-        StoredLease stored =
-                StoredLease.newBuilder()
-                        .setId(lease.id())
-                        .setTtlSeconds(lease.ttlSeconds())
-                        .setRemainingTtlSeconds(remainingSeconds(lease, clockMillis))
-                        .build();
-        rows.row(Buckets.number(lease.id()), stored.toByteArray());
-    }
-
-    /** Rounds up and never returns 0, which would mean the full TTL. */
-    private static long remainingSeconds(Lease lease, long clockMillis) {
-        long roundedUp = -Math.floorDiv(-lease.remainingMillis(clockMillis), 1000L);
-        return Math.max(1, roundedUp);
     }
 
     private List<Member> members() {
