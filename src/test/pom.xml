@@ -100,7 +100,7 @@
     <e2e.without.operations>operations</e2e.without.operations>
     <e2e.without.long>long,stored-data</e2e.without.long>
     <!-- All that a standard run leaves out. The last two need root. -->
-    <e2e.without>${tests.without},${e2e.without.small-disk},${e2e.without.faults},${e2e.without.s3},${e2e.without.examples},${e2e.without.release},${e2e.without.operations},${e2e.without.long},sick-member,stalls,power-loss,restored-release</e2e.without>
+    <e2e.without>${tests.without},${e2e.without.small-disk},${e2e.without.faults},${e2e.without.s3},${e2e.without.examples},${e2e.without.release},${e2e.without.operations},${e2e.without.long},sick-member,stalls,power-loss,restored-release,last-release</e2e.without>
     <e2e.tags />
   </properties>
 

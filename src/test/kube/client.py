@@ -59,6 +59,7 @@ class Api:
 
     def __init__(self, server, pki):
         url = urllib.parse.urlsplit(server)
+        self.server = server
         self._address = (url.hostname, url.port)
         self._tls = ssl.create_default_context(cafile=os.path.join(pki, "ca.crt"))
         self._tls.load_cert_chain(os.path.join(pki, "admin.crt"), os.path.join(pki, "admin.key"))

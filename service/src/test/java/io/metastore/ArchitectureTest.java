@@ -195,6 +195,7 @@ final class ArchitectureTest {
                             "datadir",
                             "backup",
                             "app",
+                            "node",
                             "cli",
                             "continuous",
                             "copy",

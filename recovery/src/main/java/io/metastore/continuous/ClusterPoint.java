@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +42,11 @@ public final class ClusterPoint {
     /** The time that the agent is given to store a segment that is complete. */
     private static final long STORING_MILLIS = 2000;
 
-    private record Data(Catalog catalog, RestorePoint point) {}
+    private record Data(Catalog catalog, RestorePoint point) {
+        long highestRevision() {
+            return catalog.head().header().getHighestRevision();
+        }
+    }
 
     private final Catalog catalog;
     private final RestorePoint point;
@@ -229,18 +234,20 @@ public final class ClusterPoint {
         return RestorePoint.secondOf(millis);
     }
 
-    /**
-     * The revision of the point, plus the most by which any tenant has ever been ahead of its
-     * point.
-     */
+    /** The highest revision that any tenant has ever had, in any timeline. */
     public long highestRevision() {
-        long highest = catalog.head().header().getHighestRevision();
-        for (Data own : data.values()) {
-            long ahead =
-                    own.catalog().head().header().getHighestRevision() - own.point().revision();
-            highest = Math.max(highest, point.revision() + ahead);
-        }
-        return highest;
+        return all().mapToLong(Data::highestRevision).max().orElseThrow();
+    }
+
+    /** The most by which any tenant has ever been ahead of its point. */
+    public long lostRevisions() {
+        return all().mapToLong(own -> own.highestRevision() - own.point().revision())
+                .max()
+                .orElseThrow();
+    }
+
+    private Stream<Data> all() {
+        return Stream.concat(Stream.of(new Data(catalog, point)), data.values().stream());
     }
 
     /** Loads "default" and all tenants, like {@link Replay#load}. Returns the size in use. */

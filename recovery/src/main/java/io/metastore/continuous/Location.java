@@ -481,10 +481,10 @@ public final class Location {
     }
 
     /** The stamp of a snapshot that is written while this segment is the newest. */
-    public RestoreStamp stamp(SegmentHeaderOrBuilder newest) {
+    public RestoreStamp stamp(SegmentHeaderOrBuilder newest, long wallMillis) {
         return new RestoreStamp(
                 origin(),
-                RevisionJump.from(newest.getHighestRevision()),
+                RevisionJump.above(newest.getHighestRevision(), wallMillis),
                 newest.getLastMark().getTimeMillis());
     }
 

@@ -35,7 +35,6 @@ import io.metastore.mvcc.row.KeyMetadata;
 import io.metastore.mvcc.row.KeyRange;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.Files;
@@ -146,11 +145,7 @@ public final class Replay implements StateSource {
                 progress.revisions().at("compacting:", revisions, 0);
             }
             try (Snapshot state = engine.snapshot()) {
-                ByteBuffer digest =
-                        ByteBuffer.wrap(BackupWriter.stamped(state, stamp).writeDatabase(file));
-                while (digest.hasRemaining()) {
-                    file.write(digest);
-                }
+                BackupWriter.stamped(state, stamp).writeWithDigest(file);
             }
             return count(new MvccStore(engine));
         }
@@ -225,7 +220,7 @@ public final class Replay implements StateSource {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot replay the backup", e);
         }
-        RevisionBump.apply(engine, options.bumpRevision());
+        RevisionBump.apply(engine, options);
         engine.flush();
     }
 

@@ -3,6 +3,7 @@ package io.metastore.datadir;
 import io.metastore.api.admin.HistoryInfo;
 import io.metastore.backup.RestoreOptions;
 import io.metastore.backup.StateSource;
+import io.metastore.command.TenantRecord;
 import io.metastore.disk.DirectoryTree;
 import io.metastore.disk.DurableFiles;
 import io.metastore.disk.PrivateFiles;
@@ -11,12 +12,14 @@ import io.metastore.engine.Engine;
 import io.metastore.engine.Snapshot;
 import io.metastore.engine.SnapshotFile;
 import io.metastore.engine.SnapshotFileFormat;
+import io.metastore.engine.TenantEngine;
 import io.metastore.engine.WriteBatch;
 import io.metastore.engine.rocksdb.RocksDbEngine;
 import io.metastore.level.Level;
 import io.metastore.level.LevelStore;
 import io.metastore.member.Identity;
 import io.metastore.mvcc.HistoryEncoder;
+import io.metastore.mvcc.PendingRaise;
 import io.metastore.raft.Peer;
 import io.metastore.raft.jraft.RestoredLog;
 import io.metastore.tenant.TenantStore;
@@ -63,6 +66,7 @@ public final class RestoredDirectory {
 
     private @Nullable ReplacedData replaced;
     private String origin = "";
+    private long highestRevision;
 
     /**
      * Prepares to create a directory.
@@ -88,6 +92,11 @@ public final class RestoredDirectory {
     /** Lets the history of the new cluster name the backup. Call it before {@link #create}. */
     public void nameOrigin(String backup) {
         origin = ", from " + backup;
+    }
+
+    /** Tells the highest revision that the backup knows of. Call it before {@link #create}. */
+    public void raiseAbove(long revision) {
+        highestRevision = revision;
     }
 
     /** Provides the backup. */
@@ -302,6 +311,7 @@ public final class RestoredDirectory {
             DirectoryTree.delete(fresh.resolve(ROOM));
             // Before the row that depends on the engine of this member.
             HistoryInfo history = RestoredHistory.begin(engine, identity, disableAuth);
+            noteHighestRevision(engine);
             var encoder = new HistoryEncoder(engine);
             boolean encoded = !checkpoint && encoder.mayGain();
             Level needed = encoded ? Level.DELTAS : checkpoint ? CHECKPOINT_LEVEL : Level.INITIAL;
@@ -323,6 +333,18 @@ public final class RestoredDirectory {
         DirectoryTree.delete(work);
         Files.createDirectory(work);
         return restored;
+    }
+
+    /**
+     * The hash of the history must not cover it: a member that is restored after the others have
+     * started finds their revisions in the backup.
+     */
+    private void noteHighestRevision(Engine engine) {
+        PendingRaise.exceed(engine, highestRevision);
+        for (TenantRecord tenant : TenantStore.read(engine).all()) {
+            var rows = new TenantEngine(engine, tenant.getNumber(), () -> {});
+            PendingRaise.exceed(rows, highestRevision);
+        }
     }
 
     private static void requireProgram(Engine engine, Level needed) {

@@ -43,7 +43,7 @@ public final class RestoredHistory {
         String source =
                 "revision %d, keys: %d, tenants: %d"
                         .formatted(
-                                figures.revision(),
+                                figures.shownRevision(),
                                 figures.keys() + figures.tenantKeys(),
                                 figures.tenants());
         return HistoryInfo.newBuilder()

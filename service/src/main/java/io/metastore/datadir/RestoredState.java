@@ -9,7 +9,9 @@ import io.metastore.command.TenantRecord;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.TenantEngine;
+import io.metastore.feed.RevisionJump;
 import io.metastore.mvcc.MvccStore;
+import io.metastore.mvcc.PendingRaise;
 import io.metastore.standby.StandbyStore;
 import io.metastore.tenant.TenantStore;
 import java.util.List;
@@ -20,6 +22,7 @@ import java.util.function.IntToLongFunction;
  * The initial state of a restored cluster.
  *
  * @param revision the current revision
+ * @param raisedAtStart whether the cluster raises it further before it serves
  * @param compactRevision the compact revision; -1 if there is none
  * @param keys the number of live keys
  * @param alarms the types of the alarms that are raised
@@ -31,6 +34,7 @@ import java.util.function.IntToLongFunction;
  */
 public record RestoredState(
         long revision,
+        boolean raisedAtStart,
         long compactRevision,
         long keys,
         List<AlarmType> alarms,
@@ -52,6 +56,7 @@ public record RestoredState(
         var alarms = AlarmRows.all(engine).stream().map(AlarmMember::getAlarm).distinct().sorted();
         return new RestoredState(
                 store.revision(),
+                PendingRaise.isDue(engine),
                 store.compactRevision(),
                 engine.count(Keyspace.LATEST, new byte[0], null),
                 alarms.toList(),
@@ -69,6 +74,11 @@ public record RestoredState(
                         .map(TenantRecord::getName)
                         .toList(),
                 FullTenant.in(engine, savedBytes));
+    }
+
+    /** The revision to show to people. A raise that is still to be completed would only confuse. */
+    public long shownRevision() {
+        return raisedAtStart ? revision - RevisionJump.SIZE : revision;
     }
 
     static List<String> awaiting(Engine engine) {

@@ -3,7 +3,6 @@ package io.metastore.node;
 import static io.metastore.settings.ClusterFlags.INITIAL_ADVERTISE_PEER_URLS;
 import static io.metastore.settings.HistoryFlags.WARNING_APPLY_DURATION;
 import static io.metastore.settings.MemberFlags.SNAPSHOT_COUNT;
-import static io.metastore.settings.UnsafeFlags.FORCE_NEW_CLUSTER_BUMP;
 
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.AlarmMember;
@@ -13,7 +12,6 @@ import io.metastore.apply.Applier;
 import io.metastore.engine.StateStorage;
 import io.metastore.jdk.Background;
 import io.metastore.level.Level;
-import io.metastore.log.LogLine;
 import io.metastore.member.Identity;
 import io.metastore.metrics.Meters;
 import io.metastore.node.access.UnavailableException;
@@ -29,6 +27,7 @@ import io.metastore.node.membership.MemberPublisher;
 import io.metastore.node.membership.MembershipController;
 import io.metastore.node.membership.OwnAddress;
 import io.metastore.node.membership.PeerRequestSender;
+import io.metastore.node.membership.RaiseChoice;
 import io.metastore.node.remote.RemoteRequests;
 import io.metastore.node.repair.AutoRepair;
 import io.metastore.node.replication.Leadership;
@@ -192,6 +191,8 @@ public final class Node implements AutoCloseable {
      *     from that of the others and must not be served
      */
     public void start() {
+        var raise = new StartRaise(shared);
+        raise.prepare();
         shared.consensus.start(replica, peerRequestHandler());
         TaskScheduler timer = shared.environment.timer();
         timer.every(REQUEST_TICK_MILLIS, shared.replication.proposals()::tick);
@@ -223,18 +224,7 @@ public final class Node implements AutoCloseable {
                 this::explainRecovery);
         shared.histories.start(publisher.published());
         checks.start();
-        publisher.publish(this::bumpRevisions);
-    }
-
-    private CompletionStage<?> bumpRevisions() {
-        boolean set = shared.settings.values().get(FORCE_NEW_CLUSTER_BUMP);
-        boolean requested = set && shared.settings.consensus().forceNewCluster();
-        if (set && !requested) {
-            String text =
-                    "ignoring --force-new-cluster-bump: it raises revisions only at the start at which --force-new-cluster takes effect. See \"Raise the revision\" in lost.md";
-            shared.environment.events().happened(LogLine.warn(text));
-        }
-        return new ForcedBump(proposals(), shared.environment).run(tenants().all(), requested);
+        publisher.publish(raise::run);
     }
 
     private void explainRecovery(String ofAddress) {
@@ -340,6 +330,10 @@ public final class Node implements AutoCloseable {
 
     public MembershipController membership() {
         return shared.membership;
+    }
+
+    public RaiseChoice raises() {
+        return shared.raises;
     }
 
     public MemberHealth health() {

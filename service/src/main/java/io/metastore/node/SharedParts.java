@@ -15,6 +15,7 @@ import io.metastore.node.limits.MemberLimits;
 import io.metastore.node.maintenance.BackupService;
 import io.metastore.node.membership.ClusterView;
 import io.metastore.node.membership.MembershipController;
+import io.metastore.node.membership.RaiseChoice;
 import io.metastore.node.runtime.CorruptionGuard;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.node.runtime.NodeStats;
@@ -46,6 +47,7 @@ final class SharedParts {
     final MemberLimits limits;
     final ClusterView cluster;
     final MembershipController membership;
+    final RaiseChoice raises;
     final HistorySurvey histories;
     final MemberGate gate;
     final AuditTrail trail;
@@ -93,6 +95,7 @@ final class SharedParts {
                         consensus,
                         replication.leadership(),
                         environment);
+        raises = new RaiseChoice(cluster, membership.peerHealth(), environment);
         histories =
                 new HistorySurvey(
                         settings.identity(),

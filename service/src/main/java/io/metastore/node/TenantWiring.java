@@ -263,7 +263,12 @@ final class TenantWiring {
 
     LeaseExpirer expirer() {
         return new LeaseExpirer(
-                stores.leases(), leaseClock, this::isLedFromHere, proposer, environment.timer());
+                stores.leases(),
+                leaseClock,
+                // Nothing may be written between a restore and the raise of its revision.
+                () -> isLedFromHere() && !gate.isRecovering(),
+                proposer,
+                environment.timer());
     }
 
     /** In a standby, the primary decides when leases end and what is compacted. */
@@ -375,7 +380,12 @@ final class TenantWiring {
                         environment.wallMillis());
         status.logTo(environment.events(), gate::isRecovering);
         return new StandbyService(
-                status, proposer, reads, share.admission(), environment.randomLongs());
+                status,
+                proposer,
+                reads,
+                share.admission(),
+                shared.raises,
+                environment.randomLongs());
     }
 
     HistoryService histories() {

@@ -1,5 +1,7 @@
 package io.metastore.settings;
 
+import java.util.Optional;
+
 /** The settings that can lose data. */
 public final class UnsafeFlags {
     static final Section SECTION = new Section(Topic.UNSAFE);
@@ -13,13 +15,11 @@ public final class UnsafeFlags {
                                     + " lost. It takes effect once; to use it again, start once"
                                     + " without it first.");
 
-    public static final Setting<Boolean> FORCE_NEW_CLUSTER_BUMP =
+    public static final Setting<Optional<Boolean>> FORCE_NEW_CLUSTER_BUMP =
             SECTION.bool("force-new-cluster-bump")
-                    .byDefault("false")
+                    .optional()
                     .effective(
-                            "Lets force-new-cluster also raise the revision of each tenant by more"
-                                    + " than a billion and compact it, so that watchers start"
-                                    + " over. This drops the history of all keys.");
+                            "Unless this is false, force-new-cluster raises and compacts the revision of each tenant, so that watchers start over. It first saves the history of keys in a snapshot, unless this is true.");
 
     public static final Setting<Boolean> UNSAFE_NO_FSYNC =
             SECTION.bool("unsafe-no-fsync")

@@ -103,13 +103,12 @@ final class SyncedWatchers {
     }
 
     /** Adds a new watcher. It is unsynced if it starts in the past. */
-    void add(Watcher watcher) {
+    void add(Watcher watcher, long start) {
         stats.addWatchers(1);
         quota.count(watcher, 1);
         memory.add(WatcherSpec.keyBytes(watcher.spec().range()));
         watcher.inbox().countProgress(watcher.spec().progressNotify() ? 1 : 0);
         countPrevKv(watcher, 1);
-        long start = watcher.spec().startRevision();
         if (start == 0 || start > revision) {
             watcher.moveTo(Math.max(start, revision + 1));
             sync(watcher);

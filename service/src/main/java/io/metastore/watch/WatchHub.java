@@ -1,6 +1,7 @@
 package io.metastore.watch;
 
 import io.metastore.api.EtcdError;
+import io.metastore.feed.RevisionJump;
 import io.metastore.mvcc.Change;
 import io.metastore.mvcc.HistorySpans;
 import java.util.ArrayList;
@@ -48,6 +49,9 @@ import org.jspecify.annotations.Nullable;
  * is never in a search and in a read at once.
  */
 public final class WatchHub implements AutoCloseable {
+    /** How far ahead of a recovered store a watcher may start, for a member may lag. */
+    static final long FUTURE_REVISIONS_MAX = 1_000_000;
+
     private final Object lock = new Object();
     private final WatchEnvironment environment;
     private volatile WatchLimits limits;
@@ -229,9 +233,19 @@ public final class WatchHub implements AutoCloseable {
     /** Adds a watcher and returns the hub's revision at that moment. */
     long add(Watcher watcher) {
         synchronized (lock) {
-            watchers.add(watcher);
+            watchers.add(watcher, isOfLostHistory(watcher) ? 1 : watcher.spec().startRevision());
             return watchers.revision();
         }
+    }
+
+    /**
+     * Two recoveries within an hour may go on in either order. A client that resumes far ahead of a
+     * recovered store has seen the other one, and would wait in silence. So it is treated as one
+     * that needs compacted revisions.
+     */
+    private boolean isOfLostHistory(Watcher watcher) {
+        return compactRevision >= RevisionJump.SIZE
+                && watcher.spec().startRevision() - watchers.revision() > FUTURE_REVISIONS_MAX;
     }
 
     /** Removes a watcher and returns the hub's revision at that moment. */

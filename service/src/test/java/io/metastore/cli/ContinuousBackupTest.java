@@ -22,6 +22,8 @@ import io.metastore.continuous.Replay;
 import io.metastore.continuous.SegmentWriter;
 import io.metastore.disk.DirectoryTree;
 import io.metastore.engine.Snapshot;
+import io.metastore.engine.SnapshotFileFormat;
+import io.metastore.engine.SnapshotFormats;
 import io.metastore.engine.WriteBatch;
 import io.metastore.engine.memory.MemoryEngine;
 import io.metastore.feed.Base;
@@ -29,6 +31,7 @@ import io.metastore.feed.Changes;
 import io.metastore.feed.Position;
 import io.metastore.grpc.SoloServer;
 import io.metastore.mvcc.MvccStore;
+import io.metastore.mvcc.PendingRaise;
 import io.metastore.mvcc.TimeReader;
 import io.metastore.mvcc.WriteTxn;
 import io.metastore.node.SoloMember;
@@ -256,7 +259,8 @@ class ContinuousBackupTest {
                 .as(tool.err())
                 .isZero();
         assertThat(tool.out())
-                .contains("\"restoredRevision\":4", "\"revision\":2000000000", "\"totalKey\":1,");
+                .contains("\"restoredRevision\":4", "\"totalKey\":1,")
+                .containsPattern("\"revision\":\\d{16},");
         assertThat(tool.err()).contains("replaying:");
         assertThat(run("backup snapshot", file)).isOne();
         assertThat(tool.err()).contains("already exists");
@@ -267,7 +271,8 @@ class ContinuousBackupTest {
         assertThat(tool.run("snapshot", "restore", file, "--data-dir=" + folder.resolve("new")))
                 .isZero();
         assertThat(tool.out())
-                .contains("Restored 1 keys at revision 2000000000", "Only MetaStore can read");
+                .containsPattern("Restored 1 keys at revision \\d{16} ")
+                .contains("Only MetaStore can read");
     }
 
     @Test
@@ -637,7 +642,7 @@ class ContinuousBackupTest {
     void a_restore_counts_from_the_highest_revision_of_all_timelines() throws IOException {
         Feed feed = tenSeconds();
         feed.writer.breakOff(true);
-        RevisionBump.apply(feed.engine, 2_000_000_000);
+        RevisionBump.apply(feed.engine, new RestoreOptions(false, 2_000_000_000));
         feed.base();
         String data = "--data-dir=" + directory.resolve("data");
         String[] two = {
@@ -649,9 +654,20 @@ class ContinuousBackupTest {
         two[3] = at(3);
         assertThat(run("snapshot restore", two)).as(tool.err()).isZero();
         assertThat(tool.out())
-                .contains("Restored 1 keys at revision 4000000000")
-                .contains(
-                        "--timeline 1 --to-time 2020-01-05T09:41:03Z --bump-revision 3999999996 --mark-compacted");
+                .contains("Restored 1 keys at revision 4 ", "will begin at a far higher revision")
+                .contains("--timeline 1 --to-time 2020-01-05T09:41:03Z\n");
+        try (var files = Files.walk(directory.resolve("data"));
+                var state = new MemoryEngine()) {
+            Path stored =
+                    files.filter(file -> file.endsWith(SnapshotFileFormat.FILE))
+                            .findAny()
+                            .orElseThrow();
+            state.restore(
+                    new SnapshotFormats(List.of(new SnapshotFileFormat()))
+                            .open(stored.getParent()));
+            assertThat(PendingRaise.isDue(state)).isTrue();
+            assertThat(PendingRaise.known(state)).isEqualTo(2_000_000_011L);
+        }
         assertThat(tool.run("check", directory.resolve("data").toString())).as(tool.out()).isZero();
     }
 

@@ -300,9 +300,10 @@ final class StandbyTest {
                 .isZero();
 
         assertThat(tool.run("standby", "status", "--endpoints", b.url, "-w", "json")).isZero();
+        long raised = b.status().getCompactRevision();
+        assertThat(raised).isGreaterThan(1_000_000_000_000_000L);
         assertThat(tool.out())
-                .contains("\"revision\":2000000000,\"mode\":\"primary\"", "\"forced\":true");
-        assertThat(b.status().getCompactRevision()).isEqualTo(2_000_000_000);
+                .contains("\"revision\":" + raised + ",\"mode\":\"primary\"", "\"forced\":true");
         assertThat(run("lost", a, b)).as(tool.err()).isZero();
         assertThat(tool.out()).isEqualTo("{\"key\":\"only\",\"value\":\"1\"}\n");
         assertThat(tool.err()).contains("revisions 4 to 5: 1 keys; 1 deletions");

@@ -40,6 +40,12 @@ final class CommandFieldsTest {
         Arrays.stream(Level.values()).map(Level::fields).forEach(fields::removeAll);
         // It is proposed when all members have said that they know it.
         fields.removeIf(field -> field.contains("LevelRaise") || field.endsWith(".level_raise"));
+        // So are these, because a recovery cannot wait for a level.
+        fields.removeAll(
+                Set.of(
+                        "metastore.Command.raised_revision",
+                        "metastore.Command.revision_raise",
+                        "metastore.RevisionRaise.only_if_pending"));
 
         try (InputStream released = getClass().getResourceAsStream("level-0-fields.txt")) {
             assertThat(fields)

@@ -2,7 +2,9 @@ package io.metastore.tests.backup;
 
 import static io.metastore.tests.client.Refusal.assertRefused;
 import static io.metastore.tests.client.Requests.get;
+import static io.metastore.tests.client.Requests.grant;
 import static io.metastore.tests.client.Requests.put;
+import static io.metastore.tests.client.Requests.timeToLive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status.Code;
@@ -12,6 +14,7 @@ import io.metastore.api.etcdserverpb.AlarmRequest.AlarmAction;
 import io.metastore.api.etcdserverpb.AuthGrpc;
 import io.metastore.api.etcdserverpb.AuthRoleGetRequest;
 import io.metastore.api.etcdserverpb.AuthUserGetRequest;
+import io.metastore.tests.client.Await;
 import io.metastore.tests.client.Client;
 import io.metastore.tests.cluster.Cluster;
 import io.metastore.tests.cluster.Launcher;
@@ -22,6 +25,7 @@ import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.cluster.Tool;
 import io.metastore.tests.junit.OnCluster;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -87,7 +91,7 @@ final class EtcdBackupIT {
 
     private void checkAndReturn(Setup setup, Path backup, Past past, Answers expected) {
         try (Launcher launcher = launcher(setup)) {
-            Cluster cluster = restored(launcher, backup);
+            Cluster cluster = restored(launcher, backup, "--bump-revision=0");
             for (Member member : cluster.members()) {
                 assertSame(member, Answers.of(member.client(), past), expected);
             }
@@ -163,6 +167,30 @@ final class EtcdBackupIT {
             assertSame(restored.member(0), Answers.of(restored.client(), past), expected);
             assertUsers(restored.client());
             goesOn(restored.client(), past, expected.alarms());
+        }
+    }
+
+    @Test
+    void etcd_renews_a_restored_lease_by_its_whole_time() {
+        try (Launcher launcher = launcher(new Setup(Product.METASTORE, Storage.MEMORY, 1))) {
+            Member source = launcher.start().member(0);
+            long id = source.client().lease().leaseGrant(grant(600)).getID();
+            Await.until(
+                    "the lease has aged",
+                    Duration.ofMinutes(1),
+                    () -> source.client().lease().leaseTimeToLive(timeToLive(id)).getTTL() < 590);
+
+            Cluster restored = restored(etcd, save(source, "lease.db"));
+            Tool.ETCDCTL.run(
+                    List.of(
+                            "--endpoints=" + restored.member(0).clientUrl(),
+                            "lease",
+                            "keep-alive",
+                            "--once",
+                            Long.toHexString(id)));
+
+            assertThat(restored.client().lease().leaseTimeToLive(timeToLive(id)).getTTL())
+                    .isGreaterThan(592);
         }
     }
 

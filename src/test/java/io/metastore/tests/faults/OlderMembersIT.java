@@ -1,7 +1,6 @@
 package io.metastore.tests.faults;
 
 import static io.metastore.tests.faults.Recoveries.assertRefuses;
-import static io.metastore.tests.faults.Recoveries.erase;
 import static io.metastore.tests.faults.Recoveries.has;
 import static io.metastore.tests.faults.Recoveries.restore;
 import static io.metastore.tests.faults.Recoveries.save;
@@ -94,8 +93,9 @@ final class OlderMembersIT {
     void a_member_that_the_release_has_restored_alike_joins_late() {
         List<Member> restored = cluster.members().subList(0, 2);
         Member late = cluster.member(2);
-        erase(late);
-        restore(restored, file);
+        cluster.members().forEach(Recoveries::erase);
+        // The release keeps the revisions.
+        restored.forEach(member -> member.restore(file, "--bump-revision=0"));
         start(restored);
         write(restored.get(0), "restored");
 

@@ -10,6 +10,7 @@ import io.metastore.api.tenant.TenantInfo;
 import io.metastore.tests.client.Await;
 import io.metastore.tests.client.Client;
 import io.metastore.tests.client.Tenants;
+import io.metastore.tests.cluster.Folders;
 import io.metastore.tests.cluster.Launcher;
 import io.metastore.tests.cluster.Member;
 import io.metastore.tests.cluster.Product;
@@ -61,6 +62,10 @@ final class StoredDataIT {
                 withTenants().map(one -> Arguments.of(one, true)));
     }
 
+    static Stream<Recording> withMarks() throws IOException {
+        return recordings().stream().filter(Recording::hasMarks);
+    }
+
     static Stream<Recording> exports() throws IOException {
         return recordings().stream().filter(Recording::hasExport);
     }
@@ -100,9 +105,12 @@ final class StoredDataIT {
         var tenants = new TenantSample(launcher, recording);
 
         if (encrypted) {
-            member.restore(unpacked.resolve("backup.db"), Recording.keyFlag(unpacked));
+            member.restore(
+                    unpacked.resolve("backup.db"),
+                    "--bump-revision=0",
+                    Recording.keyFlag(unpacked));
         } else {
-            member.restore(unpacked.resolve("backup.db"));
+            member.restore(unpacked.resolve("backup.db"), "--bump-revision=0");
         }
         Client root = start(member, recording, tenants.flags(member));
 
@@ -110,6 +118,27 @@ final class StoredDataIT {
                 .containsExactlyElementsOf(Contents.withoutCluster(recorded));
         assertThatWorkContinues(member, root, recording);
         tenants.assertThatClientsAreServed(member, root);
+    }
+
+    @ParameterizedTest
+    @MethodSource("withMarks")
+    void a_recovered_directory_keeps_its_revision_and_a_file_for_etcd_its_keys(Recording recording)
+            throws IOException {
+        List<String> present = Contents.present(recorded(recording, Recording.SAVED_ENGINE));
+        Member member = launcher.prepare().member(0);
+        Zip.unpack(recording.recovered(), member.dataDir());
+
+        Client root = start(member, recording);
+
+        assertThat(root.revision()).isEqualTo(2_000_000_000L);
+        assertThat(Contents.present(root)).containsExactlyElementsOf(present);
+
+        member.kill();
+        Folders.delete(member.dataDir());
+        Path unpacked = launcher.newDirectory().resolve("file");
+        Zip.unpack(recording.forEtcd(), unpacked);
+        member.restore(unpacked.resolve("etcd.db"));
+        assertThat(Contents.present(start(member, recording))).containsExactlyElementsOf(present);
     }
 
     @ParameterizedTest

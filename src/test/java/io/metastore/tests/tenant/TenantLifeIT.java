@@ -152,7 +152,7 @@ final class TenantLifeIT {
             var setup = new Setup(Product.METASTORE, storage, 1);
             try (var single = new Launcher(setup, "TenantLifeIT-" + setup.directory())) {
                 Cluster restored = single.prepare();
-                restored.member(0).restore(file);
+                restored.member(0).restore(file, "--bump-revision=0");
                 restored.member(0).start();
                 assertThat(restored.member(0).awaitReadyOrEnd()).isTrue();
                 restored.member(0).signIn(Users.token(restored.client(), Users.ROOT));

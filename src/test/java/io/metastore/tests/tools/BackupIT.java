@@ -77,7 +77,7 @@ final class BackupIT {
         String oldCluster = clusterId(client);
         old.close();
 
-        Cluster restored = restore(file);
+        Cluster restored = restore(file, "--bump-revision=0");
         restored.start();
         for (Member member : restored.members()) {
             assertThat(revisions(member.client(), first, last)).isEqualTo(before);

@@ -135,7 +135,7 @@ final class ContinuousBackupIT {
                                     .roleList(AuthRoleListRequest.getDefaultInstance())
                                     .getRolesList())
                     .containsExactly("early");
-            assertThat(after.revision()).isEqualTo(2_000_000_000L);
+            assertThat(after.revision()).isGreaterThan(2_000_000_000L);
         }
     }
 

@@ -28,8 +28,6 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 @OnCluster(members = 1, products = Product.METASTORE)
 final class ForcedBumpIT {
-    private static final long RAISED = 2_000_000_000L;
-
     private final Launcher launcher;
 
     ForcedBumpIT(Launcher launcher) {
@@ -49,12 +47,14 @@ final class ForcedBumpIT {
         try (var agent = new Agent(scratch, Map.of(), cluster, location.toString())) {
             awaitTimeline(agent, 1);
             force(member);
-            assertStartsOver(member.client());
-            assertStartsOver(member.client().inTenant("acme"));
+            long raised = Await.answer(member.client()::revision);
+            assertStartsOver(member.client(), raised);
+            assertStartsOver(member.client().inTenant("acme"), raised);
+            assertThat(member.log().sinceMark()).doesNotContain("saved the history");
 
             force(member);
-            assertThat(Await.answer(member.client()::revision)).isEqualTo(RAISED + 1);
-            assertThat(member.client().inTenant("acme").revision()).isEqualTo(RAISED + 1);
+            assertThat(Await.answer(member.client()::revision)).isEqualTo(raised + 1);
+            assertThat(member.client().inTenant("acme").revision()).isEqualTo(raised + 1);
             assertThat(member.log().sinceMark()).contains("ignoring --force-new-cluster-bump");
             awaitTimeline(agent, 2);
         }
@@ -84,13 +84,13 @@ final class ForcedBumpIT {
     }
 
     /** The watcher resumes at a revision that only the lost members had. */
-    private static void assertStartsOver(Client client) {
+    private static void assertStartsOver(Client client, long raised) {
         assertThat(Await.answer(() -> client.kv().range(get("old"))).getCount()).isOne();
         try (var watch = client.watch()) {
             var request = WatchCreateRequest.newBuilder().setKey(ByteString.copyFromUtf8("new"));
             watch.create(request.setStartRevision(100).build());
             client.kv().put(put("new", "v"));
-            assertThat(watch.next().getCompactRevision()).isEqualTo(RAISED);
+            assertThat(watch.next().getCompactRevision()).isEqualTo(raised);
         }
     }
 }

@@ -45,7 +45,6 @@ import org.junit.jupiter.api.Test;
 @Tag("into-etcd")
 @Tag("older-etcd")
 final class IntoEtcdIT {
-    private static final long RAISED = 2_000_000_000L;
     private static final long TTL_SECONDS = 3600;
     private static final Pattern ETCDUTL = Pattern.compile("(?m)^  etcdutl (?:.*\\\\\\n)*.*");
 
@@ -97,9 +96,12 @@ final class IntoEtcdIT {
                             "--rev=" + chosen);
             restore(cluster, advice);
 
+            long raised = root(cluster.member(0)).revision();
+            assertThat(raised).isGreaterThan(model.lastKey() + 1_000_000_000L);
+            assertThat(advice).contains("raised to " + raised);
             for (Member member : cluster.members()) {
                 Client after = root(member);
-                assertThat(after.revision()).isEqualTo(RAISED);
+                assertThat(after.revision()).isEqualTo(raised);
                 assertThat(Dump.keys(after, 0)).isNotEmpty().isEqualTo(model.get(chosen));
                 assertThat(Dump.leases(after)).containsExactlyInAnyOrder(early, late);
                 assertThat(
@@ -109,7 +111,7 @@ final class IntoEtcdIT {
                         .containsExactly("reader", "root");
             }
             Client after = root(cluster.member(0));
-            assertThatWatchersStartOver(after);
+            assertThatWatchersStartOver(after, raised);
             assertThat(after.lease().leaseTimeToLive(timeToLive(late)).getGrantedTTL())
                     .isEqualTo(TTL_SECONDS);
             after.lease().leaseRevoke(revoke(late));
@@ -118,7 +120,7 @@ final class IntoEtcdIT {
                             model.get(chosen).stream()
                                     .filter(key -> key.getLease() != late)
                                     .toList());
-            agent.await("restorable_revision", (double) (RAISED + 1));
+            agent.await("restorable_revision", (double) (raised + 1));
             assertThat(agent.metric("history_undecided")).as(agent.log()).isZero();
             agent.await("ready", 1);
 
@@ -133,14 +135,14 @@ final class IntoEtcdIT {
         assertThatEtcdRefusesARestoreForMetaStore(cluster);
     }
 
-    private void assertThatWatchersStartOver(Client client) {
+    private void assertThatWatchersStartOver(Client client, long raised) {
         try (WatchStream watch = client.watch()) {
             watch.create(
                     WatchCreateRequest.newBuilder()
                             .setKey(bytes("k0"))
                             .setStartRevision(model.lastKey() + 1)
                             .build());
-            assertThat(watch.next().getCompactRevision()).isEqualTo(RAISED);
+            assertThat(watch.next().getCompactRevision()).isEqualTo(raised);
         }
     }
 

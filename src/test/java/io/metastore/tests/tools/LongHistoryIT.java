@@ -118,7 +118,7 @@ final class LongHistoryIT {
         member.kill();
 
         Folders.delete(member.dataDir());
-        member.restore(file);
+        member.restore(file, "--bump-revision=0");
         assertThatItStartsWithRoom(member, hashes);
         assertThat(
                         Tool.succeed(
@@ -126,6 +126,7 @@ final class LongHistoryIT {
                                         "snapshot",
                                         "restore",
                                         file.toString(),
+                                        "--bump-revision=0",
                                         "--data-dir=" + scratch.resolve("other"))
                                 .err())
                 .doesNotContain("is full");
@@ -312,7 +313,7 @@ final class LongHistoryIT {
         assertThat(advice.find()).as(whole.out()).isTrue();
         member.kill();
         Folders.delete(member.dataDir());
-        member.restore(Path.of(file), "--storage=rocksdb");
+        member.restore(Path.of(file), "--storage=rocksdb", "--bump-revision=0");
         startWith(member, "--storage=rocksdb", "--quota-backend-bytes=" + advice.group(1));
         assertThatItHasHistoryAndRoom(member.client());
     }

@@ -110,7 +110,8 @@ public final class CommandApplier {
                     context.changes(),
                     context.changesLeftOut(),
                     context.expiredLeases(),
-                    context.isCompacted());
+                    context.isCompacted(),
+                    context.isRaised());
         }
     }
 
@@ -182,7 +183,12 @@ public final class CommandApplier {
                     MEMBER_SURVIVAL ->
                     MemberApplier.apply(context, stores.members(), command);
             case LEVEL_RAISE -> raiseLevel(command.getLevelRaise(), context.batch());
-            case MODE_CHANGE -> new ModeApplier(context, stores).apply(command.getModeChange());
+            case MODE_CHANGE ->
+                    new ModeApplier(context, stores)
+                            .apply(command.getModeChange(), command.getRaisedRevision());
+            case REVISION_RAISE ->
+                    RaiseApplier.apply(
+                            context, command.getRevisionRaise(), command.getRaisedRevision());
             case IMPORT_PART -> new ImportApplier(context, stores).apply(command.getImportPart());
             case INDEX_CHANGE -> stores.indexes().apply(context.batch(), command.getIndexChange());
             case ALARM -> AlarmApplier.apply(context, stores.alarms(), command.getAlarm());

@@ -60,7 +60,8 @@ final class EntryParts {
             return new Outcome.Refused(e.error());
         }
         TenantOutcome outcome =
-                new TenantApplier(cluster, batch, this).apply(command.getTenantChange());
+                new TenantApplier(cluster, batch, this)
+                        .apply(command.getTenantChange(), command.getRaisedRevision());
         registerChanged |= outcome.hasTenant();
         return new Outcome.Answered(outcome);
     }

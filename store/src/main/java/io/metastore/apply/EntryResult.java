@@ -21,13 +21,15 @@ public record EntryResult(
      *     empty then. Watchers must read them from history
      * @param expiredLeases the number of leases that expired
      * @param compacted whether a command changed the compact revision
+     * @param raised whether a command jumped to the revision that it carries
      */
     public record Part(
             int tenant,
             List<Change> changes,
             long changesLeftOut,
             int expiredLeases,
-            boolean compacted) {}
+            boolean compacted,
+            boolean raised) {}
 
     static final EntryResult RETRY = new EntryResult(List.of(), List.of(), false, false);
 }

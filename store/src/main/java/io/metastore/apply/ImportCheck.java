@@ -16,6 +16,7 @@ import io.metastore.feed.Changes;
 import io.metastore.feed.GrantedLease;
 import io.metastore.feed.HistoryRow;
 import io.metastore.feed.ImportStep;
+import io.metastore.feed.RevisionJump;
 import io.metastore.level.Level;
 import io.metastore.level.LevelStore;
 import io.metastore.mvcc.WriteTxn;
@@ -36,9 +37,6 @@ import java.util.Optional;
  */
 final class ImportCheck {
     private static final long TTL_SECONDS_MAX = 9_000_000_000L;
-
-    /** Leaves room for the jumps of promotions. */
-    private static final long REVISION_MAX = Long.MAX_VALUE / 2;
 
     private static final String NEWER = "the follower is newer than the level of the cluster";
 
@@ -187,7 +185,7 @@ final class ImportCheck {
         require(
                 end.getRevision() == Math.max(newest, end.getScheduledCompaction())
                         && end.getRevision() >= MetaRows.FIRST_REVISION
-                        && end.getRevision() <= REVISION_MAX
+                        && end.getRevision() <= RevisionJump.REVISION_MAX
                         && end.getFinishedCompaction() <= end.getScheduledCompaction(),
                 "the revisions of the first copy contradict each other");
         long marked = 0;

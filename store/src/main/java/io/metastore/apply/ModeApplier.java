@@ -8,12 +8,8 @@ import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.command.ModeChange;
 import io.metastore.command.StandbyOutcome;
 import io.metastore.engine.WriteBatch;
-import io.metastore.feed.RevisionJump;
 import io.metastore.level.Level;
-import io.metastore.mvcc.HistoryRows;
 import io.metastore.mvcc.TimeWriter;
-import io.metastore.mvcc.row.ChangeKind;
-import io.metastore.mvcc.row.HistoryKey;
 import io.metastore.mvcc.row.MetaRows;
 import io.metastore.standby.StandbyStore;
 import java.util.ArrayList;
@@ -38,14 +34,17 @@ final class ModeApplier {
         this.revision = MetaRows.revision(batch);
     }
 
-    StandbyOutcome apply(ModeChange change) {
+    /**
+     * @param raisedRevision for a forced promotion; 0 if its command has none
+     */
+    StandbyOutcome apply(ModeChange change, long raisedRevision) {
         ChangeModeRequest request = change.getRequest();
         String rejection =
                 request.getExpectedEpoch() == state.getEpoch()
                         ? rejection(request)
                         : "another command has changed the cluster meanwhile";
         if (rejection.isEmpty()) {
-            StandbyState.Builder next = next(request);
+            StandbyState.Builder next = next(request, raisedRevision);
             if (next.getPrimaryClusterId() != state.getPrimaryClusterId()) {
                 // The successor of the primary has a log of its own.
                 next.clearProvenance();
@@ -105,7 +104,7 @@ final class ModeApplier {
                 && stores.leases().isEmpty();
     }
 
-    private StandbyState.Builder next(ChangeModeRequest request) {
+    private StandbyState.Builder next(ChangeModeRequest request, long raisedRevision) {
         boolean primary = state.getMode() == Mode.PRIMARY;
         return switch (request.getAction()) {
             case FOLLOW ->
@@ -124,8 +123,8 @@ final class ModeApplier {
                     state.toBuilder().clearSealed().setCancellations(state.getCancellations() + 1);
             case FORGET_MISSING -> state.toBuilder().clearTenants();
             case RESUME -> resumed();
-            case PROMOTE -> promoted(false);
-            case FORCE_PROMOTE -> promoted(true);
+            case PROMOTE -> promoted(false, 0);
+            case FORCE_PROMOTE -> promoted(true, raisedRevision);
             case UNSPECIFIED, UNRECOGNIZED -> throw new IllegalStateException("it was rejected");
         };
     }
@@ -151,10 +150,10 @@ final class ModeApplier {
         return StandbyState.newBuilder();
     }
 
-    private StandbyState.Builder promoted(boolean forced) {
+    private StandbyState.Builder promoted(boolean forced, long raisedRevision) {
         StandbyState.Builder next = resumed();
         if (forced) {
-            jump(revision);
+            RaiseApplier.jump(context, revision, raisedRevision);
             for (String name : state.getTenants().getMissingList()) {
                 next.getTenantsBuilder().addMissing(name);
             }
@@ -171,20 +170,10 @@ final class ModeApplier {
     }
 
     /** Makes a copy the primary, at a revision above that of the state which it replaces. */
-    void replace(long replacedRevision, long epoch) {
+    void replace(long replacedRevision, long raisedRevision, long epoch) {
         StandbyState.Builder next = resumed();
-        jump(Math.max(revision, replacedRevision));
+        RaiseApplier.jump(context, Math.max(revision, replacedRevision), raisedRevision);
         stores.standby().put(batch, next.setEpoch(epoch).build());
-    }
-
-    private void jump(long seenRevision) {
-        long target = RevisionJump.from(seenRevision);
-        HistoryRows.put(batch, HistoryKey.of(target, 0, ChangeKind.PUT), new byte[0], new byte[0]);
-        MetaRows.put(batch, MetaRows.REVISION, target);
-        TimeWriter.endAt(batch, revision);
-        context.compact(target);
-        context.revisionJumped();
-        context.dated();
     }
 
     void renewLeases() {

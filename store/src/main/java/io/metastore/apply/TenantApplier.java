@@ -46,7 +46,10 @@ final class TenantApplier {
         this.parts = parts;
     }
 
-    TenantOutcome apply(TenantChange change) {
+    /**
+     * @param raisedRevision for the end of a restore; 0 if its command has none
+     */
+    TenantOutcome apply(TenantChange change, long raisedRevision) {
         String name = change.getValues().getName();
         long seed = change.getValues().getIdSeed();
         try {
@@ -70,7 +73,8 @@ final class TenantApplier {
                                 finishRestore(
                                         TenantRules.whole(register, name),
                                         TenantRules.expected(
-                                                register, name + TenantNames.RESTORE, seed));
+                                                register, name + TenantNames.RESTORE, seed),
+                                        raisedRevision);
                         case UNSPECIFIED, UNRECOGNIZED ->
                                 throw new Rejected(Rejection.INVALID, "the action is unknown");
                     };
@@ -218,14 +222,16 @@ final class TenantApplier {
         return add(copy, "", false);
     }
 
-    private TenantRecord finishRestore(TenantRecord replaced, TenantRecord copy) {
+    private TenantRecord finishRestore(
+            TenantRecord replaced, TenantRecord copy, long raisedRevision) {
         CommandApplier.Part loaded = partOf(copy);
         if (loaded.stores().standby().applied().getMode() != Mode.STANDBY) {
             throw new Rejected(
                     Rejection.CONFLICT, copy.getName() + " has not received a whole copy");
         }
         long seenRevision = MetaRows.revision(partOf(replaced).context.batch());
-        new ModeApplier(loaded.context, loaded.stores()).replace(seenRevision, copy.getIdSeed());
+        new ModeApplier(loaded.context, loaded.stores())
+                .replace(seenRevision, raisedRevision, copy.getIdSeed());
         end(replaced);
         var renumbered = replaced.toBuilder().setNumber(copy.getNumber());
         TenantRecord tenant = renumbered.setIdSeed(copy.getIdSeed()).build();

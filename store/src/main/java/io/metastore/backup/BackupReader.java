@@ -307,9 +307,9 @@ public final class BackupReader implements StateSource {
         }
         try {
             new BackupLoader(engine, watcher).load(database, meta.compaction());
-            RevisionBump.apply(engine, options.bumpRevision());
+            RevisionBump.apply(engine, options);
             if (withTenants) {
-                TenantBuckets.load(database, engine, options.bumpRevision(), watcher);
+                TenantBuckets.load(database, engine, options, watcher);
             }
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw new CorruptBackupException(file + ": " + e.getMessage(), e);

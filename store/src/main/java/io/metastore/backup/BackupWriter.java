@@ -3,6 +3,7 @@ package io.metastore.backup;
 import io.metastore.bbolt.BoltWriter;
 import io.metastore.engine.Snapshot;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
 
 /**
@@ -55,5 +56,13 @@ public final class BackupWriter {
         DigestingChannel digesting = new DigestingChannel(channel);
         database.write(digesting);
         return digesting.digest();
+    }
+
+    /** Writes a whole snapshot file: the database, and its digest. */
+    public void writeWithDigest(WritableByteChannel channel) throws IOException {
+        ByteBuffer digest = ByteBuffer.wrap(writeDatabase(channel));
+        while (digest.hasRemaining()) {
+            channel.write(digest);
+        }
     }
 }

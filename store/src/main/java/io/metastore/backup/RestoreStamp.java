@@ -4,6 +4,7 @@ import io.metastore.bbolt.BoltBucket;
 import io.metastore.bbolt.BoltCursor;
 import io.metastore.bbolt.BoltReader;
 import io.metastore.bbolt.BoltRows;
+import io.metastore.feed.RevisionJump;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -32,11 +33,17 @@ public record RestoreStamp(String origin, long revision, long backupEndMillis) {
     /** Sorts behind all buckets of {@link SnapshotRows}. */
     private static final String BUCKET = "restored_by_metastore";
 
-    /** Whether the snapshot is about as good as one that is written now, with the other stamp. */
-    public boolean isAsRecentAs(RestoreStamp now) {
-        return origin.equals(now.origin)
-                && revision == now.revision
-                && now.backupEndMillis - backupEndMillis <= AGE_MAX.toMillis();
+    /**
+     * Whether the snapshot is about as good as one that is written from a backup now.
+     *
+     * @param highestRevision the highest one that the backup has now. It has reached that of the
+     *     stamp if the agent has seen this restore before
+     * @param endMillis the time of its newest point
+     */
+    public boolean isRecentIn(String backup, long highestRevision, long endMillis) {
+        return origin.equals(backup)
+                && RevisionJump.isBetween(highestRevision, revision)
+                && endMillis - backupEndMillis <= AGE_MAX.toMillis();
     }
 
     void writeTo(BoltRows rows) throws IOException {

@@ -4,6 +4,7 @@ import io.metastore.engine.Engine;
 import io.metastore.mvcc.CompactionState;
 import io.metastore.mvcc.HistoryLoader;
 import io.metastore.mvcc.MvccStore;
+import io.metastore.mvcc.PendingRaise;
 
 /**
  * Increases the revision of a loaded state and marks everything before it as compacted, so that
@@ -15,10 +16,9 @@ public final class RevisionBump {
     /**
      * Starts from the highest revision that clients of the old cluster may have seen. The newest
      * row may have a lower one if a compaction has removed the last tombstones.
-     *
-     * @param distance 0 to change nothing
      */
-    public static void apply(Engine engine, long distance) {
+    public static void apply(Engine engine, RestoreOptions options) {
+        long distance = options.bumpRevision();
         if (distance == 0) {
             return;
         }
@@ -26,6 +26,9 @@ public final class RevisionBump {
             history.mark(Math.addExact(new MvccStore(engine).revision(), distance));
             long finished = CompactionState.of(engine).finished();
             history.end(new CompactionState(history.lastRevision(), finished));
+        }
+        if (options.raisedAtStart()) {
+            PendingRaise.mark(engine);
         }
     }
 }

@@ -129,7 +129,7 @@ final class TenantBuckets {
      * leaves only its host names.
      */
     static void load(
-            BoltReader database, Engine engine, long bumpRevision, ProgressListener progress) {
+            BoltReader database, Engine engine, RestoreOptions options, ProgressListener progress) {
         var loader = new TenantLoader(engine);
         TenantHistory history =
                 database.bucket(HISTORY) == null
@@ -142,17 +142,17 @@ final class TenantBuckets {
             } else {
                 loader.add(
                         stored.tenant(),
-                        stored.hasData() ? own -> load(stored, own, bumpRevision, progress) : null);
+                        stored.hasData() ? own -> load(stored, own, options, progress) : null);
             }
         }
         loader.end(formerHosts, history.getLastNumber());
     }
 
     private static void load(
-            Stored stored, Engine own, long bumpRevision, ProgressListener progress) {
+            Stored stored, Engine own, RestoreOptions options, ProgressListener progress) {
         String label = "tenant %s, ".formatted(stored.tenant().getName());
         new BackupLoader(own, (what, bytes, total) -> progress.at(label + what, bytes, total))
                 .load(stored.buckets(), BackupMeta.of(stored.buckets()).compaction());
-        RevisionBump.apply(own, bumpRevision);
+        RevisionBump.apply(own, options);
     }
 }

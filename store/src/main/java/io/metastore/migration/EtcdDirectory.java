@@ -66,7 +66,7 @@ public final class EtcdDirectory implements StateSource {
             database.load(engine, new RestoreOptions(true, 0));
             replay(engine, database.position());
         }
-        RevisionBump.apply(engine, options.bumpRevision());
+        RevisionBump.apply(engine, options);
         engine.flush();
     }
 

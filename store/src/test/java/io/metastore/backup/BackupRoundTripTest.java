@@ -11,6 +11,8 @@ import io.metastore.alarm.AlarmRows;
 import io.metastore.alarm.AlarmStore;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.AlarmType;
+import io.metastore.backup.format.StoredLease;
+import io.metastore.bbolt.BoltCursor;
 import io.metastore.bbolt.BoltReader;
 import io.metastore.bbolt.BoltWriter;
 import io.metastore.disk.BackupDigest;
@@ -86,7 +88,7 @@ final class BackupRoundTripTest {
 
         Engine loaded = States.load(file);
         assertThat(new TimeReader(loaded).revisionAt(2_000, 2_000).getRevision()).isEqualTo(300);
-        RevisionBump.apply(loaded, 100);
+        RevisionBump.apply(loaded, new RestoreOptions(false, 100));
         putAt(loaded, 3_000);
 
         var times = new TimeReader(loaded);
@@ -119,6 +121,18 @@ final class BackupRoundTripTest {
         assertThat(LeaseRows.find(loaded, States.LEASE).remainingMillis(0))
                 .isBetween(600_000 - millisUsed, 600_000L);
         assertThat(LeaseRows.find(loaded, -1).ttlSeconds()).isEqualTo(5);
+    }
+
+    @Test
+    void etcd_finds_no_time_left_by_which_it_would_renew_a_lease() throws IOException {
+        Path file = directory.resolve("file");
+        States.back(States.random(1), file);
+
+        try (BoltReader database = BoltReader.open(file)) {
+            BoltCursor rows = database.bucket(Buckets.LEASE).rows();
+            assertThat(rows.next()).isTrue();
+            assertThat(StoredLease.parseFrom(rows.value()).getRemainingTtlSeconds()).isZero();
+        }
     }
 
     @Test

@@ -8,16 +8,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class RestoreStampTest {
     @ParameterizedTest
     @CsvSource({
-        "prod, 2, 0, true",
-        "prod, 2, 60, true",
-        "prod, 2, 61, false",
-        "prod, 4, 0, false",
-        "test, 2, 0, false"
+        "prod, 100, 0, true",
+        "prod, 100, 60, true",
+        "prod, 100, 61, false",
+        "prod, 2000000000, 0, false",
+        "prod, 4000000000, 0, false",
+        "test, 100, 0, false"
     })
     void only_a_recent_and_unused_file_of_the_same_backup_counts(
-            String origin, long revision, long minutesLater, boolean counts) {
-        var now = new RestoreStamp(origin, revision, minutesLater * 60_000);
+            String origin, long highestRevision, long minutesLater, boolean counts) {
+        var stamp = new RestoreStamp("prod", 2_000_000_000, 0);
 
-        assertThat(new RestoreStamp("prod", 2, 0).isAsRecentAs(now)).isEqualTo(counts);
+        assertThat(stamp.isRecentIn(origin, highestRevision, minutesLater * 60_000))
+                .isEqualTo(counts);
     }
 }

@@ -11,6 +11,7 @@ import io.metastore.continuous.TenantLocations;
 import io.metastore.copy.ClusterClient;
 import io.metastore.copy.feed.Continuity;
 import io.metastore.copy.feed.Snapshots;
+import io.metastore.feed.RevisionJump;
 import io.metastore.feed.SegmentHeaderOrBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,15 +62,18 @@ final class Succession {
                         .getRevision();
         Provenance before = last.getPosition().getProvenance();
         HistoryResponse now = new Continuity(cluster).ask(before);
-        RestoreStamp expected = location.stamp(last);
-        if (revision < expected.revision()) {
+        long highest = last.getHighestRevision();
+        if (!RevisionJump.isBetween(highest, revision)) {
             return false;
         }
         if (now == null) {
+            long endMillis = last.getLastMark().getTimeMillis();
             // etcd has lost the tenants that a backup of MetaStore had, so that needs a decision.
             return TenantLocations.in(location.shelf()).isEmpty()
                     && stampOf(cluster, work)
-                            .filter(found -> found.isAsRecentAs(expected))
+                            .filter(
+                                    found ->
+                                            found.isRecentIn(location.origin(), highest, endMillis))
                             .isPresent();
         }
         boolean ofTenant =

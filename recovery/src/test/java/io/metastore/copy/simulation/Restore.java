@@ -91,7 +91,8 @@ final class Restore {
         Map<String, Disks.Saved> saved = new TreeMap<>();
         var unused =
                 load(
-                        RevisionJump.from(highest) - point.revision(),
+                        RevisionJump.above(highest, Machine.EPOCH_MILLIS + stage.world.now())
+                                - point.revision(),
                         (name, part, engine) -> saved.put(name, Disks.saved(part, engine)));
         return new Disks(
                 Log.begin(rootId, HistoryInfo.Cause.RESTORED, catalog.location().origin()), saved);

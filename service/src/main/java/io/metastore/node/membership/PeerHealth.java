@@ -180,6 +180,20 @@ public final class PeerHealth {
                 : contacts.getOrDefault(id, Contact.NONE).progress().getLacksPeerCertificates();
     }
 
+    /**
+     * Whether a member responds, and would stop at a command with a raised revision. It is asked
+     * only if it has not been yet.
+     */
+    CompletionStage<Boolean> rejectsRaises(long id) {
+        Contact contact = contacts.get(id);
+        if (contact != null || failedNanos.containsKey(id)) {
+            return CompletableFuture.completedStage(
+                    contact != null && !contact.progress().getAppliesRaises());
+        }
+        return requests.progress(id)
+                .handle((progress, failure) -> failure == null && !progress.getAppliesRaises());
+    }
+
     /** The highest index that a member that responds has applied; 0 if none responds. */
     long highestAppliedIndex() {
         return contacts.values().stream().mapToLong(Contact::appliedIndex).max().orElse(0);

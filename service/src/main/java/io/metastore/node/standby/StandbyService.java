@@ -13,6 +13,7 @@ import io.metastore.command.ModeChange;
 import io.metastore.command.StandbyOutcome;
 import io.metastore.node.access.Caller;
 import io.metastore.node.limits.Admission;
+import io.metastore.node.membership.RaiseChoice;
 import io.metastore.node.replication.LinearizableReads;
 import io.metastore.node.replication.Proposer;
 import io.metastore.node.runtime.RejectedException;
@@ -34,6 +35,7 @@ public final class StandbyService {
     private final Proposer proposals;
     private final LinearizableReads reads;
     private final Admission admission;
+    private final RaiseChoice raises;
     private final LongSupplier randomLongs;
 
     public StandbyService(
@@ -41,11 +43,13 @@ public final class StandbyService {
             Proposer proposals,
             LinearizableReads reads,
             Admission admission,
+            RaiseChoice raises,
             LongSupplier randomLongs) {
         this.status = status;
         this.proposals = proposals;
         this.reads = reads;
         this.admission = admission;
+        this.raises = raises;
         this.randomLongs = randomLongs;
     }
 
@@ -73,7 +77,15 @@ public final class StandbyService {
         // Never 0, which is the epoch of a new cluster.
         var change =
                 ModeChange.newBuilder().setRequest(request).setEpoch(randomLongs.getAsLong() | 1);
-        return propose(Command.newBuilder().setModeChange(change), caller);
+        var command = Command.newBuilder().setModeChange(change);
+        if (request.getAction() != Action.FORCE_PROMOTE) {
+            return propose(command, caller);
+        }
+        StandbyStatusResponse now = status.now();
+        return raises.above(Math.max(now.getRevision(), now.getState().getPrimaryRevision()))
+                .thenComposeAsync(
+                        raised -> propose(command.setRaisedRevision(raised), caller),
+                        caller.executor());
     }
 
     private void check(ChangeModeRequest request) {

@@ -1,5 +1,6 @@
 package io.metastore.node.state;
 
+import io.metastore.apply.EntryResult;
 import io.metastore.engine.Deltas;
 import io.metastore.engine.SnapshotSizes;
 import io.metastore.engine.SnapshotSource;
@@ -28,6 +29,7 @@ public final class StateSnapshots {
     private final NodeEnvironment environment;
     private final SnapshotSaver saver;
     private final BooleanSupplier hasRoom;
+    private boolean raised;
 
     /**
      * @param entriesMin log entries after which a snapshot is due
@@ -50,13 +52,18 @@ public final class StateSnapshots {
         this.saver = saver;
     }
 
-    void applied(int entryBytes) {
+    void applied(int entryBytes, EntryResult result) {
         policy.applied(entryBytes);
+        for (EntryResult.Part part : result.parts()) {
+            // The previous release cannot replay a raise, but it can start from a snapshot.
+            raised |= part.raised();
+        }
     }
 
-    /** Requests a snapshot if the log has grown enough. */
+    /** Requests a snapshot if the log has grown enough, or has raised a revision. */
     void requestIfDue() {
-        if (policy.isDue(stores.engine()::sizeBytes) && hasRoom.getAsBoolean()) {
+        if ((raised || policy.isDue(stores.engine()::sizeBytes)) && hasRoom.getAsBoolean()) {
+            raised = false;
             policy.taken();
             consensus.snapshot();
         }

@@ -33,6 +33,7 @@ import io.metastore.command.TenantHistory;
 import io.metastore.command.TenantOutcome;
 import io.metastore.command.TenantOutcome.Rejection;
 import io.metastore.command.TenantRecord;
+import io.metastore.feed.RevisionJump;
 import io.metastore.level.Level;
 import io.metastore.node.Node;
 import io.metastore.node.Tenant;
@@ -59,6 +60,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
 /**
  * Adds, shows, changes and removes tenants. Stages complete on the caller's executor, and may fail
@@ -174,12 +176,25 @@ public final class TenantService {
 
     public CompletionStage<TenantResponse> finishRestore(
             FinishTenantRestoreRequest request, Caller caller) {
-        return caller.changing(
-                request, PermissionCheck::root, () -> propose(finishing(request), caller));
+        return caller.changing(request, PermissionCheck::root, () -> finished(request, caller));
     }
 
-    private TenantChange.Builder finishing(FinishTenantRestoreRequest request) {
-        return change(Action.FINISH_RESTORE, request.getName(), seedOf(request.getClusterId()));
+    private CompletionStage<TenantResponse> finished(
+            FinishTenantRestoreRequest request, Caller caller) {
+        String name = request.getName();
+        var change = change(Action.FINISH_RESTORE, name, seedOf(request.getClusterId()));
+        if (request.getHighestRevision() > RevisionJump.REVISION_MAX) {
+            throw TenantInput.invalid("highestRevision", "no tenant reaches that revision");
+        }
+        long known =
+                Stream.of(name, name + TenantNames.RESTORE)
+                        .map(node.tenants().present()::named)
+                        .filter(Objects::nonNull)
+                        .mapToLong(Tenant::revision)
+                        .reduce(request.getHighestRevision(), Math::max);
+        return node.raises()
+                .above(known)
+                .thenComposeAsync(raised -> propose(change, raised, caller), caller.executor());
     }
 
     public CompletionStage<TenantResponse> place(PlaceTenantRequest request, Caller caller) {
@@ -255,14 +270,19 @@ public final class TenantService {
     }
 
     private CompletionStage<TenantResponse> propose(TenantChange.Builder change, Caller caller) {
+        return propose(change, 0, caller);
+    }
+
+    private CompletionStage<TenantResponse> propose(
+            TenantChange.Builder change, long raisedRevision, Caller caller) {
         if (!protects(change)) {
-            return submit(change, caller);
+            return submit(change, raisedRevision, caller);
         }
         // Authentication may just have been turned on at another member.
         return parts.reads()
                 .latest(caller.executor())
                 .thenRun(node.protection()::requireClosedDefault)
-                .thenCompose(checked -> submit(change, caller));
+                .thenCompose(checked -> submit(change, raisedRevision, caller));
     }
 
     /**
@@ -289,14 +309,19 @@ public final class TenantService {
         return values.getAuthoritiesCount() > 0 && trust.isPrimary(values.getName());
     }
 
-    private CompletionStage<TenantResponse> submit(TenantChange.Builder change, Caller caller) {
+    private CompletionStage<TenantResponse> submit(
+            TenantChange.Builder change, long raisedRevision, Caller caller) {
         if (addsTenant(change) && !node.limits().admitTenant()) {
             throw new Rejected(
                     Rejection.CONFLICT,
                     "the heap has no room for another tenant; give the members more memory, or remove tenants, leases or users");
         }
         List<TenantRecord> gone = TenantRules.gone(node.tenants().present().register());
-        Command command = caller.authored(Command.newBuilder().setTenantChange(change));
+        Command command =
+                caller.authored(
+                        Command.newBuilder()
+                                .setTenantChange(change)
+                                .setRaisedRevision(raisedRevision));
         return node.proposals()
                 .submit(command, caller.executor(), caller.trace())
                 .thenApply(outcome -> response(change, (TenantOutcome) outcome, gone))

@@ -131,7 +131,7 @@ public final class UpgradeService {
 
     /** What this member tells the others about its program. */
     public ProgressResponse.Builder report() {
-        var report = ProgressResponse.newBuilder().setOwnVersion(version());
+        var report = ProgressResponse.newBuilder().setOwnVersion(version()).setAppliesRaises(true);
         return identity.joined() ? report : report.setInitialLevel(identity.initialLevel());
     }
 

@@ -36,6 +36,9 @@ public final class CarelessLife implements AutoCloseable {
                     "members restored",
                     "many terms",
                     "upgrades",
+                    "watchers started over: RESTORED",
+                    "watchers started over: FORCED",
+                    "watchers started over: PROMOTED",
                     "RESTORE_REPEATED",
                     "OLD_RELEASE_KEPT",
                     "RESTORED_ONE_BY_ONE");
@@ -86,6 +89,8 @@ public final class CarelessLife implements AutoCloseable {
             lostMembersReturn();
         } else if (number == 3) {
             firstMemberLosesItsDisk();
+        } else if (number == 5) {
+            promote();
         } else if (number >= FIRST_MISTAKE && number < CAREFUL) {
             make(List.of(Mistakes.Kind.values()).get((int) number - FIRST_MISTAKE));
         } else if (number == CAREFUL) {
@@ -118,6 +123,12 @@ public final class CarelessLife implements AutoCloseable {
     private void make(Mistakes.Kind mistake) {
         recovery.run();
         new Mistakes(chores, site.any(backups)).make(mistake);
+    }
+
+    private void promote() throws IOException {
+        recovery.run();
+        chores.awaitVoters();
+        new Promotions(chores).make();
     }
 
     /** A cluster that has grown has a member whose flags would found a cluster of one. */
@@ -203,8 +214,8 @@ public final class CarelessLife implements AutoCloseable {
         }
     }
 
-    private void haveAccident() {
-        switch (random.nextInt(11)) {
+    private void haveAccident() throws IOException {
+        switch (random.nextInt(12)) {
             case 0 -> some().forEach(this::empty);
             case 1, 2 -> some().forEach(machine -> putBack(machine, site.any(copies.get(machine))));
             case 3 -> some().forEach(machine -> restore(machine, site.any(backups)));
@@ -225,6 +236,7 @@ public final class CarelessLife implements AutoCloseable {
                                                     EnumSet.of(
                                                             Mistakes.Kind
                                                                     .LOST_AFTER_MANY_TERMS)))));
+            case 10 -> promote();
             default -> machines.forEach(machine -> machine.start(false));
         }
     }
@@ -245,6 +257,7 @@ public final class CarelessLife implements AutoCloseable {
 
     private void putBack(Machine machine, Volume.Copy copy) {
         change("disks put back", machine, volume -> volume.putBack(copy));
+        model.diskPutBack();
     }
 
     /** With the flags of the first day, or as one of three if those do not name the machine. */

@@ -338,7 +338,7 @@ final class Machine {
                         ReadMode.INDEX,
                         forced,
                         0),
-                volume.directory,
+                volume.directory.resolve("state"),
                 ProposalLimits.of(1 << 20, requestMillis, 64 << 20, 32_768, 16 << 20),
                 new WatchLimits(1_000, 100, 4, 2_000, 500, 5, 500, 3, 500, 100, 3_000_000_000L),
                 new ReconfigurationRules(true, 1, requestMillis, false, PeerPort.OPEN),

@@ -33,16 +33,23 @@ final class Model {
     /** What each machine has last shown with the disk that it has. */
     private final Map<Machine, Seen> seen = new LinkedHashMap<>();
 
+    private final LastingWatcher watcher;
     private int writes;
 
     Model(Site site, List<Machine> machines) {
         this.site = site;
         this.machines = machines;
+        watcher = new LastingWatcher(site);
         writesDefault = site.random().nextBoolean();
     }
 
     void diskChanged(Machine machine) {
         seen.remove(machine);
+    }
+
+    /** No member can know of that, so the manual says to restart clients. */
+    void diskPutBack() {
+        watcher.diskPutBack();
     }
 
     /** Lets the members come to rest, and then checks them. Returns those that are ready. */
@@ -141,6 +148,7 @@ final class Model {
             }
             acknowledged.add(fact.get());
         }
+        watcher.resumeAt(member);
         read().forEach(
                         (other, facts) -> {
                             if (member.serves() && members(other).equals(members(member))) {

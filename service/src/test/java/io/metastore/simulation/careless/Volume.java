@@ -89,7 +89,7 @@ final class Volume implements AutoCloseable {
         erase();
         var engine = new MemoryEngine();
         try (BackupReader reader = BackupReader.open(backup)) {
-            reader.load(engine, RestoreOptions.DEFAULT);
+            reader.load(engine, RestoreOptions.ofRecovery(false));
         }
         var history = RestoredHistory.begin(engine, member, false);
         List<Peer> voters = member.bootstrapMembers().stream().map(Peer::of).toList();

@@ -35,6 +35,9 @@ public enum Workaround {
     OLDER_PROGRAMS("storage/LineageStore", "admitsOlderProgramAt"),
     SHORT_QUESTION(Map.of("node/history/Standings", "!hasLineage")),
 
+    RAISES(Map.of("node/StartRaise", "isEmpty")),
+    CLOCK_IN_RAISES(Map.of("node/membership/RaiseChoice", "getAsLong")),
+
     SURVIVOR_SNAPSHOT("SurvivorSnapshot", "!isAfter"),
     MATCHED_COMMITS("EarlyCommits", "hasSyncedIn"),
     SYNCED_CONFIRMATIONS("EarlyCommits", "isCommitted"),

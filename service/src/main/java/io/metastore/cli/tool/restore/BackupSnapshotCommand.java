@@ -135,7 +135,8 @@ public final class BackupSnapshotCommand {
     }
 
     private Written write(Catalog catalog, RestorePoint point, Path file) {
-        RestoreStamp stamp = catalog.location().stamp(catalog.head().header());
+        RestoreStamp stamp =
+                catalog.location().stamp(catalog.head().header(), System.currentTimeMillis());
         // The usual temporary directory may be in memory.
         Path work =
                 flags.isGiven("work-dir")

@@ -12,7 +12,6 @@ import io.metastore.continuous.RestorePoint;
 import io.metastore.copy.SystemPlatform;
 import io.metastore.datadir.RestoredDirectory;
 import io.metastore.datadir.RestoredState;
-import io.metastore.feed.RevisionJump;
 import io.metastore.text.Times;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,7 +30,6 @@ final class ContinuousRestore {
     private final boolean severalMembers;
     private long revision;
     private long timeline;
-    private long bump;
     private String pointFlags = "";
     private String fixed = "";
     private boolean ofEtcd;
@@ -66,25 +64,23 @@ final class ContinuousRestore {
         timeline = point.chapter().getTimeline();
         Catalog part = wanted.within(catalog);
         var found = new ClusterPoint(part, point, wanted.chosen(), !wanted.areGiven());
-        long highest =
-                Math.max(found.highestRevision(), catalog.head().header().getHighestRevision());
-        bump = givenBump == null ? RevisionJump.from(highest) - revision : givenBump;
+        long highestOfAll = catalog.head().header().getHighestRevision();
+        long highest = Math.max(found.highestRevision(), highestOfAll);
+        long lost = Math.max(found.lostRevisions(), highestOfAll - revision);
         pointFlags = wanted.fixed(part, point);
         fixed =
                 pointFlags
                         + (withheld.isEmpty()
                                 ? ""
                                 : " --without-data " + String.join(",", withheld))
-                        + " --bump-revision "
-                        + bump
-                        + (bump == 0 ? "" : " --mark-compacted");
+                        + bumpFlags();
         if (severalMembers && !wanted.areFixed()) {
             throw moves();
         }
         ClusterPoint all = severalMembers ? settled(part, point, found) : found;
         all.withhold(withheld, severalMembers);
         moment = point.timeMillis() > 0 || all.hasTenants() ? all.time() : null;
-        if (bump > 0 && bump <= highest - revision) {
+        if (givenBump != null && givenBump > 0 && givenBump <= lost) {
             context.console()
                     .error(
                             "warning: clients have seen revisions up to %d, and --bump-revision stays below; the default is safe"
@@ -93,11 +89,23 @@ final class ContinuousRestore {
         try (var shown = new ReplayProgress(context)) {
             RestoredDirectory.Source source = room -> checked(all, room, shown);
             fresh.nameOrigin(catalog.location().origin());
-            var restored = fresh.create(source, new RestoreOptions(false, bump), disableAuth);
+            fresh.raiseAbove(highest);
+            var options =
+                    givenBump == null
+                            ? RestoreOptions.ofRecovery(false)
+                            : new RestoreOptions(false, givenBump);
+            var restored = fresh.create(source, options, disableAuth);
             all.warnings().forEach(lack -> wanted.warn(lack, context.console()));
             ofEtcd = all.isOfEtcd();
             return restored;
         }
+    }
+
+    private String bumpFlags() {
+        if (givenBump == null) {
+            return "";
+        }
+        return " --bump-revision " + givenBump + (givenBump == 0 ? "" : " --mark-compacted");
     }
 
     private StateSource checked(ClusterPoint all, Path room, ReplayProgress shown) {
@@ -149,7 +157,9 @@ final class ContinuousRestore {
     void describe(Map<String, Object> fields) {
         fields.put("timeline", timeline);
         fields.put("restoredRevision", revision);
-        fields.put("bumpRevision", bump);
+        if (givenBump != null) {
+            fields.put("bumpRevision", givenBump);
+        }
         if (moment != null) {
             fields.put("restoredTime", moment.toString());
         }
@@ -160,7 +170,10 @@ final class ContinuousRestore {
      * @param others the names of the other members
      */
     String notes(String others) {
-        String raised = bump == 0 ? "" : " The revision was raised, so that watchers start over.";
+        String raised =
+                givenBump == null || givenBump == 0
+                        ? ""
+                        : " The revision was raised, so that watchers start over.";
         String notes =
                 "The keys are those of revision %d of timeline %d.%s%n"
                                 .formatted(revision, timeline, raised)

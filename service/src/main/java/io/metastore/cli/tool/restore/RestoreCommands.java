@@ -28,7 +28,7 @@ public final class RestoreCommands {
                     Flag.integer(
                             "bump-revision",
                             0,
-                            "Increase the latest revision by this much after restoring; 0 leaves it unchanged. A continuous backup has a safe default."),
+                            "Increase the latest revision by exactly this much; 0 keeps it and the history of keys, but watchers may then miss changes. Without this flag, the new cluster begins above all revisions that clients have seen."),
                     Flag.bool(
                             "mark-compacted",
                             "Mark all revisions up to the new latest one as compacted, so that watchers start over. Required with --bump-revision."),
@@ -62,7 +62,7 @@ public final class RestoreCommands {
                 .explained(
 """
 The source is a snapshot of MetaStore or of etcd 3.4 to 3.7, the location of a continuous backup, or the data directory of any stopped member of etcd 3.5 to 3.7, even one that was killed. It is not changed. A snapshot at s3://bucket/key is first downloaded to the parent of the new data directory.
-Run this command once for each new member, with the same source, --initial-cluster and token, but a different --name, or with each member's own --config-file. The new cluster begins its own history, so members of the old cluster cannot join it by mistake.
+Run this command once for each new member, with the same source, --initial-cluster and token, but a different --name, or with each member's own --config-file. The new cluster begins its own history, so members of the old cluster cannot join it by mistake. It begins at a far higher revision, so that watchers start over, unless the source is a directory of etcd.
 etcd cannot read the result. For a continuous backup, see backup restore --help.""")
                 .with(OF_ETCD_FILES)
                 .with(BackupFlags.LOCATION)
@@ -76,8 +76,8 @@ etcd cannot read the result. For a continuous backup, see backup restore --help.
                         "# The second of three members:",
                         "snapshot restore backup.db --data-dir new --name m2 \\",
                         "  --initial-cluster m1=http://h1:2380,m2=http://h2:2380,m3=http://h3:2380",
-                        "# For clients that watch, such as Kubernetes, so that they notice the rollback:",
-                        "snapshot restore backup.db --data-dir new --bump-revision 1000000000 --mark-compacted");
+                        "# To look at earlier versions of keys, in a member without clients:",
+                        "snapshot restore backup.db --data-dir old --bump-revision 0");
     }
 
     /** {@code backup restore}. */

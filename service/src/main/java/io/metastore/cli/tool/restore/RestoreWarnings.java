@@ -42,7 +42,7 @@ final class RestoreWarnings {
     }
 
     static String ofQuota(long backupBytes, long quotaBytes, long neededQuotaBytes) {
-        return "RocksDB keeps no deltas, so the data may take %s, and a member with a quota of %s would refuse writes. Start it with --quota-backend-bytes %d or more, or drop the history by restoring with --bump-revision 1000000000 --mark-compacted"
+        return "RocksDB keeps no deltas, so the data may take %s, and a member with a quota of %s would refuse writes. Start it with --quota-backend-bytes %d or more, or drop the history by restoring from a snapshot without --bump-revision"
                 .formatted(ByteSize.text(backupBytes), ByteSize.text(quotaBytes), neededQuotaBytes);
     }
 

@@ -25,6 +25,7 @@ import io.metastore.datadir.NewMember;
 import io.metastore.datadir.ReplacedData;
 import io.metastore.datadir.RestoredDirectory;
 import io.metastore.datadir.RestoredState;
+import io.metastore.feed.RevisionJump;
 import io.metastore.migration.EtcdDirectory;
 import io.metastore.migration.EtcdFiles;
 import io.metastore.text.Reasons;
@@ -103,7 +104,7 @@ public final class SnapshotRestoreCommand {
                 printJson(created, target, restored);
             } else {
                 print(created, target, restored);
-                context.console().print(whoCanRead());
+                context.console().print(whoCanRead(restored.shownRevision()));
                 var advice = new StartAdvice(flags, created, target, walDirectory, space);
                 context.console().print(advice.text(user));
             }
@@ -118,7 +119,7 @@ public final class SnapshotRestoreCommand {
     }
 
     /** Whoever has backed up etcd probably wants etcd back, so that way comes first. */
-    private String whoCanRead() {
+    private String whoCanRead(long revision) {
         String only = "Only MetaStore can read this directory; etcd cannot.\n";
         if (continuous != null && continuous.isOfEtcd()) {
             List<String> words = new ArrayList<>(List.of("backup", "snapshot", place, "etcd.db"));
@@ -128,8 +129,10 @@ public final class SnapshotRestoreCommand {
                     .formatted(only, ShellWord.program(), quoted, continuous.pointFlags());
         }
         if (snapshotOfEtcd) {
-            return "%n%sThe snapshot is of etcd. To go back to etcd, give it to etcdutl snapshot restore instead, which needs a local file that is not encrypted. If clients watch, as Kubernetes does, add --bump-revision 1000000000 --mark-compacted.%n%nOr, to change to MetaStore:%n"
-                    .formatted(only);
+            return "%n%sThe snapshot is of etcd. To go back to etcd, give it to etcdutl snapshot restore instead, which needs a local file that is not encrypted. If clients watch, as Kubernetes does, add --bump-revision %d --mark-compacted on each member.%n%nOr, to change to MetaStore:%n"
+                    .formatted(
+                            only,
+                            RevisionJump.above(revision, System.currentTimeMillis()) - revision);
         }
         return only;
     }
@@ -264,7 +267,11 @@ public final class SnapshotRestoreCommand {
         if (bumpRevision == 0 && markCompacted) {
             throw new ToolUsageException("--mark-compacted requires --bump-revision");
         }
-        return new RestoreOptions(flags.isOn("skip-hash-check"), bumpRevision);
+        boolean skipHashCheck = flags.isOn("skip-hash-check");
+        // The directory of a stopped etcd has all that its clients have seen.
+        return flags.isGiven("bump-revision") || Files.isDirectory(Path.of(place))
+                ? new RestoreOptions(skipHashCheck, bumpRevision)
+                : RestoreOptions.ofRecovery(skipHashCheck);
     }
 
     private void printJson(NewMember created, Path target, RestoredState restored) {
@@ -279,6 +286,9 @@ public final class SnapshotRestoreCommand {
         fields.put("revision", restored.revision());
         fields.put("compactRevision", restored.compactRevision());
         fields.put("totalKey", restored.keys());
+        if (restored.raisedAtStart()) {
+            fields.put("raisedAtStart", true);
+        }
         if (restored.tenants() > 0) {
             fields.put("tenants", restored.tenants());
             fields.put("awaitingData", restored.awaiting());
@@ -303,10 +313,15 @@ public final class SnapshotRestoreCommand {
                         "Restored %d keys at revision %d to %s (member %s of cluster %s).%n"
                                 .formatted(
                                         restored.keys(),
-                                        restored.revision(),
+                                        restored.shownRevision(),
                                         target,
                                         Long.toHexString(created.memberId()),
                                         Long.toHexString(created.clusterId())));
+        if (restored.raisedAtStart()) {
+            context.console()
+                    .print(
+                            "The cluster will begin at a far higher revision, so that watchers start over. Earlier versions of keys stay only in the backup.\n");
+        }
         if (restored.tenants() > 0) {
             context.console()
                     .print(

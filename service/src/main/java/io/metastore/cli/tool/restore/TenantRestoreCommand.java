@@ -86,6 +86,8 @@ public final class TenantRestoreCommand {
     /** Those in the backup; empty if it has none. */
     private TenantSettings settings = TenantSettings.getDefaultInstance();
 
+    private long highestRevision;
+
     private TenantRestoreCommand(Invocation call) {
         this.call = call;
         flags = call.arguments();
@@ -256,6 +258,7 @@ public final class TenantRestoreCommand {
         RestorePoint found = point.find(catalog, call.console());
         refuseDefault(own -> own.getClusterId() == found.chapter().getPosition().getClusterId());
         refuseEmpty(found);
+        highestRevision = catalog.head().header().getHighestRevision();
         boolean needsRoll = existing == null && catalog.location().isOfTenant();
         TenantRoll roll = needsRoll ? Rolls.at(catalog, found) : null;
         if (roll != null) {
@@ -311,7 +314,8 @@ public final class TenantRestoreCommand {
             var finish =
                     FinishTenantRestoreRequest.newBuilder()
                             .setName(name)
-                            .setClusterId(copy.getClusterId());
+                            .setClusterId(copy.getClusterId())
+                            .setHighestRevision(highestRevision);
             return TenantCommands.send(
                     call, tenants -> tenants.finishTenantRestore(finish.build()));
         } catch (ExplainedFailure e) {

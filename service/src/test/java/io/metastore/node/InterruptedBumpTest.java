@@ -10,13 +10,12 @@ import io.metastore.command.ModeChange;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-final class ForcedBumpTest {
+final class InterruptedBumpTest {
     @ParameterizedTest
-    @CsvSource({"0, true", "1, true", "2, true", "3, true", "1, false", "2, false", "3, false"})
-    void the_next_start_finishes_a_bump_from_any_step(int steps, boolean requested)
-            throws Exception {
+    @ValueSource(ints = {1, 2, 3})
+    void the_next_start_finishes_a_bump_from_any_step(int steps) throws Exception {
         try (var member = new SoloMember()) {
             Node node = member.node();
             var promotion = ChangeModeRequest.newBuilder().setAction(Action.FORCE_PROMOTE);
@@ -27,7 +26,7 @@ final class ForcedBumpTest {
                     .subList(0, steps)
                     .forEach(step -> change(node, step));
 
-            bump(node, requested);
+            finish(node);
 
             assertThat(node.tenant().revision()).isEqualTo(2_000_000_000L);
             assertThat(node.tenant().compactRevision()).isEqualTo(2_000_000_000L);
@@ -40,19 +39,19 @@ final class ForcedBumpTest {
     void a_plain_start_and_a_standby_keep_their_revision() throws Exception {
         try (var member = new SoloMember()) {
             Node node = member.node();
-            bump(node, false);
+            finish(node);
             change(node, yieldTo("https://primary:2379"));
 
-            bump(node, true);
+            finish(node);
 
             assertThat(node.tenant().revision()).isOne();
             assertThat(state(node).getPrimary()).isEqualTo("https://primary:2379");
         }
     }
 
-    private static void bump(Node node, boolean requested) {
-        new ForcedBump(node.proposals(), node.parts().environment())
-                .run(node.tenants().all(), requested)
+    private static void finish(Node node) {
+        new InterruptedBump(node.proposals(), node.parts().environment())
+                .finish(node.tenants().all())
                 .toCompletableFuture()
                 .join();
     }

@@ -1,0 +1,81 @@
+package io.metastore.tests.releases;
+
+import static io.metastore.tests.client.Requests.get;
+import static io.metastore.tests.client.Requests.put;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.metastore.api.admin.ChangeModeRequest;
+import io.metastore.api.admin.ChangeModeRequest.Action;
+import io.metastore.api.admin.StandbyStatusRequest;
+import io.metastore.tests.client.Await;
+import io.metastore.tests.client.Client;
+import io.metastore.tests.cluster.Cluster;
+import io.metastore.tests.cluster.Launcher;
+import io.metastore.tests.cluster.Member;
+import io.metastore.tests.cluster.Product;
+import io.metastore.tests.cluster.Storage;
+import io.metastore.tests.faults.SnapshotFolder;
+import io.metastore.tests.junit.OnCluster;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Recoveries in the middle of an upgrade keep all members alike, and leave the way back open. */
+@Tag("last-release")
+@OnCluster(members = 3, products = Product.METASTORE, storages = Storage.MEMORY)
+final class MixedRecoveriesIT {
+    private static final long FIXED_JUMP = 2_000_000_000L;
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private final Launcher launcher;
+
+    MixedRecoveriesIT(Launcher launcher) {
+        this.launcher = launcher;
+    }
+
+    @Test
+    void a_promotion_beside_the_release_and_a_forced_start_before_going_back() {
+        Cluster cluster = launcher.prepare();
+        Member upgraded = cluster.member(0);
+        Client client = upgraded.client();
+        upgraded.start();
+        cluster.members().subList(1, 3).forEach(Member::startRelease);
+        cluster.members().forEach(Member::awaitReady);
+        Await.until("level 10", PATIENCE, () -> Contents.level(client) >= 10);
+        Await.answer(() -> client.kv().put(put("kept", "v")));
+
+        change(client, Action.YIELD);
+        change(client, Action.FORCE_PROMOTE);
+
+        for (Member member : cluster.members()) {
+            assertThat(Await.answer(member.client()::revision)).isEqualTo(FIXED_JUMP);
+        }
+
+        cluster.members().forEach(Member::kill);
+        upgraded.start("--force-new-cluster");
+        upgraded.awaitReady();
+        long raised = Await.answer(client::revision);
+        assertThat(raised).isGreaterThan(1000 * FIXED_JUMP);
+        Await.until("a snapshot", PATIENCE, () -> new SnapshotFolder(upgraded).newestIndex() > 0);
+        upgraded.stop();
+        upgraded.startRelease();
+        upgraded.awaitReady();
+
+        var kept = Await.answer(() -> client.kv().range(get("kept")));
+        assertThat(kept.getCount()).isOne();
+        assertThat(kept.getHeader().getRevision()).isEqualTo(raised);
+    }
+
+    private static void change(Client client, Action action) {
+        var now = client.admin().standbyStatus(StandbyStatusRequest.getDefaultInstance());
+        client.admin()
+                .changeMode(
+                        ChangeModeRequest.newBuilder()
+                                .setAction(action)
+                                .setExpectedEpoch(now.getState().getEpoch())
+                                .setPrimary("http://primary.test:2379")
+                                .setPrimaryClusterId(1)
+                                .setAllowTwoPrimaries(true)
+                                .build());
+    }
+}
