@@ -2,9 +2,11 @@ import assert from 'node:assert/strict';
 import {openConsole, test} from './harness.js';
 import {startCluster} from './members.js';
 import {share} from './shared.js';
+import {Store} from './store.js';
 
 const PASSWORD = 'correct horse';
 const cluster = share(startCluster);
+const unprepared = share(startCluster);
 
 /** A member whose users belong to the tests of this file. */
 const member = async () => (await cluster()).members[0].url;
@@ -32,6 +34,12 @@ test('authentication is set up from nothing, and turned off again', async t => {
   await dialog.getByLabel('Prefix').fill('/app/');
   await confirm('Grant');
   await page.getByRole('cell', {name: 'every key that begins with /app/'}).waitFor();
+  // This takes nothing away: alice still writes below.
+  await page.getByRole('button', {name: 'Grant a permission'}).click();
+  await dialog.locator('select').first().selectOption('read');
+  await dialog.getByLabel('Prefix').fill('/app/');
+  await dialog.getByText('The role keeps what it may already do').waitFor();
+  await confirm('Grant');
 
   await page.getByRole('link', {name: '← Access'}).click();
   await page.getByRole('button', {name: 'Add a user'}).click();
@@ -42,10 +50,17 @@ test('authentication is set up from nothing, and turned off again', async t => {
   await dialog.getByLabel('Role').selectOption('deploy');
   await confirm('Grant');
   await page.getByRole('cell', {name: 'deploy'}).waitFor();
+  await page.getByRole('button', {name: 'Grant a role'}).click();
+  assert.equal(await dialog.getByLabel('Role').inputValue(), '');
+  await confirm('Cancel');
 
   await page.getByRole('link', {name: '← Access'}).click();
   await page.getByRole('button', {name: 'Turn on authentication'}).click();
   await dialog.getByLabel('Password for the new user root').fill(PASSWORD);
+  await dialog.getByLabel('Type it again').fill('slip');
+  await dialog.getByText('The two passwords differ.').waitFor();
+  assert.ok(await dialog.getByRole('button', {name: 'Turn on authentication'}).isDisabled());
+  await dialog.getByLabel('Type it again').fill(PASSWORD);
   await confirm('Turn on authentication');
   await dialog.getByLabel('User name').fill('root');
   await dialog.getByLabel('Password', {exact: true}).fill(PASSWORD);
@@ -62,6 +77,39 @@ test('authentication is set up from nothing, and turned off again', async t => {
 
   await page.getByRole('button', {name: 'Turn off authentication'}).click();
   await confirm('Turn off authentication');
+  await page.getByText('Authentication is off.').waitFor();
+});
+
+test('authentication stays off unless root can sign in', async t => {
+  const url = (await unprepared()).members[0].url;
+  const {page, store, open} = await openConsole(t, {url});
+  const dialog = page.getByRole('dialog');
+  const confirm = name => dialog.getByRole('button', {name, exact: true}).click();
+  const enable = async password => {
+    await open('access');
+    await page.getByRole('button', {name: 'Turn on authentication'}).click();
+    await dialog.getByLabel('Password of root').fill(password);
+    await confirm('Turn on authentication');
+  };
+  const refused = () => dialog.getByText('you could not sign in as root').waitFor();
+  await store.post('/api/v1/users', {name: 'root'});
+  await open('access', null, '?user=root');
+  await page.getByRole('button', {name: 'Change password'}).click();
+  await dialog.getByLabel('New password').fill(PASSWORD);
+  await dialog.getByLabel('Type it again').fill(PASSWORD);
+  await confirm('Change password');
+  await dialog.getByText('was added without a password').waitFor();
+  for (const password of ['', PASSWORD]) await enable(password).then(refused);
+
+  await store.post('/v3/auth/user/delete', {name: 'root'});
+  await store.post('/api/v1/users', {name: 'root', password: PASSWORD});
+  await enable('forgotten').then(refused);
+  await enable(PASSWORD);
+  await page.getByRole('heading', {name: 'Sign in'}).waitFor();
+
+  const root = new Store(url, {Authorization: `Basic ${btoa(`root:${PASSWORD}`)}`});
+  await root.post('/v3/auth/disable', {});
+  await dialog.waitFor({state: 'detached'});
   await page.getByText('Authentication is off.').waitFor();
 });
 

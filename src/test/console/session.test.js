@@ -78,6 +78,58 @@ test('a session that ends in the middle leaves the page as it is', async t => {
   assert.equal(await page.locator('main h1[data-kept]').count(), 1);
 });
 
+test('signing out ends the session', async t => {
+  const url = await guarded();
+  const {page} = await openConsole(t, {url});
+  await page.goto(`${url}/console/`);
+  await signIn(page, 'alice');
+  await page.getByRole('dialog').waitFor({state: 'detached'});
+  const [{name, value}] = await page.context().cookies();
+  const statuses = () => Promise.all([{Cookie: `${name}=${value}`, 'Metastore-Console': '1'}, {Authorization: `Bearer ${value}`}]
+    .map(async headers => (await fetch(`${url}/kv?key=/app/limits`, {headers})).status));
+  assert.deepEqual(await statuses(), [200, 200]);
+  await page.getByRole('button', {name: 'Sign out'}).click();
+  await page.getByRole('heading', {name: 'Sign in', exact: true}).waitFor();
+  assert.deepEqual(await statuses(), [401, 401]);
+});
+
+test('the next user sees nothing of the last one, whichever tab signs in', async t => {
+  const url = await guarded();
+  const {page} = await openConsole(t, {url});
+  await new Store(url, {Authorization: `Basic ${btoa(`root:${PASSWORD}`)}`}).put('/vault', 'only for root');
+  const inAnotherTab = name => page.request.post(`${url}/api/v1/session`, {data: {name, password: PASSWORD}});
+  const denied = async () => {
+    await page.getByText('Roles of alice: deploy').waitFor();
+    assert.doesNotMatch(await page.content(), /only for root/);
+  };
+  await page.goto(`${url}/console/${keyPath('key', '/vault')}`);
+  await signIn(page, 'root');
+  await page.getByText('only for root').waitFor();
+  await page.context().clearCookies();
+  await page.getByRole('heading', {name: 'Sign in again'}).waitFor();
+  const backdrop = await page.getByRole('dialog').evaluate(dialog => getComputedStyle(dialog, '::backdrop').backgroundColor);
+  assert.match(backdrop, /^rgb\(/, 'it is opaque');
+  await signIn(page, 'alice');
+  await denied();
+
+  await inAnotherTab('root');
+  await page.getByText('only for root').waitFor();
+  await inAnotherTab('alice');
+  await denied();
+});
+
+test('administrators cannot take their own access away', async t => {
+  const url = await guarded();
+  const {page} = await openConsole(t, {url});
+  const root = new Store(url, {Authorization: `Basic ${btoa(`root:${PASSWORD}`)}`});
+  await root.post('/api/v1/users', {name: 'dora', password: PASSWORD});
+  await root.post('/api/v1/users/dora/roles', {role: 'root'});
+  await page.goto(`${url}/console/#/access?user=dora`);
+  await signIn(page, 'dora');
+  assert.ok(await page.getByRole('button', {name: 'Revoke'}).isDisabled());
+  assert.ok(await page.getByRole('button', {name: 'Delete user'}).isDisabled());
+});
+
 test('scripts cannot read the session', async t => {
   const {page} = await openConsole(t, {url: await guarded()});
   await page.goto(`${await guarded()}/console/`);

@@ -1,6 +1,7 @@
 import {html, render, useEffect, useLayoutEffect, useState} from './lib.js';
 import {Problem} from './api/client.js';
 import {startLooking} from './api/health.js';
+import {sessionStore} from './api/session.js';
 import {loadSession} from './api/sign-in.js';
 import {useStore} from './api/store.js';
 import {useTenant} from './api/tenant.js';
@@ -76,6 +77,12 @@ function App() {
       : html`<${Page} key=${id} params=${params} />`}
   <//>`;
 }
+
+sessionStore.subscribe(() => {
+  if (!sessionStore.value.leaving) return;
+  render(null, document.body);
+  location.reload();
+});
 
 // The page's own files come at the same time as the texts.
 load(read(location.hash).page).catch(() => {});

@@ -19,6 +19,13 @@ export function onSignedOut(handler) {
   signIn = handler;
 }
 
+/** The session whose data the page shows. The member refuses its requests once another tab has replaced that. */
+let shownSession = null;
+
+export function keepToSession(id) {
+  shownSession = id;
+}
+
 /** @type {string|false} */
 let localReads = false;
 
@@ -65,6 +72,7 @@ export async function send(path, {method = 'GET', query, body, headers, signal} 
   if (tenantStore.value.ended && path !== 'api/v1/session') throw new Problem({code: 'TENANT_NOT_FOUND'});
   const write = method !== 'GET';
   const sent = {'Metastore-Console': '1', ...TENANT_HEADERS, ...headers};
+  if (shownSession && path !== 'api/v1/session') sent['Metastore-Session'] = shownSession;
   if (body !== undefined) sent['Content-Type'] = 'application/json';
   let response;
   try {

@@ -5,10 +5,11 @@ import {Store, useStore} from './store.js';
 
 /**
  * Who uses the page, and what the user may do. `user` is null while authentication is off; `all` is
- * true for those who may do everything. `asking` is true while the sign-in is shown.
+ * true for those who may do everything. `asking` is true while the sign-in is shown, and `leaving`
+ * once the page must start anew for another user.
  */
 export const sessionStore = new Store({
-  user: null, all: false, roles: [], permissions: [], asking: false, known: false,
+  user: null, all: false, roles: [], permissions: [], asking: false, known: false, leaving: false,
 });
 
 const hasAlarm = name => health.value.status?.errors.some(error => error.includes(name)) ?? false;
@@ -17,6 +18,8 @@ const hasAlarm = name => health.value.status?.errors.some(error => error.include
 export const session = {
   /** Whether the member has said who the user is. */
   get known() { return sessionStore.value.known; },
+  /** Whether the sign-in is shown. */
+  get asking() { return sessionStore.value.asking; },
   get user() { return sessionStore.value.user; },
   get all() { return sessionStore.value.all; },
   /** Whether the user may look at load, status and settings. */

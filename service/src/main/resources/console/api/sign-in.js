@@ -1,39 +1,82 @@
-import {del, get, onSignedOut, post} from './client.js';
+import {Problem, del, get, keepToSession, onSignedOut, post} from './client.js';
 import {sessionStore} from './session.js';
+
+const PATH = 'api/v1/session';
+const LOOK_MILLIS = 2000;
+const NOT_ENDED = 'metastore.notEnded';
 
 /** Requests that need a session, until the user has signed in. */
 let waiting = [];
 
+/** @type {string|null|undefined} whose data the page has: null without authentication, undefined if it has none */
+let owner;
+
+/** Whether the cluster could not end the session at the last sign-out in this tab. */
+export const notEnded = sessionStorage.getItem(NOT_ENDED) !== null;
+sessionStorage.removeItem(NOT_ENDED);
+
+/** Takes everything off the page first, so that no draft can hold up the reload. */
+function startAnew() {
+  sessionStore.patch({leaving: true});
+  return new Promise(() => {});
+}
+
+/** Goes on with the session that the browser has now. Returns false if it has none. */
+async function resume() {
+  const answer = await get(PATH).catch(problem => {
+    if (problem.code !== 'UNAUTHENTICATED') throw problem;
+    return null;
+  });
+  const {user, all} = answer?.data ?? {};
+  if (!user && !all) return false;
+  // Without authentication, everybody may see what the page has. So may root, if it was open to all.
+  if (user && owner !== undefined && user !== owner && !(owner === null && all)) return startAnew();
+  owner = user ?? null;
+  keepToSession(answer.headers.get('Metastore-Session'));
+  const ready = waiting;
+  waiting = [];
+  sessionStore.set({...answer.data, asking: false, known: true});
+  ready.forEach(resolve => resolve());
+  return true;
+}
+
 /** Finds out who the user is. */
 export async function loadSession() {
-  try {
-    const {data} = await get('api/v1/session');
-    sessionStore.patch({...data, known: true});
-    if (!data.user && !data.all) await askToSignIn();
-  } catch (problem) {
-    if (problem.code !== 'UNAUTHENTICATED') throw problem;
-    await askToSignIn();
+  if (!await resume()) await askToSignIn();
+}
+
+/** Another tab may sign in meanwhile, and another client may turn authentication off. */
+async function askUntilAnswered(requests) {
+  // The page tells by itself if the member does not respond.
+  const look = () => resume().catch(() => false);
+  await look();
+  if (waiting === requests) sessionStore.patch({asking: true});
+  while (waiting === requests) {
+    await new Promise(resolve => { setTimeout(resolve, LOOK_MILLIS); });
+    if (waiting === requests && !document.hidden) await look();
   }
 }
 
-/** Shows the sign-in over the page. Requests that wait for it go on afterwards. */
+/** Shows the sign-in over the page. Requests that wait for it go on afterwards, unless another user signs in. */
 export function askToSignIn() {
-  sessionStore.patch({asking: true});
-  return new Promise((resolve, reject) => waiting.push({resolve, reject}));
+  return new Promise(resolve => {
+    if (waiting.push(resolve) === 1) askUntilAnswered(waiting);
+  });
 }
 
 export async function signIn(name, password) {
-  await post('api/v1/session', {name, password});
-  const {data} = await get('api/v1/session');
-  const ready = waiting;
-  waiting = [];
-  sessionStore.set({...data, asking: false, known: true});
-  ready.forEach(({resolve}) => resolve());
+  await post(PATH, {name, password});
+  if (!await resume()) throw new Problem({status: 401, code: 'UNAUTHENTICATED'});
 }
 
 export async function signOut() {
-  await del('api/v1/session');
-  location.reload();
+  try {
+    await del(PATH);
+  } catch (problem) {
+    if (problem.code === 'UNREACHABLE') throw problem;
+    if (problem.code !== 'UNAUTHENTICATED') sessionStorage.setItem(NOT_ENDED, '');
+  }
+  await startAnew();
 }
 
 onSignedOut(askToSignIn);

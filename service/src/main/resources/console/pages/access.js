@@ -33,7 +33,7 @@ export default function Page({params}) {
 function Lists({params, mayChange}) {
   const {find: contains} = params;
   const session = useSession();
-  const status = useResource(signal => get('api/v1/authentication', {}, {signal}));
+  const status = useResource(signal => get('api/v1/authentication', {}, {signal}), [session.asking]);
   const users = useResource(signal => list('users', {from: params.users, contains}, signal),
     [params.users, contains]);
   const roles = useResource(signal => list('roles', {from: params.roles, contains}, signal),

@@ -1,6 +1,6 @@
 import {html, useState} from '../lib.js';
 import {sessionStore} from '../api/session.js';
-import {signIn} from '../api/sign-in.js';
+import {notEnded, signIn} from '../api/sign-in.js';
 import {useStore} from '../api/store.js';
 import {entered} from '../api/tenant.js';
 import {t} from '../i18n/text.js';
@@ -10,7 +10,7 @@ import {Dialog} from './dialog.js';
 const LOOPBACK = /^(localhost|127\..*|\[::1\])$/;
 const isReadable = location.protocol === 'http:' && !LOOPBACK.test(location.hostname);
 
-/** Lies over the page while a session is missing, so that nothing typed there is lost. */
+/** Hides the page while a session is missing. Nothing typed there is lost if the same user signs in again. */
 export function SignIn() {
   const {asking, user} = useStore(sessionStore);
   return asking && html`<${Form} known=${user} />`;
@@ -34,6 +34,7 @@ function Form({known}) {
   return html`<${Dialog} title=${known ? t('signIn.again') : t('signIn.title')}>
     <form class="sign-in" onSubmit=${submit}>
       ${known && html`<p>${t('signIn.ended')}</p>`}
+      ${notEnded && !known && html`<${Notice} tone="warn" title=${t('signIn.notEnded')} />`}
       ${entered && html`<p>${t('signIn.administrator', {name: entered})}</p>`}
       <${Field} label=${t('signIn.name')} value=${name} onInput=${setName} required
         name="username" autocomplete="username" autofocus=${!known} />

@@ -1,5 +1,6 @@
 import {get} from '../../api/client.js';
 import {session} from '../../api/session.js';
+import {entered} from '../../api/tenant.js';
 import {fromEntry, toEntry} from '../../parts/bytes.js';
 
 /** Users and roles as the pages need them. */
@@ -17,6 +18,9 @@ export const LIMIT_MAX = 1000;
  */
 export const pathOf = (kind, name, below = '') => (/^\.\.?$/.test(name)
   ? `api/v1/${kind}/-${below}?name=${name}` : `api/v1/${kind}/${encodeURIComponent(name)}${below}`);
+
+/** Whether the page acts as this user, who may be the last one able to sign in with the role root. */
+export const isSelf = name => name === session.user && !entered;
 
 /** Permissions with their keys as bytes. */
 const readable = ({name, roles, permissions}) => ({

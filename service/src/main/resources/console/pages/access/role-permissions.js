@@ -27,7 +27,7 @@ export function RolePermissions({role, mayChange, reload}) {
       : html`<p class="quiet">${t('access.noPermissions')}</p>`}
     ${mayChange && html`<p class="after-table"><${Button} icon="plus" onClick=${() => setGranting(true)}>
       ${t('access.grantRange')}<//></p>`}
-    ${granting && html`<${GrantPermission} role=${role.name} onClose=${() => {
+    ${granting && html`<${GrantPermission} role=${role.name} held=${role.permissions} onClose=${() => {
       setGranting(false);
       reload();
     }} />`}

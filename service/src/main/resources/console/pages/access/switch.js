@@ -1,12 +1,14 @@
 import {html, useState} from '../../lib.js';
 import {post, put} from '../../api/client.js';
 import {loadSession} from '../../api/sign-in.js';
+import {entered} from '../../api/tenant.js';
 import {t} from '../../i18n/text.js';
 import {AsCommand, bothTools} from '../../parts/command.js';
 import {Button, Field, Notice} from '../../parts/controls.js';
 import {Confirm} from '../../parts/dialog.js';
 import {useResource} from '../../parts/state.js';
 import {load, pathOf} from './accounts.js';
+import {NewPassword} from './new-password.js';
 
 const PATH = 'api/v1/authentication';
 
@@ -24,7 +26,7 @@ export function AccessSwitch({enabled, reload}) {
     ${open && html`<${Dialog} onClose=${close} />`}`;
 }
 
-/** Etcd demands a user root with the role root. The dialog makes what is missing. */
+/** Etcd demands a user root with the role root. The dialog makes what is missing, and the member checks the password. */
 function Enable({onClose}) {
   const [password, setPassword] = useState('');
   const found = useResource(async signal => ({root: await load('users', 'root', signal)}));
@@ -34,7 +36,7 @@ function Enable({onClose}) {
     const user = await load('users', 'root');
     if (!user) await post('api/v1/users', {name: 'root', password});
     if (!user?.roles.includes('root')) await post(pathOf('users', 'root', '/roles'), {role: 'root'});
-    await put(PATH, {enabled: true});
+    await put(PATH, {enabled: true, rootPassword: password || undefined});
     // Asks to sign in, over the page.
     loadSession();
   };
@@ -42,10 +44,10 @@ function Enable({onClose}) {
       disabled=${!found.data || (!root && !password)} onConfirm=${enable} onClose=${onClose}>
     <p>${t('access.enableHint')}</p>
     <${Notice} tone="warn" title=${t('access.enableWarning')} />
-    ${root && html`<p>${t('access.rootExists')}</p>`}
-    ${found.data && !root && html`<${Field} label=${t('access.rootPassword')} type="password"
-      autofocus autocomplete="new-password" value=${password} onInput=${setPassword}
-      hint=${t('access.rootPasswordHint')} />`}
+    ${root && !entered && html`<${Field} label=${t('access.rootsPassword')} type="password" autofocus
+      autocomplete="current-password" value=${password} onInput=${setPassword} hint=${t('access.rootExists')} />`}
+    ${found.data && !root && html`<${NewPassword} label=${t('access.rootPassword')} twice autofocus
+      onChange=${setPassword} hint=${t('access.rootPasswordHint')} />`}
     <${AsCommand} commands=${{...bothTools('auth', 'enable'),
       curl: {method: 'PUT', path: PATH, body: {enabled: true}}}} />
   <//>`;

@@ -9,18 +9,20 @@ import {Name, nameText} from '../../parts/key-name.js';
 import {operands} from '../../parts/operands.js';
 import {useResource} from '../../parts/state.js';
 import {link} from '../../routes.js';
-import {LIMIT_MAX, list, pathOf} from './accounts.js';
+import {LIMIT_MAX, isSelf, list, pathOf} from './accounts.js';
 
 /** The roles of a user. @param {{user: object, mayChange: boolean, reload: () => void}} props */
 export function UserRoles({user, mayChange, reload}) {
   const [granting, setGranting] = useState(false);
   const [revoking, setRevoking] = useState(null);
+  const stays = role => role === 'root' && isSelf(user.name);
   const columns = [
     {title: t('access.role'), grow: true, cell: ({role}) => html`
       <a href=${link('access', {role})}><${Name} text=${role} /></a>
       ${role === 'root' && html` <span class="quiet">${t('access.rootRole')}</span>`}`},
     ...(mayChange ? [{title: html`<${ActionsTitle} />`, numeric: true, cell: ({role}) => html`
-      <${Button} kind="quiet" onClick=${() => setRevoking(role)}>${t('access.revokeRole')}<//>`}] : []),
+      <${Button} kind="quiet" disabled=${stays(role)} title=${stays(role) ? t('access.selfStays') : undefined}
+        onClick=${() => setRevoking(role)}>${t('access.revokeRole')}<//>`}] : []),
   ];
   return html`
     ${user.roles.length > 0
@@ -54,14 +56,16 @@ function GrantRole({user, onClose}) {
   const names = [...new Set([...(known.data?.items ?? []).map(({name}) => name), 'root'])]
     .filter(role => !user.roles.includes(role));
   const [chosen, setChosen] = useState('');
-  const role = chosen || (!known.data?.next && names[0]);
+  // Root is only granted by choice.
+  const role = chosen || (!known.data?.next && names.find(name => name !== 'root')) || '';
+  const options = names.map(name => ({value: name, text: nameText(name)}));
   return html`<${Confirm} title=${t('access.grantRole')} action=${t('access.grant')}
       disabled=${!known.data || !role} onClose=${onClose}
       onConfirm=${() => post(pathOf('users', user.name, '/roles'), {role})}>
     ${known.data?.next
       ? html`<${Field} label=${t('access.role')} value=${chosen} onInput=${setChosen} autofocus />`
       : html`<${Select} label=${t('access.role')} value=${role} onChange=${setChosen}
-        options=${names.map(name => ({value: name, text: nameText(name)}))} />`}
+        options=${role ? options : [{value: '', text: t('access.chooseRole')}, ...options]} />`}
     ${role === 'root' && html`<${Notice} tone="warn" title=${t('access.rootRoleHint')} />`}
     ${role && html`<${AsCommand} commands=${{
       ...bothTools('user', 'grant-role', ...operands(user.name, role)),

@@ -4,13 +4,14 @@ import {session} from '../../api/session.js';
 import {entered} from '../../api/tenant.js';
 import {t} from '../../i18n/text.js';
 import {AsCommand, bothTools} from '../../parts/command.js';
-import {Button, Field, Heading, Notice} from '../../parts/controls.js';
+import {Button, Heading, Notice} from '../../parts/controls.js';
 import {Confirm} from '../../parts/dialog.js';
 import {Name, nameText} from '../../parts/key-name.js';
 import {operands} from '../../parts/operands.js';
 import {State, useResource} from '../../parts/state.js';
 import {go} from '../../routes.js';
-import {load, pathOf} from './accounts.js';
+import {isSelf, load, pathOf} from './accounts.js';
+import {NewPassword} from './new-password.js';
 import {Back} from './parts.js';
 import {UserRoles} from './user-roles.js';
 
@@ -25,14 +26,15 @@ export function UserPage({name, mayChange}) {
   const user = found.data?.user;
   // The administrator's session does not tell whether the tenant has authentication.
   const root = name === 'root' && session.user !== null && !entered;
+  const stays = (root && t('access.rootStays')) || (isSelf(name) && t('access.selfStays'));
   return html`
     <${Back} />
     <${Heading} title=${html`<${Name} text=${name} />`} note=${t('access.user')}>
       ${user && html`<${AsCommand} commands=${bothTools('user', 'get', '--detail', ...operands(name))} />`}
       ${user && mayChange && html`
         <${Button} onClick=${() => setOpen('password')}>${t('access.changePassword')}<//>
-        <${Button} kind="danger" disabled=${root} onClick=${() => setOpen('delete')}
-          title=${root ? t('access.rootStays') : undefined}>${t('access.deleteUser')}<//>`}
+        <${Button} kind="danger" disabled=${Boolean(stays)} onClick=${() => setOpen('delete')}
+          title=${stays || undefined}>${t('access.deleteUser')}<//>`}
     <//>
     <${State} of=${found}>
       ${() => (user
@@ -60,8 +62,8 @@ function Password({name, onClose}) {
       disabled=${!password} onConfirm=${() => put(pathOf('users', name, '/password'), {password})}
       onClose=${onClose}>
     <p>${t('access.passwordHint', {name: nameText(name)})}</p>
-    <${Field} label=${t('access.newPassword')} type="password" autocomplete="new-password"
-      value=${password} onInput=${setPassword} autofocus />
+    <${NewPassword} label=${t('access.newPassword')} twice=${name === 'root' || isSelf(name)}
+      onChange=${setPassword} autofocus />
     <${AsCommand} commands=${bothTools('user', 'passwd', ...operands(name))} />
   <//>`;
 }

@@ -7,6 +7,7 @@ import {Confirm} from '../../parts/dialog.js';
 import {Name} from '../../parts/key-name.js';
 import {operands} from '../../parts/operands.js';
 import {go, link} from '../../routes.js';
+import {NewPassword} from './new-password.js';
 import {List} from './parts.js';
 
 /** @param {{of: object, params: object, mayChange: boolean}} props */
@@ -45,8 +46,8 @@ function AddUser({onClose}) {
   return html`<${Confirm} title=${t('access.addUser')} action=${t('access.addUser')}
       disabled=${!name || !(certificate || password)} onConfirm=${add} onClose=${onClose}>
     <${Field} label=${t('access.name')} value=${name} onInput=${setName} autofocus />
-    ${!certificate && html`<${Field} label=${t('access.password')} type="password"
-      autocomplete="new-password" value=${password} onInput=${setPassword} />`}
+    ${!certificate && html`<${NewPassword} label=${t('access.password')} twice=${name === 'root'}
+      onChange=${setPassword} />`}
     <label class="choice-row">
       <input type="checkbox" checked=${certificate}
         onChange=${event => setCertificate(event.target.checked)} />

@@ -490,6 +490,10 @@ public final class Caller implements Executor {
         return refusal(PermissionCheck::observer) == null;
     }
 
+    public boolean isRoot() {
+        return refusal(PermissionCheck::root) == null;
+    }
+
     /** Whether this caller may read a key. */
     public boolean mayRead(ByteString key) {
         return mayRead(KeyRange.of(key, ByteString.EMPTY));

@@ -47,16 +47,15 @@ public final class Authentication {
         if (!realm.isEmpty()) {
             passwords.shareThread();
         }
+        var uses = new TokenUses(users, proposals);
         Tokens tokens;
         if (settings.jwt() == null) {
             var key = new TokenKey(users, proposals, environment.randomLongs());
-            var uses = new TokenUses(users, proposals);
-
             tokens =
                     new SimpleTokens(
                             key, uses, settings.tokenTtlMillis(), environment.wallMillis(), cache);
         } else {
-            tokens = new JwtTokens(settings.jwt(), environment.wallMillis(), realm, cache);
+            tokens = new JwtTokens(settings.jwt(), environment.wallMillis(), realm, cache, uses);
         }
         signIn = new SignIn(users, reads, headers, passwords, tokens);
         service =

@@ -1,9 +1,13 @@
 package io.metastore.node.auth;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.ByteString;
 import io.metastore.api.EtcdError;
 import io.metastore.auth.Account;
 import io.metastore.auth.AuthState;
 import io.metastore.command.Author;
+import io.metastore.jdk.Digests;
 import io.metastore.node.access.Principal;
 import io.metastore.sharing.SharedCache;
 import java.security.Key;
@@ -27,7 +31,7 @@ import org.jose4j.lang.JoseException;
  */
 final class JwtTokens implements Tokens {
     /** About what a verified token takes, besides its text and the name of the user in it. */
-    private static final int VERIFIED_BYTES = 192;
+    private static final int VERIFIED_BYTES = 272;
 
     private static final String USER = "username";
     private static final String REVISION = "revision";
@@ -41,16 +45,26 @@ final class JwtTokens implements Tokens {
     /** All tenants have the same key. This claim is missing for "default". */
     private static final String TENANT = "tenant";
 
-    private record Verified(Principal principal, long expiryMillis) {}
+    /**
+     * @param id the digest of its claims, because a signature can be written in several ways
+     */
+    private record Verified(Principal principal, long expiryMillis, ByteString id) {}
 
     private final JwtSettings settings;
     private final String realm;
+    private final TokenUses uses;
     private final LongSupplier wallMillis;
 
     /** Tokens are remembered, because checking a signature takes long. */
     private final SharedCache.Part<String, Verified> verified;
 
-    JwtTokens(JwtSettings settings, LongSupplier wallMillis, String realm, SharedCache cache) {
+    JwtTokens(
+            JwtSettings settings,
+            LongSupplier wallMillis,
+            String realm,
+            SharedCache cache,
+            TokenUses uses) {
+        this.uses = uses;
         verified = cache.newPart(Verified.class);
         this.realm = realm;
         this.settings = settings;
@@ -75,6 +89,8 @@ final class JwtTokens implements Tokens {
         }
         claims.setClaim(REVISION, state.revision());
         claims.setClaim(CREDENTIAL, account.credential());
+        // A user who signs out and in again within a second must get another token.
+        claims.setJwtId(Long.toHexString(wallMillis.getAsLong()));
         claims.setExpirationTime(
                 NumericDate.fromMilliseconds(wallMillis.getAsLong() + settings.ttlMillis()));
         JsonWebSignature token = new JsonWebSignature();
@@ -99,11 +115,19 @@ final class JwtTokens implements Tokens {
             token = verified(text);
             verified.put(text, token, VERIFIED_BYTES + 2 * text.length());
         }
-        if (token.expiryMillis() <= now) {
+        if (token.expiryMillis() <= now || uses.hasEnded(token.id())) {
             verified.remove(text);
             throw EtcdError.INVALID_AUTH_TOKEN.exception();
         }
         return token.principal();
+    }
+
+    @Override
+    public CompletionStage<Void> end(AuthState state, String text, Executor executor) {
+        var unused = verify(state, text);
+        Verified token = verified(text);
+        long expiredMillis = wallMillis.getAsLong() - settings.ttlMillis();
+        return uses.end(token.id(), token.expiryMillis(), expiredMillis, executor);
     }
 
     private Verified verified(String text) {
@@ -141,7 +165,10 @@ final class JwtTokens implements Tokens {
                         .setAuthRevision(Math.max(1, revision.longValue()))
                         .setCredential(credential == null ? 0 : credential.longValue())
                         .build();
+        byte[] digest = Digests.sha256().digest(claims.getRawJson().getBytes(UTF_8));
         return new Verified(
-                new Principal(author), expiry == null ? Long.MAX_VALUE : expiry.getValueInMillis());
+                new Principal(author),
+                expiry == null ? Long.MAX_VALUE : expiry.getValueInMillis(),
+                ByteString.copyFrom(digest));
     }
 }

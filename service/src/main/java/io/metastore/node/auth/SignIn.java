@@ -122,6 +122,39 @@ public final class SignIn implements Authenticator {
                                         .build());
     }
 
+    /** Makes all members refuse a token, unless they do so anyway. Completes on any thread. */
+    public CompletionStage<Void> signOut(String token, Caller caller) {
+        AuthState state = users.state();
+        if (!state.isEnabled() || !recognizes(new Credentials(token, null, null))) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return Failures.inStage(
+                caller.unlessStuck(() -> tokens.end(state, token, caller.executor())));
+    }
+
+    /** Whether a user exists who can never have a password. */
+    public boolean isCertificateOnly(String name) {
+        Account account = users.state().account(name);
+        return account != null && account.user().getOptions().getNoPassword();
+    }
+
+    /**
+     * Whether a client would have the role root, also while authentication is still off. Completes
+     * on any thread.
+     */
+    public CompletionStage<Boolean> wouldBeRoot(Credentials credentials, Origin origin) {
+        Password password = credentials.password();
+        String name = password != null ? password.user() : credentials.certificateName();
+        Account account = name == null ? null : users.state().account(name);
+        if (account == null || !account.roles().contains(AuthState.ROOT)) {
+            return CompletableFuture.completedFuture(false);
+        }
+        ByteString hash = account.passwordHash();
+        return password == null || hash.isEmpty() || passwords.isTooCostly(hash)
+                ? CompletableFuture.completedFuture(password == null)
+                : passwords.matches(hash, password, origin);
+    }
+
     private CompletionStage<Void> tokensReady(Caller caller) {
         Supplier<CompletionStage<Void>> ready = () -> tokens.ready(caller.executor());
         return (tokens.needsWrite(users.state()) ? caller.unlessStuck(ready) : ready).get();

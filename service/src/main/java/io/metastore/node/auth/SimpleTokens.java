@@ -70,7 +70,7 @@ final class SimpleTokens implements Tokens {
             session = open(state, text);
             sessions.put(text, session, SESSION_BYTES + 2 * text.length());
         }
-        if (!session.isValid(state, now - ttlMillis)) {
+        if (!session.isValid(state, now - ttlMillis) || uses.hasEnded(session.id)) {
             sessions.remove(text);
             throw EtcdError.INVALID_AUTH_TOKEN.exception();
         }
@@ -80,6 +80,13 @@ final class SimpleTokens implements Tokens {
             uses.share(session.id, now, now - ttlMillis);
         }
         return session.principal;
+    }
+
+    @Override
+    public CompletionStage<Void> end(AuthState state, String text, Executor executor) {
+        long now = wallMillis.getAsLong();
+        var unused = verify(state, text);
+        return uses.end(open(state, text).id, now + ttlMillis, now - ttlMillis, executor);
     }
 
     /** Starts a session with a token that this member has not seen yet. */

@@ -22,8 +22,15 @@ interface Tokens {
     /**
      * The user that a token belongs to.
      *
-     * @throws io.metastore.api.EtcdException INVALID_AUTH_TOKEN if it is forged, has expired, or
-     *     belongs to a user with another password by now
+     * @throws io.metastore.api.EtcdException INVALID_AUTH_TOKEN if it is forged, has expired or
+     *     ended, or belongs to a user with another password by now
      */
     Principal verify(AuthState state, String token);
+
+    /**
+     * Makes all members refuse a token. Completes on the executor when this one does.
+     *
+     * @throws io.metastore.api.EtcdException like {@link #verify}
+     */
+    CompletionStage<Void> end(AuthState state, String token, Executor executor);
 }

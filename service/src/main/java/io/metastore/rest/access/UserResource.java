@@ -13,10 +13,12 @@ import io.metastore.api.etcdserverpb.AuthUserGetResponse;
 import io.metastore.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.metastore.api.etcdserverpb.AuthUserRevokeRoleRequest;
 import io.metastore.node.auth.AuthService;
+import io.metastore.node.runtime.RejectedException;
 import io.metastore.rest.exchange.Call;
 import io.metastore.rest.exchange.Parameters;
 import io.metastore.rest.resource.AtRevision;
 import io.metastore.rest.resource.Items;
+import io.metastore.rest.routing.SessionCookie;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -105,6 +107,13 @@ public final class UserResource {
     @Operation(summary = "Gives a user another password. Its sessions end.")
     public Uni<AtRevision<UserRoles>> changePassword(
             @PathParam("name") String name, NewPassword body, @Context Call call) {
+        // As in etcd, programs get a success then, although nothing is set.
+        if (call.header(SessionCookie.PAGE_HEADER) != null
+                && call.tenant().authentication().signIn().isCertificateOnly(name)
+                && call.caller().isRoot()) {
+            throw new RejectedException(
+                    "this user was added without a password, and cannot get one. Delete the user, and add it again with a password");
+        }
         var request =
                 AuthUserChangePasswordRequest.newBuilder()
                         .setName(name)

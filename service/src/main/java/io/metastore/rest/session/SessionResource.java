@@ -38,6 +38,8 @@ public final class SessionResource {
     @GET
     @Operation(summary = "As whom the client acts, and what it may do.")
     public Uni<Session> getSession(@Context Call call) {
+        var request = call.exchange().request();
+        request.response().putHeader(SessionCookie.SESSION_HEADER, SessionCookie.digest(request));
         String name = call.caller().principal().user();
         String user = name.isEmpty() ? null : name;
         Uni<UserAccess> access =
@@ -61,9 +63,15 @@ public final class SessionResource {
 
     @DELETE
     @SecurityRequirements
-    @Operation(summary = "Takes the cookie away.")
+    @Operation(summary = "Takes the cookie away, and ends its session at all members.")
     public Uni<Empty> signOut(@Context Call call) {
-        return Uni.createFrom().item(cookie(call, ""));
+        String token = SessionCookie.token(call.exchange().request());
+        // This browser is signed out even if the cluster cannot write.
+        Empty done = cookie(call, "");
+        var signIn = call.tenant().authentication().signIn();
+        return token == null
+                ? Uni.createFrom().item(done)
+                : uni(signIn.signOut(token, call.caller())).replaceWith(done);
     }
 
     private static Empty cookie(Call call, String token) {

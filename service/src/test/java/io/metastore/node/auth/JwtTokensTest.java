@@ -52,11 +52,33 @@ class JwtTokensTest {
     }
 
     @Test
+    void an_ended_token_is_refused_and_the_next_one_is_not() throws Exception {
+        JwtTokens tokens = tokens(settings("HS256"));
+        String ended = tokens.issue(fixture.state(), fixture.account("alice"));
+
+        tokens.end(fixture.state(), ended, Runnable::run);
+        fixture.member.applySent();
+        nowMillis++;
+
+        assertInvalid(tokens, ended);
+        String next = tokens.issue(fixture.state(), fixture.account("alice"));
+        assertThat(tokens.verify(fixture.state(), next).user()).isEqualTo("alice");
+    }
+
+    @Test
     void a_token_is_only_for_its_own_tenant() throws Exception {
         JwtSettings settings = settings("HS256");
         List<JwtTokens> tenants =
                 Stream.of("", "a1", "b2")
-                        .map(realm -> new JwtTokens(settings, () -> nowMillis, realm, cache))
+                        .map(
+                                realm ->
+                                        new JwtTokens(
+                                                settings,
+                                                () -> nowMillis,
+                                                realm,
+                                                cache,
+                                                new TokenUses(
+                                                        fixture.users, fixture.member.proposals)))
                         .toList();
 
         for (JwtTokens own : tenants) {
@@ -166,7 +188,12 @@ class JwtTokensTest {
     }
 
     private JwtTokens tokens(JwtSettings settings) {
-        return new JwtTokens(settings, () -> nowMillis, "", cache);
+        return new JwtTokens(
+                settings,
+                () -> nowMillis,
+                "",
+                cache,
+                new TokenUses(fixture.users, fixture.member.proposals));
     }
 
     /** Makes the keys of a method and reads them back. */

@@ -9,6 +9,7 @@ import io.metastore.api.etcdserverpb.AuthEnableRequest;
 import io.metastore.command.Command;
 import io.metastore.sharing.Caches;
 import io.metastore.sharing.SharedCache;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SimpleTokensTest {
@@ -46,6 +47,20 @@ class SimpleTokensTest {
 
         assertThat(tokens.verify(fixture.state(), token).user()).isEqualTo("alice");
         assertThat(otherMember.verify(fixture.state(), token).user()).isEqualTo("alice");
+    }
+
+    @Test
+    void every_member_refuses_a_token_that_has_been_ended() {
+        String ended = issue("alice");
+        nowMillis++;
+        String other = issue("alice");
+        otherMember.verify(fixture.state(), ended);
+
+        tokens.end(fixture.state(), ended, Runnable::run);
+        fixture.member.applySent();
+
+        List.of(tokens, otherMember, tokens()).forEach(member -> assertInvalid(member, ended));
+        assertThat(tokens.verify(fixture.state(), other).user()).isEqualTo("alice");
     }
 
     @Test
