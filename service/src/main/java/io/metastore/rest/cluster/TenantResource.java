@@ -41,8 +41,7 @@ public final class TenantResource {
 
     @Schema(
             requiredProperties = "name",
-            examples =
-                    "{\"name\": \"app\", \"hosts\": [\"app.store.example.com\"], \"rootPassword\": \"secret\", \"limits\": {\"quotaBytes\": 1000000}}")
+            examples = "{\"name\": \"app\", \"limits\": {\"quotaBytes\": 1000000}}")
     public record NewTenant(
             String name,
             List<String> hosts,
@@ -53,7 +52,7 @@ public final class TenantResource {
                     boolean open,
             @Schema(
                             description =
-                                    "With it, the tenant begins with the user root and with authentication.")
+                                    "With it, the tenant begins with the user root and with authentication. For that, default must ask for a user or a certificate.")
                     @Nullable String rootPassword,
             TenantJson.@Nullable Limits limits,
             @Schema(description = "Whether all quotas may add up to more than that of the cluster.")
