@@ -1,5 +1,10 @@
 package io.metastore.copy.agent;
 
+import io.grpc.StatusRuntimeException;
+import io.metastore.api.admin.HistoryPosition;
+import io.metastore.api.admin.HistoryResponse;
+import io.metastore.api.admin.HistoryResponse.Relation;
+import io.metastore.api.admin.Provenance;
 import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.continuous.Audit;
 import io.metastore.continuous.Catalog;
@@ -56,6 +61,7 @@ public final class BackupAgent {
     private final CompletableFuture<Boolean> stopped = new CompletableFuture<>();
     private CompletableFuture<?> auditor = new CompletableFuture<>();
     private long clusterId;
+    private HistoryPosition ownTerm = HistoryPosition.getDefaultInstance();
     private @Nullable Supplier<@Nullable TenantRoll> tenants;
 
     /**
@@ -277,7 +283,27 @@ public final class BackupAgent {
                             .getHeader()
                             .getClusterId();
         }
-        return stored == clusterId;
+        return stored == clusterId && isOfThisHistory(header.getPosition().getProvenance());
+    }
+
+    /** Two clusters with the same flags have the same ID. Asks once for each term of the source. */
+    private boolean isOfThisHistory(Provenance stored) {
+        HistoryPosition term = stored.getPosition().toBuilder().clearIndex().build();
+        if (!stored.hasPosition() || term.equals(ownTerm)) {
+            return true;
+        }
+        HistoryResponse now;
+        try {
+            now = new Continuity(cluster).ask(stored);
+        } catch (StatusRuntimeException e) {
+            throw cluster.failed(e);
+        }
+        boolean own =
+                now != null
+                        && now.getRelation() != Relation.UNRELATED
+                        && now.getRelation() != Relation.BRANCHED;
+        ownTerm = own ? term : ownTerm;
+        return own;
     }
 
     /** The time in which this agent writes. */

@@ -130,6 +130,21 @@ class AgentTest {
     }
 
     @Test
+    void an_agent_that_stands_by_does_not_take_the_backup_of_a_twin_for_its_own()
+            throws IOException {
+        start();
+        Stage.Agent second = stage.new Agent("second");
+        second.cluster = new Cluster(world, "twin", source.cluster.id, false, 1);
+        second.cluster.restore(null);
+        second.start();
+        stage.work(2 * MINUTE);
+        stage.accept();
+        stage.work(5 * MINUTE);
+
+        assertThat(List.of(agent, second)).as("%s", stage).filteredOn(Service::isReady).hasSize(1);
+    }
+
+    @Test
     void a_mark_in_the_future_is_not_ready() {
         agent.machine.aheadMillis = 30 * DAY;
         start();

@@ -181,6 +181,7 @@ final class Stage implements AutoCloseable {
 
     /** {@code backup run}. */
     final class Agent extends Service {
+        Cluster cluster = source.cluster;
         private @Nullable Health health;
 
         Agent(String name) {
@@ -201,7 +202,7 @@ final class Stage implements AutoCloseable {
                 }
             }
             var status = new AgentStatus(machine, log, settings);
-            try (ClusterClient site = source.cluster.site(machine, false);
+            try (ClusterClient site = cluster.site(machine, false);
                     var tenants = new EachTenant(site, status, log, "metastore_backup_")) {
                 var backup = new BackupAgent(site, location, settings, status, work);
                 health = tenants;
