@@ -59,7 +59,7 @@ public final class Main {
         String context = Contexts.takeName(given);
         List<String> command = LeadingFlags.moved(given);
         Map<String, String> environment =
-                Dispatch.isServer(command)
+                Dispatch.isServer(command) || command.indexOf("context") == 0
                         ? System.getenv()
                         : Contexts.addTo(System.getenv(), context);
         if (Dispatch.isOfEtcdctl(command)) {

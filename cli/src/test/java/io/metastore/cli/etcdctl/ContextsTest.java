@@ -66,6 +66,21 @@ class ContextsTest {
     }
 
     @Test
+    void a_forgotten_variable_is_never_taken_for_a_context() {
+        run("context add test --endpoints 10.0.0.1:2379 --tenant shop");
+        String[] live = {"ETCDCTL_ENDPOINTS", "10.1.0.1:2379"};
+        metastore = metastore.with(live[0], live[1]);
+
+        assertThat(metastore.run("context", "use", "test")).isOne();
+        assertThat(metastore.err()).contains("ETCDCTL_ENDPOINTS would still send commands");
+        run("context list");
+        assertThat(metastore.out()).doesNotContain("*");
+        assertThat(environment("", live)).doesNotContainKey("ETCDCTL_TENANT");
+        assertThatThrownBy(() -> environment("", "METASTORE_CONTEXT", "test", live[0], live[1]))
+                .hasMessageContaining("name different clusters");
+    }
+
+    @Test
     void only_the_owner_can_read_the_file_and_a_link_to_it_stays() throws Exception {
         Path file = directory.resolve("metastore/contexts.yaml");
         Path shared = directory.resolve("shared.yaml");

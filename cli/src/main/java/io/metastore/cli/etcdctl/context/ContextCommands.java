@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Stores connections to clusters under short names. */
 public final class ContextCommands {
@@ -99,13 +100,22 @@ public final class ContextCommands {
         String name = name(call);
         var unused = contexts.get(name);
         Contexts changed = new Contexts(name, contexts.all());
+        Optional<String> variable = changed.overridingVariable(call.terminal().environment());
+        if (variable.isPresent()) {
+            throw new CommandFailure(
+                    "%s would still send commands to another cluster; unset it first, or give each command --context %s"
+                            .formatted(variable.get(), name));
+        }
         file(call).write(changed);
         report(call, changed);
         return ExitCodes.OK;
     }
 
     private static void report(Invocation call, Contexts contexts) {
-        call.note("commands use the context " + contexts.current());
+        call.note(
+                contexts.overridingVariable(call.terminal().environment())
+                        .map(variable -> "commands use the cluster of " + variable)
+                        .orElse("commands use the context " + contexts.current()));
     }
 
     private static int list(Invocation call) {
@@ -113,7 +123,10 @@ public final class ContextCommands {
         for (var context : contexts.all().entrySet()) {
             String name = context.getKey();
             Map<String, String> flags = context.getValue();
-            String mark = name.equals(contexts.current()) ? "*" : " ";
+            boolean used =
+                    name.equals(contexts.current())
+                            && contexts.overridingVariable(call.terminal().environment()).isEmpty();
+            String mark = used ? "*" : " ";
             String tenant = flags.containsKey("tenant") ? " in tenant " + flags.get("tenant") : "";
             String user = flags.getOrDefault("user", "") + tenant;
             call.terminal()

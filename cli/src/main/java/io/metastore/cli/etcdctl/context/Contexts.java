@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -20,6 +21,8 @@ public record Contexts(String current, Map<String, Map<String, String>> all) {
     /** The variable that names the context for one command. */
     private static final String VARIABLE = "METASTORE_CONTEXT";
 
+    private static final String ENDPOINTS = Flag.variableOfEtcdctl("endpoints");
+
     public static final String FLAG = "--context";
 
     public Contexts {
@@ -29,10 +32,12 @@ public record Contexts(String current, Map<String, Map<String, String>> all) {
     /**
      * Adds the settings of the chosen context to the environment. Variables take precedence over
      * the current context, but not over one that was chosen for this command: its changes must not
-     * reach the cluster of a forgotten variable.
+     * reach the cluster of a forgotten variable. A variable that names another cluster gets nothing
+     * of the current context, such as its tenant.
      *
      * @param chosen the context for this command; empty for the current one
-     * @throws CommandFailure if there is no such context, or if the file is invalid
+     * @throws CommandFailure if there is no such context, if the file is invalid, or if two
+     *     variables name different clusters
      */
     public static Map<String, String> addTo(Map<String, String> environment, String chosen) {
         String named = chosen.isEmpty() ? environment.getOrDefault(VARIABLE, "") : chosen;
@@ -43,6 +48,14 @@ public record Contexts(String current, Map<String, Map<String, String>> all) {
         Contexts contexts = file.read();
         String name = named.isEmpty() ? contexts.current : named;
         if (name.isEmpty()) {
+            return environment;
+        }
+        if (chosen.isEmpty() && contexts.isOverridden(name, environment)) {
+            if (!named.isEmpty()) {
+                throw new CommandFailure(
+                        "%s and %s name different clusters; unset one, or choose with %s"
+                                .formatted(VARIABLE, ENDPOINTS, FLAG));
+            }
             return environment;
         }
         Map<String, String> merged = new HashMap<>();
@@ -97,6 +110,20 @@ public record Contexts(String current, Map<String, Map<String, String>> all) {
             }
         }
         return "";
+    }
+
+    /** The variable that keeps commands from using the current context, if one does. */
+    Optional<String> overridingVariable(Map<String, String> environment) {
+        String named = environment.getOrDefault(VARIABLE, "");
+        if (!named.isEmpty() && !named.equals(current)) {
+            return Optional.of(VARIABLE);
+        }
+        return isOverridden(current, environment) ? Optional.of(ENDPOINTS) : Optional.empty();
+    }
+
+    private boolean isOverridden(String name, Map<String, String> environment) {
+        String endpoints = environment.getOrDefault(ENDPOINTS, "");
+        return !endpoints.isEmpty() && !endpoints.equals(get(name).get("endpoints"));
     }
 
     Map<String, String> get(String name) {
