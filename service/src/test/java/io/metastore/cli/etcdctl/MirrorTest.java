@@ -92,6 +92,41 @@ class MirrorTest {
 
     @Test
     @Tag("slow")
+    void a_source_that_has_gone_back_ends_the_copy() throws Exception {
+        try (Copy copy = new Copy()) {
+            copy.awaitEqual();
+            copy.awaitSaved();
+        }
+        source.close();
+        source = new SoloServer();
+        var command = new EtcdctlRun(source.endpoint()).asMetastore();
+
+        assertThat(command.run("make-mirror", destination.endpoint())).isOne();
+
+        assertThat(command.err()).contains("the source is at revision 1,");
+        assertThat(run(destination, "get", "k/old")).isNotEmpty();
+    }
+
+    @Test
+    @Tag("slow")
+    void a_lock_does_not_become_permanent() throws Exception {
+        String lease = "--lease=" + run(source, "lease", "grant", "600").split(" ", -1)[1];
+        run(source, "put", "lock/early", "held", lease);
+        run(source, "put", "lock/changed", "free");
+
+        try (Copy copy = new Copy()) {
+            copy.awaitEqual();
+            run(source, "put", "lock/late", "held", lease);
+            run(source, "put", "lock/changed", "held", lease);
+            run(source, "put", "k/last", "1");
+            copy.awaitEqual();
+            assertThat(run(destination, "get", "--prefix", "lock/")).isEmpty();
+            assertThat(copy.command.err()).containsOnlyOnce("leaving out keys with a lease");
+        }
+    }
+
+    @Test
+    @Tag("slow")
     void after_a_compaction_all_keys_are_compared() throws Exception {
         try (Copy copy = new Copy()) {
             copy.awaitEqual();

@@ -36,6 +36,7 @@ final class Mirror {
 
     private final MirrorKeys keys;
     private final long operationsMax;
+    private final long startRevision;
     private final Consumer<String> notes;
     private final SourceLag lag = new SourceLag();
     private final AtomicLong copied = new AtomicLong();
@@ -52,6 +53,7 @@ final class Mirror {
     private long observedAt = System.nanoTime() - 2 * SAVE_NANOS;
     private long savedAt = observedAt;
     private long saved;
+    private boolean hasLeftOut;
 
     /**
      * @param startRevision the first revision to copy; 0 to decide by the state at the destination
@@ -61,6 +63,7 @@ final class Mirror {
         this.keys = keys;
         this.operationsMax = operationsMax;
         this.notes = notes;
+        this.startRevision = startRevision;
         this.revision = Math.max(0, startRevision - 1);
     }
 
@@ -90,9 +93,11 @@ final class Mirror {
         if (revision == 0) {
             begin(now.getRevision(), target, destination);
         }
+        requireReached(now.getRevision());
         boolean deletes = owned.orElse(false);
         owned = Optional.of(deletes);
-        var comparison = new MirrorComparison(keys, source, destination, deletes);
+        var comparison =
+                new MirrorComparison(keys, source, destination, deletes, this::noteLeftOut);
         try (WatchStream stream = new WatchStream(source, watcher())) {
             long passed = revision;
             while (passed > 0) {
@@ -114,6 +119,15 @@ final class Mirror {
                 }
             }
             revision = 0;
+        }
+    }
+
+    /** A watch of a future revision would skip all changes up to it, and seem up to date. */
+    private void requireReached(long current) {
+        if (current < revision && revision != startRevision - 1) {
+            throw new CommandFailure(
+                    "the source is at revision %d, but changes up to %d were copied, so it has lost data or is another cluster. To copy it all the same, add --resume=false"
+                            .formatted(current, revision));
         }
     }
 
@@ -204,6 +218,14 @@ final class Mirror {
         }
     }
 
+    private void noteLeftOut() {
+        if (!hasLeftOut) {
+            hasLeftOut = true;
+            notes.accept(
+                    "leaving out keys with a lease, such as locks, which would never end there; --leased-keys copies them");
+        }
+    }
+
     private void change(Event event, MirrorTarget target) {
         ByteString key = event.getKv().getKey();
         if (keys.isState(key)) {
@@ -211,6 +233,12 @@ final class Mirror {
         }
         if (event.getType() == EventType.DELETE) {
             target.delete(keys.renamed(key));
+        } else if (keys.isLeftOut(event.getKv())) {
+            noteLeftOut();
+            // An earlier version may have had no lease.
+            if (event.getKv().getVersion() > 1) {
+                target.delete(keys.renamed(key));
+            }
         } else {
             target.put(keys.renamed(key), event.getKv().getValue());
         }

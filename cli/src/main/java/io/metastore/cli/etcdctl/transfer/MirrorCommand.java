@@ -33,13 +33,16 @@ public final class MirrorCommand {
         return Command.of(
                         "make-mirror",
                         "<destination>",
-                        "Copies all keys to another cluster, followed by all later changes. If it is"
+                        "Copies all keys without a lease to another cluster, followed by all later changes. If it is"
                                 + " interrupted, the same command continues the copy.",
                         MirrorCommand::run)
                 .with(
                         Flag.text("prefix", "", "Only mirror keys with this prefix."),
                         Flag.text("dest-prefix", "", "Replace --prefix with this prefix."),
                         Flag.bool("no-dest-prefix", "Remove --prefix from the keys."),
+                        Flag.bool(
+                                "leased-keys",
+                                "Also copy keys that have a lease, such as locks. They get none, so those that exist when the copy ends stay for ever."),
                         Flag.integer("rev", 0, "Only copy changes from this revision on."),
                         Flag.onByDefault(
                                 "resume", "Keep the progress in a key at the destination."),

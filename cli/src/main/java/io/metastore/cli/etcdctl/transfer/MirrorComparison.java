@@ -15,8 +15,10 @@ import org.jspecify.annotations.Nullable;
  * Compares keys of the source and the destination page by page, and copies those that differ.
  *
  * @param deletes whether keys that only the destination has are deleted
+ * @param leftOut runs for each key with a lease that is not copied
  */
-record MirrorComparison(MirrorKeys keys, Client source, Client destination, boolean deletes) {
+record MirrorComparison(
+        MirrorKeys keys, Client source, Client destination, boolean deletes, Runnable leftOut) {
     private static final long PAGE_KEYS = 100;
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
@@ -37,6 +39,10 @@ record MirrorComparison(MirrorKeys keys, Client source, Client destination, bool
         KeyValue other = following(existing);
         for (KeyValue pair : page.getKvsList()) {
             if (keys.isState(pair.getKey())) {
+                continue;
+            }
+            if (keys.isLeftOut(pair)) {
+                leftOut.run();
                 continue;
             }
             ByteString key = keys.renamed(pair.getKey());

@@ -1,6 +1,7 @@
 package io.metastore.cli.etcdctl.transfer;
 
 import com.google.protobuf.ByteString;
+import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.command.Client;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.KeyPages;
@@ -15,9 +16,14 @@ import io.metastore.cli.flags.Numbers;
  * @param targetPrefix replaces the prefix at the destination
  * @param resumes whether the destination keeps the state of the mirror
  * @param stateKey the key for the state; empty for the default one
+ * @param withLeases whether keys with a lease are copied. They get none, so a lock stays for ever
  */
 record MirrorKeys(
-        ByteString prefix, ByteString targetPrefix, boolean resumes, ByteString stateKey) {
+        ByteString prefix,
+        ByteString targetPrefix,
+        boolean resumes,
+        ByteString stateKey,
+        boolean withLeases) {
     static MirrorKeys of(Invocation call) {
         Arguments arguments = call.arguments();
         ByteString prefix = Numbers.bytes(arguments.text("prefix"));
@@ -30,7 +36,8 @@ record MirrorKeys(
                 prefix,
                 keepsPrefix ? prefix : Numbers.bytes(arguments.text("dest-prefix")),
                 resumes,
-                Numbers.bytes(arguments.text("state-key")));
+                Numbers.bytes(arguments.text("state-key")),
+                call.isEtcdctl() || arguments.isOn("leased-keys"));
     }
 
     KeyRange source() {
@@ -65,6 +72,11 @@ record MirrorKeys(
     /** Whether a key is the state of some mirror, which is not copied or deleted. */
     boolean isState(ByteString key) {
         return key.startsWith(MirrorState.PREFIX) || key.equals(stateKey);
+    }
+
+    /** Whether a version counts as absent at the source. */
+    boolean isLeftOut(KeyValue version) {
+        return !withLeases && version.getLease() != 0;
     }
 
     boolean isTargetEmpty(Client destination) {
