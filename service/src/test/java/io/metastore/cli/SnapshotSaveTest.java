@@ -9,7 +9,10 @@ import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import io.metastore.Ports;
+import io.metastore.api.etcdserverpb.ClusterGrpc;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
+import io.metastore.api.etcdserverpb.MemberListRequest;
+import io.metastore.api.etcdserverpb.MemberListResponse;
 import io.metastore.api.etcdserverpb.SnapshotRequest;
 import io.metastore.api.etcdserverpb.SnapshotResponse;
 import io.metastore.cli.tool.ExitCode;
@@ -38,6 +41,7 @@ class SnapshotSaveTest {
     private byte[] snapshot;
     private int failAfterBytes = Integer.MAX_VALUE;
     private long overstatedBytes;
+    private boolean cutOff;
     private Server server;
     private int port;
     private Path file;
@@ -49,6 +53,7 @@ class SnapshotSaveTest {
         server =
                 NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
                         .addService(new Snapshots())
+                        .addService(new Members())
                         .build()
                         .start();
         port = server.getPort();
@@ -83,6 +88,18 @@ class SnapshotSaveTest {
         assertThat(directory.resolve("saved.db.part")).doesNotExist();
         assertThat(tool.out()).isEqualTo("Snapshot saved at " + file + "\nServer version 3.7.0\n");
         assertThat(tool.err()).isEmpty();
+    }
+
+    @Test
+    void the_old_data_of_a_member_without_a_majority_must_be_asked_for() {
+        cutOff = true;
+
+        assertThat(save()).isEqualTo(ExitCode.FAILURE);
+        assertThat(tool.err()).contains("cannot confirm with a majority", "--allow-stale");
+        assertNothingLeft();
+
+        assertThat(save("--allow-stale")).isZero();
+        assertThat(file).hasBinaryContent(snapshot);
     }
 
     @Test
@@ -274,6 +291,19 @@ class SnapshotSaveTest {
         assertThat(tool.run("snapshot", "save", file.toString(), "--endpoints", endpoints))
                 .isEqualTo(exitCode);
         assertThat(tool.err()).contains(why);
+    }
+
+    private final class Members extends ClusterGrpc.ClusterImplBase {
+        @Override
+        public void memberList(
+                MemberListRequest request, StreamObserver<MemberListResponse> answers) {
+            if (cutOff && request.getLinearizable()) {
+                answers.onError(Status.UNAVAILABLE.asRuntimeException());
+                return;
+            }
+            answers.onNext(MemberListResponse.getDefaultInstance());
+            answers.onCompleted();
+        }
     }
 
     /** Sends the snapshot as a member does. */

@@ -1,6 +1,7 @@
 package io.metastore.operator.manifest;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MetaStoreCluster;
@@ -75,7 +76,10 @@ public record RecoveryRequest(RecoverSpec spec, long id, boolean forcing) {
                 new Tool(
                         "recover",
                         BackupAccess.joined(args, access.options()),
-                        access.variables(),
+                        // A variable, because the image of 0.7.0 would refuse the flag.
+                        BackupAccess.joined(
+                                List.of(new EnvVar("ETCDCTL_ALLOW_STALE", "true", null)),
+                                access.variables()),
                         ToolJobs.smallResources(),
                         BackupAccess.joined(List.of(data), access.mounts()));
         Job job = ToolJobs.job(jobName(names), cluster, images, tool);

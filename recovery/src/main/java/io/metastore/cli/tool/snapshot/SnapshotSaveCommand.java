@@ -1,10 +1,13 @@
 package io.metastore.cli.tool.snapshot;
 
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.TenantNames;
 import io.metastore.api.admin.AdminGrpc;
 import io.metastore.api.admin.VersionRequest;
+import io.metastore.api.etcdserverpb.ClusterGrpc;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
+import io.metastore.api.etcdserverpb.MemberListRequest;
 import io.metastore.api.etcdserverpb.SnapshotRequest;
 import io.metastore.api.etcdserverpb.SnapshotResponse;
 import io.metastore.api.etcdserverpb.StatusRequest;
@@ -63,6 +66,10 @@ public final class SnapshotSaveCommand {
                         "The member keeps serving requests. The file gets its name only after it is complete, verified and synced to disk. A snapshot for s3://bucket/key is streamed and needs no local disk space. With a key, also that of the variable, the snapshot is encrypted, and etcdutl cannot read it.")
                 .with(
                         Flag.bool("force", "Overwrite an existing file."),
+                        Flag.bool(
+                                        "allow-stale",
+                                        "Save it also from a member without a majority, whose data may be old.")
+                                .ofEtcdctl(),
                         ToolContext.PROGRESS,
                         Form.FLAG)
                 .with(BackupFlags.LOCATION)
@@ -92,11 +99,30 @@ public final class SnapshotSaveCommand {
                 warnOfLoading(connection, member);
             }
             warnOfExpansion(connection, member);
-            return save(member, target);
+            boolean stale = !flags.isOn("allow-stale") && !catchesUp(connection, member);
+            return save(member, target, stale);
         } catch (ObjectStoreException e) {
             throw new ToolFailure("cannot write " + e.getMessage(), e);
         } catch (IOException e) {
             throw new ToolFailure("cannot write " + place + ": " + Reasons.of(e), e);
+        }
+    }
+
+    /**
+     * A member that is cut off would send its old data for days. The list of members is the one
+     * linearizable read that a standby serves too, and it needs no permission for keys.
+     */
+    private static boolean catchesUp(ConnectionOptions options, Connection member) {
+        try {
+            var unused =
+                    options.limited(ClusterGrpc.newBlockingStub(member.channel()))
+                            .memberList(
+                                    MemberListRequest.newBuilder().setLinearizable(true).build());
+            return true;
+        } catch (StatusRuntimeException e) {
+            // Other refusals are those of a learner, or the request for the snapshot gets them too.
+            Status.Code code = e.getStatus().getCode();
+            return code != Status.Code.UNAVAILABLE && code != Status.Code.DEADLINE_EXCEEDED;
         }
     }
 
@@ -145,7 +171,7 @@ public final class SnapshotSaveCommand {
         }
     }
 
-    private int save(Connection member, SnapshotPlace target) throws IOException {
+    private int save(Connection member, SnapshotPlace target, boolean stale) throws IOException {
         BackupKey key = location.key();
         Iterator<SnapshotResponse> parts =
                 MaintenanceGrpc.newBlockingStub(member.channel())
@@ -153,6 +179,11 @@ public final class SnapshotSaveCommand {
         var received = new ReceivedSnapshot();
         // The first part contains the total size.
         SnapshotResponse part = next(parts, member);
+        // Only now, because a member that cannot be reached at all needs other advice.
+        if (stale) {
+            throw new ToolFailure(
+                    "this member cannot confirm with a majority that its data is current. Save from another member, or add --allow-stale to save what it has");
+        }
         long totalBytes = part.getBlob().size() + part.getRemainingBytes();
         target.shortage(totalBytes)
                 .map(sizes -> "warning: the disk may fill up: " + sizes)
