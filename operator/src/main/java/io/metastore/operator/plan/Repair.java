@@ -75,7 +75,7 @@ final class Repair {
                         Reason.Corrupt,
                         "the alarm CORRUPT blocks writes: "
                                 + (named.length() == 0
-                                        ? "no majority has the same data. Decide which data is right, remove the other members, and run metastore alarm disarm"
+                                        ? "no majority has the same data. Decide which data is right, remove the other members, and run metastore alarm disarm --corrupt"
                                         : "the data of "
                                                 + named
                                                 + " differs. The condition AutoRepair says whether the members repair that")));

@@ -4,11 +4,14 @@ import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.AlarmRequest;
 import io.metastore.api.etcdserverpb.AlarmRequest.AlarmAction;
 import io.metastore.api.etcdserverpb.AlarmResponse;
+import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc.MaintenanceBlockingStub;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.Flag;
 import io.metastore.cli.output.Answer;
 import io.metastore.cli.output.Lines;
 import java.util.List;
@@ -25,8 +28,12 @@ public final class AlarmCommands {
                 Command.of(
                                 "disarm",
                                 "",
-                                "Clears all alarms. Free some space first, or they return.",
+                                "Clears the alarm NOSPACE. Free some space first, or it returns.",
                                 AlarmCommands::disarm)
+                        .with(
+                                Flag.bool(
+                                        "corrupt",
+                                        "Clear the alarm CORRUPT too, as etcdctl does. A member whose data is wrong then serves it again."))
                         .examples("compaction 1000", "defrag --cluster", "alarm disarm"));
     }
 
@@ -44,7 +51,13 @@ public final class AlarmCommands {
         List<AlarmMember> raised =
                 stub(call, "disarm").alarm(AlarmRequest.getDefaultInstance()).getAlarmsList();
         AlarmResponse.Builder cleared = AlarmResponse.newBuilder();
+        boolean all = call.isEtcdctl() || call.arguments().isOn("corrupt");
+        boolean left = false;
         for (AlarmMember alarm : raised) {
+            if (!all && alarm.getAlarm() == AlarmType.CORRUPT) {
+                left = true;
+                continue;
+            }
             AlarmRequest request =
                     AlarmRequest.newBuilder()
                             .setAction(AlarmAction.DEACTIVATE)
@@ -54,6 +67,10 @@ public final class AlarmCommands {
             cleared.mergeFrom(stub(call, "disarm").alarm(request));
         }
         call.print(new Alarms(cleared.build()));
+        if (left) {
+            throw new CommandFailure(
+                    "the alarm CORRUPT stays, because it keeps wrong data from clients. Replace the member whose data differs; if a switch has raised it in etcd, run standby switch --abort. If all members have the right data, add --corrupt");
+        }
         return ExitCodes.OK;
     }
 

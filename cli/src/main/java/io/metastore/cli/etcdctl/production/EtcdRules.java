@@ -52,7 +52,7 @@ record EtcdRules(Findings findings, KubernetesUse kubernetes) {
                     MEMBERS,
                     facts,
                     "The alarm CORRUPT stops writes.",
-                    "Replace the member that differs in \"metastore endpoint hashkv --cluster\", and keep a copy of its data. Only then run \"metastore alarm disarm\".");
+                    "Replace the member that differs in \"metastore endpoint hashkv --cluster\", and keep a copy of its data. Only then run \"metastore alarm disarm --corrupt\".");
         }
     }
 
