@@ -77,6 +77,7 @@ ETCD_MAX_REQUEST_BYTES=104857600
 --feature-gates=InitialCorruptCheck=True,
 {feature-gates: "InitialCorruptCheck = true, CompactHashCheck=true"}
 --cors=http://localhost:8080,*
+ETCD_CORS=*
 --client-cert-file=a.crt
 --cert-file=a.crt
 --discovery-user=root
