@@ -179,7 +179,9 @@ final class MemberContainer {
         env.addAll(userEnv(pod));
         if (RecoveryRequest.of(cluster).filter(RecoveryRequest::forcing).isPresent()) {
             env.add(new EnvVar("ETCD_FORCE_NEW_CLUSTER", "true", null));
-            // Images before 0.7.0 ignore this variable, and would refuse a flag or METASTORE_*.
+            // 0.7.0 raises the revision only with this, and later members then save no snapshot
+            // besides that of the job. Older ones ignore it, and would refuse a flag or
+            // METASTORE_*.
             env.add(new EnvVar("ETCD_FORCE_NEW_CLUSTER_BUMP", "true", null));
         }
         return env;

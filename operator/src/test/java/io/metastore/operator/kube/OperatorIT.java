@@ -898,6 +898,10 @@ final class OperatorIT {
 
         lab.await("three members", () -> lab.cluster("restored") != null && isRestored());
         assertThat(Kv.get(lab.addressOf("restored-2"), KEY)).isEqualTo(VALUE);
+        assertThat(lab.status("restored").revisions().values())
+                .as("no revision that a client may have seen is used again")
+                .hasSize(3)
+                .allMatch(revision -> revision > 1_000_000_000L);
     }
 
     private static boolean isRestored() {
