@@ -75,9 +75,9 @@ class ContextsTest {
         assertThat(metastore.err()).contains("ETCDCTL_ENDPOINTS would still send commands");
         run("context list");
         assertThat(metastore.out()).doesNotContain("*");
-        assertThat(environment("", live)).doesNotContainKey("ETCDCTL_TENANT");
+        assertThatThrownBy(() -> environment("", live)).hasMessageContaining("different endpoints");
         assertThatThrownBy(() -> environment("", "METASTORE_CONTEXT", "test", live[0], live[1]))
-                .hasMessageContaining("name different clusters");
+                .hasMessageContaining("different endpoints");
     }
 
     @Test

@@ -32,12 +32,12 @@ public record Contexts(String current, Map<String, Map<String, String>> all) {
     /**
      * Adds the settings of the chosen context to the environment. Variables take precedence over
      * the current context, but not over one that was chosen for this command: its changes must not
-     * reach the cluster of a forgotten variable. A variable that names another cluster gets nothing
-     * of the current context, such as its tenant.
+     * reach the cluster of a forgotten variable. It would be a guess to take the tenant of a
+     * context to other endpoints, or to prefer one of two variables.
      *
      * @param chosen the context for this command; empty for the current one
-     * @throws CommandFailure if there is no such context, if the file is invalid, or if two
-     *     variables name different clusters
+     * @throws CommandFailure if there is no such context, if the file is invalid, or in place of
+     *     such a guess
      */
     public static Map<String, String> addTo(Map<String, String> environment, String chosen) {
         String named = chosen.isEmpty() ? environment.getOrDefault(VARIABLE, "") : chosen;
@@ -50,13 +50,15 @@ public record Contexts(String current, Map<String, Map<String, String>> all) {
         if (name.isEmpty()) {
             return environment;
         }
-        if (chosen.isEmpty() && contexts.isOverridden(name, environment)) {
-            if (!named.isEmpty()) {
-                throw new CommandFailure(
-                        "%s and %s name different clusters; unset one, or choose with %s"
-                                .formatted(VARIABLE, ENDPOINTS, FLAG));
-            }
-            return environment;
+        boolean bindsTenant =
+                contexts.get(name).containsKey("tenant")
+                        && !environment.containsKey(Flag.variableOfEtcdctl("tenant"));
+        if (chosen.isEmpty()
+                && contexts.isOverridden(name, environment)
+                && (!named.isEmpty() || bindsTenant)) {
+            throw new CommandFailure(
+                    "the context %s and %s name different endpoints; unset the variable, or choose with %s"
+                            .formatted(name, ENDPOINTS, FLAG));
         }
         Map<String, String> merged = new HashMap<>();
         contexts.get(name)
