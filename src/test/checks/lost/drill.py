@@ -141,7 +141,7 @@ class Drill:
         """The first site is gone for good, so this comes last."""
         stop, status, promote, agent = self.page.below("With a standby")
         self.cluster.start_standby()
-        self.on(["s1"], "until metastore standby status --all-tenants --endpoints https://s1:2379 | grep acme; do sleep 2; done")
+        self.on(["s1"], "until metastore standby status --endpoints https://s1:2379 | grep acme; do sleep 2; done")
         timeline = self.newest_timeline()
         self.on(["m1", "m2"], CRASH)
         self.enter(stop)

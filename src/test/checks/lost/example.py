@@ -29,7 +29,7 @@ ETCDCTL_ENDPOINTS=https://s1:2379
 ETCDCTL_CACERT=/etc/metastore/ca.crt
 ETCDCTL_CERT=/etc/metastore/root.crt
 ETCDCTL_KEY=/etc/metastore/root.key
-OPTIONS="--all-tenants --from-cacert=$ETCDCTL_CACERT --from-cert=$ETCDCTL_CERT --from-key=$ETCDCTL_KEY"
+OPTIONS="--from-cacert=$ETCDCTL_CACERT --from-cert=$ETCDCTL_CERT --from-key=$ETCDCTL_KEY"
 """
 
 

@@ -19,7 +19,7 @@ import io.metastore.level.Level;
 import io.metastore.level.LevelStore;
 import io.metastore.member.Identity;
 import io.metastore.mvcc.HistoryEncoder;
-import io.metastore.mvcc.PendingRaise;
+import io.metastore.mvcc.row.PendingRaise;
 import io.metastore.raft.Peer;
 import io.metastore.raft.jraft.RestoredLog;
 import io.metastore.tenant.TenantStore;

@@ -11,7 +11,7 @@ import io.metastore.engine.Keyspace;
 import io.metastore.engine.TenantEngine;
 import io.metastore.feed.RevisionJump;
 import io.metastore.mvcc.MvccStore;
-import io.metastore.mvcc.PendingRaise;
+import io.metastore.mvcc.row.PendingRaise;
 import io.metastore.standby.StandbyStore;
 import io.metastore.tenant.TenantStore;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.metastore.command.Command;
 import io.metastore.command.RevisionRaise;
 import io.metastore.disk.DurableFiles;
 import io.metastore.log.LogLine;
-import io.metastore.mvcc.PendingRaise;
+import io.metastore.mvcc.row.PendingRaise;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.node.runtime.Stages;
 import java.io.IOException;

@@ -47,15 +47,13 @@ final class SurvivorBackup {
                 shared.settings.stateDirectory().resolveSibling("before-force-" + seconds + ".db");
         try {
             write(file);
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) {
+            String reason = e instanceof IOException ofDisk ? Reasons.of(ofDisk) : e.toString();
             String text =
                     "cannot save the history of keys in %s: %s. A forced start drops that history, so that watchers start over. Free some space and start again, or start with --force-new-cluster-bump to go on without saving it";
             environment
                     .events()
-                    .failed(new OtherHistoryException(text.formatted(file, Reasons.of(e)), false));
-            return;
-        } catch (RuntimeException e) {
-            environment.events().failed(e);
+                    .failed(new OtherHistoryException(text.formatted(file, reason), false));
             return;
         }
         String text =

@@ -4,11 +4,11 @@ import io.metastore.command.RevisionRaise;
 import io.metastore.engine.WriteBatch;
 import io.metastore.feed.RevisionJump;
 import io.metastore.mvcc.HistoryRows;
-import io.metastore.mvcc.PendingRaise;
 import io.metastore.mvcc.TimeWriter;
 import io.metastore.mvcc.row.ChangeKind;
 import io.metastore.mvcc.row.HistoryKey;
 import io.metastore.mvcc.row.MetaRows;
+import io.metastore.mvcc.row.PendingRaise;
 
 /** Raises the revision of a tenant after a recovery, and compacts it there (ADR 0103). */
 final class RaiseApplier {

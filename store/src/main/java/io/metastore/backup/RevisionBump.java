@@ -4,7 +4,7 @@ import io.metastore.engine.Engine;
 import io.metastore.mvcc.CompactionState;
 import io.metastore.mvcc.HistoryLoader;
 import io.metastore.mvcc.MvccStore;
-import io.metastore.mvcc.PendingRaise;
+import io.metastore.mvcc.row.PendingRaise;
 
 /**
  * Increases the revision of a loaded state and marks everything before it as compacted, so that

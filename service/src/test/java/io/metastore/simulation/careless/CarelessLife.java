@@ -2,6 +2,7 @@ package io.metastore.simulation.careless;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.level.Level;
 import io.metastore.simulation.careless.Chores.Backup;
 import io.metastore.simulation.process.Scheduler;
 import java.io.IOException;
@@ -128,7 +129,10 @@ public final class CarelessLife implements AutoCloseable {
     private void promote() throws IOException {
         recovery.run();
         chores.awaitVoters();
-        new Promotions(chores).make();
+        // The level stays low if a founder has never started.
+        if (machines.get(0).node().isAtLeast(Level.STANDBY)) {
+            new Promotions(chores).make();
+        }
     }
 
     /** A cluster that has grown has a member whose flags would found a cluster of one. */

@@ -7,6 +7,7 @@ import io.metastore.engine.TenantUsage;
 import io.metastore.engine.TenantView;
 import io.metastore.engine.View;
 import io.metastore.mvcc.row.MetaRows;
+import io.metastore.mvcc.row.PendingRaise;
 import io.metastore.mvcc.row.Revisions;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -63,6 +64,7 @@ final class StateHash {
 
     private static boolean isLocal(byte[] key) {
         return MetaRows.isProgress(key)
+                || PendingRaise.isLocal(key)
                 || TenantUsage.isRow(key)
                 || Arrays.equals(key, PROGRAM_LEVEL);
     }

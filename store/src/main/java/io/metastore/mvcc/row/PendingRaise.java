@@ -1,4 +1,4 @@
-package io.metastore.mvcc;
+package io.metastore.mvcc.row;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
@@ -6,7 +6,7 @@ import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.View;
 import io.metastore.engine.WriteBatch;
-import io.metastore.mvcc.row.MetaRows;
+import java.util.Arrays;
 
 /**
  * The rows that say that a restored tenant must get its revision before it serves. Members are
@@ -48,6 +48,11 @@ public final class PendingRaise {
     /** The highest revision that clients are known to have seen. */
     public static long known(View tenant) {
         return Math.max(MetaRows.revision(tenant), MetaRows.number(tenant, KNOWN, 0));
+    }
+
+    /** Whether a row of META may differ between members. */
+    public static boolean isLocal(byte[] key) {
+        return Arrays.equals(key, KNOWN);
     }
 
     public static void clear(WriteBatch tenant) {
