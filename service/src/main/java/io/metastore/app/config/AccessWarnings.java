@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Values for signing in that etcd accepts, although they do not have the effect they promise. */
+/** Values for access that etcd accepts, although they do not have the effect they promise. */
 public final class AccessWarnings {
     private AccessWarnings() {}
 
@@ -20,7 +20,7 @@ public final class AccessWarnings {
      */
     public static List<String> of(Map<String, String> given) {
         var values = new SettingValues(given);
-        List<String> warnings = new ArrayList<>();
+        List<String> warnings = new ArrayList<>(Restrictions.warnings(values));
         for (String option : TokenOptions.parse(values.get(AUTH_TOKEN)).unknown()) {
             warnings.add("auth-token: there is no option %s; it has no effect".formatted(option));
         }

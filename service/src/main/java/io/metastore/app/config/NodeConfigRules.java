@@ -60,6 +60,7 @@ final class NodeConfigRules {
         httpApart(node.urls());
         metricsApart(node.urls());
         SecurityRules.check(node);
+        Restrictions.check(values);
         checkCluster(node);
         var unusedStall = values.millisAtLeast(CONNECTION_STALL_TIMEOUT, STALL_MILLIS_MIN);
         // For its errors, which should come before the member opens its data.

@@ -48,7 +48,7 @@ import java.util.stream.Stream;
 /** Reads the settings for TLS. */
 final class SecurityMapping {
     /** The settings that exist once for clients and once for peers. */
-    private record Side(
+    record Side(
             boolean ofPeers,
             Setting<Optional<Path>> certificate,
             Setting<Optional<Path>> key,
@@ -59,7 +59,7 @@ final class SecurityMapping {
             Setting<List<String>> commonNames,
             Setting<List<String>> hostNames) {}
 
-    private static final Side CLIENTS =
+    static final Side CLIENTS =
             new Side(
                     false,
                     CERT_FILE,
@@ -70,7 +70,7 @@ final class SecurityMapping {
                     CLIENT_CERT_AUTH,
                     CLIENT_CERT_ALLOWED_CN,
                     CLIENT_CERT_ALLOWED_HOSTNAME);
-    private static final Side PEERS =
+    static final Side PEERS =
             new Side(
                     true,
                     PEER_CERT_FILE,

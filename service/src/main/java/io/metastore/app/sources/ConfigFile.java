@@ -27,6 +27,7 @@ final class ConfigFile {
     private final Path file;
     private final Map<String, GivenSetting> given = new LinkedHashMap<>();
     private final List<String> warnings = new ArrayList<>();
+    private final List<Misspelling> misspellings = new ArrayList<>();
 
     private ConfigFile(String flag, Path file) {
         this.flag = flag;
@@ -42,7 +43,7 @@ final class ConfigFile {
     static SettingSource read(String flag, Path file) {
         var reading = new ConfigFile(flag, file);
         reading.load().forEach((key, value) -> reading.entry("", key, value));
-        return new SettingSource(reading.given, reading.warnings);
+        return new SettingSource(reading.given, reading.warnings, reading.misspellings);
     }
 
     private Map<?, ?> load() {
@@ -88,12 +89,13 @@ final class ConfigFile {
 
     private void put(String key, int line, Object value) {
         String name = FileKeys.setting(key);
+        String origin = "key %s in %s, line %d".formatted(key, file, line);
         Optional<Setting<?>> setting = SettingsTable.find(name);
         if (setting.isEmpty() || name.equals(CONFIG_FILE.name())) {
             warnings.add(unknown(key));
+            noteMisspellings(key, origin, value);
             return;
         }
-        String origin = "key %s in %s, line %d".formatted(key, file, line);
         try {
             String text = FileValues.text(setting.get(), value);
             given.put(name, GivenSetting.of(setting.get(), text, origin));
@@ -101,6 +103,39 @@ final class ConfigFile {
             throw new SettingException(
                     "%s: bad value (from %s); allowed: %s"
                             .formatted(name, origin, nested.getMessage()));
+        }
+    }
+
+    private void noteMisspellings(String key, String origin, Object value) {
+        if (!(value instanceof Map<?, ?> entries)) {
+            int start = key.lastIndexOf('.') + 1;
+            meant(key.substring(0, start), key.substring(start), value, origin)
+                    .ifPresent(
+                            meant ->
+                                    misspellings.add(
+                                            new Misspelling(meant, meant.setting().name())));
+            return;
+        }
+        Optional<String> section = FileKeys.nearestSection(key);
+        entries.forEach(
+                (inner, each) -> {
+                    if (section.isPresent() && inner instanceof Scalar name && each != null) {
+                        meant(section.get() + ".", name.text(), each, origin)
+                                .ifPresent(
+                                        meant ->
+                                                misspellings.add(
+                                                        new Misspelling(meant, section.get())));
+                    }
+                });
+    }
+
+    private static Optional<GivenSetting> meant(
+            String section, String name, Object value, String origin) {
+        try {
+            return Misspelling.meantBy(FileKeys.probableSetting(section, name))
+                    .map(meant -> new GivenSetting(meant, FileValues.text(meant, value), origin));
+        } catch (IllegalArgumentException ofAnotherKind) {
+            return Optional.empty();
         }
     }
 

@@ -6,8 +6,11 @@ import static io.metastore.settings.SecurityFlags.CLIENT_CERT_ALLOWED_HOSTNAME;
 import static io.metastore.settings.SecurityFlags.PEER_CERT_ALLOWED_CN;
 import static io.metastore.settings.SecurityFlags.PEER_CERT_ALLOWED_HOSTNAME;
 
+import io.metastore.text.NearestName;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /** Maps the keys of etcd's configuration file to settings. Ignores case. */
 final class FileKeys {
@@ -37,6 +40,20 @@ final class FileKeys {
     /** Whether a key is a section. */
     static boolean isSection(String key) {
         return SECTIONS.containsKey(key.toLowerCase(Locale.ROOT));
+    }
+
+    /** The section that an unknown key with keys below it probably stands for. */
+    static Optional<String> nearestSection(String key) {
+        return NearestName.of(key.toLowerCase(Locale.ROOT), SECTIONS.keySet());
+    }
+
+    /** As {@link #setting}, but it reads underscores as dashes, and mends the renamed keys. */
+    static String probableSetting(String section, String name) {
+        String plain = name.toLowerCase(Locale.ROOT).replace('_', '-');
+        return setting(
+                section
+                        + NearestName.of(plain, List.of("allowed-cn", "allowed-hostname"))
+                                .orElse(plain));
     }
 
     /** The name of the setting, if it exists. Sections and keys are separated by dots. */

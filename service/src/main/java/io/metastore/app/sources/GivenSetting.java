@@ -6,6 +6,7 @@ import io.metastore.settings.Setting;
 import io.metastore.settings.SettingException;
 import io.metastore.text.ByteSize;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -46,6 +47,21 @@ record GivenSetting(Setting<?> setting, String value, String origin, Optional<St
             throw new SettingException(
                     "%s: bad value \"%s\" (from %s); allowed: %s"
                             .formatted(setting.name(), text, origin, wrong.getMessage()));
+        }
+    }
+
+    /** Whether this value asks for something, while those settings leave it at its default. */
+    boolean isMissingFrom(Map<String, GivenSetting> settings) {
+        GivenSetting there = settings.get(setting.name());
+        return changesDefault() && (there == null || !there.changesDefault());
+    }
+
+    /** The value of an ignored source has not been validated, and an invalid one means nothing. */
+    private boolean changesDefault() {
+        try {
+            return !value.isEmpty() && !setting.isDefault(setting.type().canonical(value));
+        } catch (IllegalArgumentException invalid) {
+            return false;
         }
     }
 

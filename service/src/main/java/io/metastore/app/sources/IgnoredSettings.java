@@ -7,6 +7,7 @@ import static io.metastore.settings.MemberFlags.WAL_DIR;
 import static io.metastore.settings.OwnFlags.ID;
 
 import io.metastore.app.config.NodeConfig;
+import io.metastore.app.config.Restrictions;
 import io.metastore.datadir.StartDirectory;
 import io.metastore.settings.Setting;
 import io.metastore.settings.SettingException;
@@ -34,6 +35,21 @@ final class IgnoredSettings {
                         .filter(given -> !given.value().isEmpty() && !isIn(content, given))
                         .sorted(Comparator.comparing(GivenSetting::origin))
                         .toList();
+    }
+
+    /**
+     * Keeps a member from admitting those whom an ignored setting is meant to keep out.
+     *
+     * @throws SettingException unless the file has a value of its own for each such setting
+     */
+    void refuseOpenStart(SettingSource content) {
+        for (GivenSetting given : ignored) {
+            if (Restrictions.includes(given.setting()) && given.isMissingFrom(content.settings())) {
+                throw new SettingException(
+                        "the %s restricts who connects, but is ignored because of %s. Set %s in that file, or start without the %1$s"
+                                .formatted(given.origin(), file, given.setting().name()));
+            }
+        }
     }
 
     private static boolean isIn(SettingSource content, GivenSetting given) {

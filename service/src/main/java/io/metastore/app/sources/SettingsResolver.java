@@ -169,6 +169,8 @@ public final class SettingsResolver {
             others.addAll(uncheckedProperties(properties));
             others.addAll(Variables.unchecked(environment));
             ignored = new IgnoredSettings(configFile, content, others);
+            content.misspellings().forEach(each -> each.refuseUnlessIn(content.settings()));
+            ignored.refuseOpenStart(content);
             ignored.warning().ifPresent(warnings::add);
             return new LinkedHashMap<>(content.settings());
         }
@@ -178,6 +180,7 @@ public final class SettingsResolver {
         Stream.of(etcd, Variables.own(environment), properties(properties), flags)
                 .forEach(source -> merged.putAll(source.settings()));
         merged.values().removeIf(given -> given.value().isEmpty());
+        etcd.misspellings().forEach(each -> each.refuseUnlessIn(merged));
         return merged;
     }
 

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -56,22 +57,35 @@ final class Variables {
         return new SettingSource(given, List.of());
     }
 
-    /** Reads the {@code ETCD_*} variables. Unknown ones are warnings. */
+    /** Reads the {@code ETCD_*} variables. Unknown ones are warnings, or a {@link Misspelling}. */
     static SettingSource etcd(Map<String, String> environment) {
         Map<String, Setting<?>> settings = byVariable(ETCD_PREFIX, setting -> !setting.own());
         Map<String, GivenSetting> given = new LinkedHashMap<>();
         List<String> warnings = new ArrayList<>();
+        List<Misspelling> misspellings = new ArrayList<>();
         relevant(environment, ETCD_PREFIX)
                 .forEach(
                         (variable, value) -> {
                             Setting<?> setting = settings.get(variable);
                             if (setting == null) {
                                 warnings.add("unrecognized environment variable " + variable);
+                                misspelling(variable, value).ifPresent(misspellings::add);
                             } else {
                                 given.put(setting.name(), of(setting, variable, value));
                             }
                         });
-        return new SettingSource(given, warnings);
+        return new SettingSource(given, warnings, misspellings);
+    }
+
+    private static Optional<Misspelling> misspelling(String variable, String value) {
+        String name = variable.substring(ETCD_PREFIX.length()).toLowerCase(Locale.ROOT);
+        String origin = "environment variable " + variable;
+        return Misspelling.meantBy(name.replace('_', '-'))
+                .map(
+                        meant ->
+                                new Misspelling(
+                                        new GivenSetting(meant, value, origin),
+                                        meant.variable(meant.own() ? OWN_PREFIX : ETCD_PREFIX)));
     }
 
     /** The variables of both kinds that name a setting, with their values as they are written. */

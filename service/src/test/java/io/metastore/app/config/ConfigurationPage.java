@@ -28,11 +28,13 @@ final class ConfigurationPage {
             An [override file](#the-override-file) comes before all of them.
 
             With a configuration file, the member logs which flags and variables it ignores. It exits with code 2 if it has no data,
-            while an ignored `--data-dir`, `--wal-dir` or `--name` leads to a directory that has some.
+            while an ignored `--data-dir`, `--wal-dir` or `--name` leads to a directory that has some. It also exits if an ignored
+            setting [restricts who connects](security.md#settings-that-restrict-who-connects), and the file does not set it.
 
             An empty value counts as not set. The server exits with code 2 if it finds an unknown flag, an unknown
             `METASTORE_*` variable or an invalid value. For an unknown `ETCD_*` variable or an unknown key in the file it
-            only logs a warning. It ignores the variables that Kubernetes sets for services named `metastore` or `etcd`.
+            only logs a warning, unless that looks like a misspelt `data-dir`, `wal-dir` or setting that restricts who connects, and that
+            setting is not given. It ignores the variables that Kubernetes sets for services named `metastore` or `etcd`.
 
             ## The configuration file
 
