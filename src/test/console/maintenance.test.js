@@ -82,6 +82,19 @@ test('an alarm says what it means, and is cleared', async t => {
   await store.put('/not-full', 'x');
 });
 
+test('the alarm CORRUPT is only cleared if that is chosen', async t => {
+  const {leader} = await threeMembers();
+  const {page, store, open} = await openConsole(t, {url: leader});
+  await store.post('/v3/maintenance/alarm', {action: 'ACTIVATE', alarm: 'CORRUPT'});
+  await open('maintenance');
+  await page.getByRole('button', {name: 'Clear alarms'}).click();
+  const confirm = page.getByRole('dialog').getByRole('button', {name: 'Clear alarms'});
+  assert.ok(await confirm.isDisabled());
+  await page.getByLabel('Clear CORRUPT too').check();
+  await confirm.click();
+  await page.getByText('There are no alarms.').waitFor();
+});
+
 test('the timeline has the alarms and compactions of the cluster, and the backups of another member', async t => {
   const {leader, members: [, follower]} = await threeMembers();
   const {page, store, open} = await openConsole(t, {url: leader});

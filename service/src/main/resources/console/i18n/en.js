@@ -853,7 +853,8 @@ export default {
   'maintenance.steps.NOSPACE': 'Compact the history.\nDefragment all members.\nClear the alarm. If this does not help, delete keys and begin again, or start the members with a larger quota.\nStart the members with auto-compaction-retention, so that the history stays limited.',
   'maintenance.steps.CORRUPT': 'Find the member that differs: metastore endpoint hashkv --cluster\nRemove it, and add it again with an empty data directory.\nThe alarm of a removed member goes by itself. Clear one that names no member.',
   'maintenance.clear': 'Clear alarms',
-  'maintenance.clearTitle': 'Clear all alarms?',
+  'maintenance.clearTitle': 'Clear the alarms?',
+  'maintenance.clearCorrupt': 'Clear CORRUPT too. A member whose data is wrong then serves it again.',
   'maintenance.clearHint': 'Changes are accepted again. If the cause remains, the alarm returns.',
 
   'maintenance.space': 'Space',

@@ -798,7 +798,8 @@ export default {
   'maintenance.steps.NOSPACE': '压缩历史。\n对所有成员进行碎片整理。\n清除告警。如果仍未解决，请删除键后重试，或以更大的配额启动成员。\n使用 auto-compaction-retention 启动成员，以限制历史。',
   'maintenance.steps.CORRUPT': '找出不一致的成员：metastore endpoint hashkv --cluster\n移除该成员，然后使用空的数据目录重新添加。\n已移除成员的告警会自动清除。未指明成员的告警需要手动清除。',
   'maintenance.clear': '清除告警',
-  'maintenance.clearTitle': '清除所有告警？',
+  'maintenance.clearTitle': '清除告警？',
+  'maintenance.clearCorrupt': '同时清除 CORRUPT。数据有误的成员将重新提供这些数据。',
   'maintenance.clearHint': '集群将重新接受更改。如果原因仍然存在，告警会再次出现。',
 
   'maintenance.space': '空间',

@@ -11,6 +11,7 @@ import {alarmsOf} from './status.js';
 /** What is wrong with the data, and how to put it right. */
 export function Alarms({status, mayChange, reload}) {
   const [clearing, setClearing] = useState(false);
+  const [corrupt, setCorrupt] = useState(false);
   const alarms = alarmsOf(status.errors);
   if (alarms.length === 0) {
     // Green would say that all is well.
@@ -35,15 +36,21 @@ export function Alarms({status, mayChange, reload}) {
         ${mayChange && html`<${Button} onClick=${() => setClearing(true)}>${t('maintenance.clear')}<//>`}
         <${AsCommand} commands=${{
           ...bothTools('alarm', 'disarm'),
+          // That of etcdctl always clears CORRUPT too.
+          ...(kinds.includes('CORRUPT') && {etcdctl: undefined}),
           curl: {method: 'DELETE', path: 'api/v1/alarms'},
         }} />
       </div>
     </div>
     ${clearing && html`<${Confirm} title=${t('maintenance.clearTitle')} action=${t('maintenance.clear')}
-        onConfirm=${() => del('api/v1/alarms')} onClose=${() => {
+        danger=${corrupt} disabled=${!corrupt && kinds.every(kind => kind === 'CORRUPT')}
+        onConfirm=${() => del('api/v1/alarms', {query: corrupt ? {corrupt} : {}})} onClose=${() => {
           setClearing(false);
+          setCorrupt(false);
           reload();
         }}>
       <p>${t('maintenance.clearHint')}</p>
+      ${kinds.includes('CORRUPT') && html`<label class="check"><input type="checkbox" checked=${corrupt}
+        onChange=${event => setCorrupt(event.target.checked)} /> ${t('maintenance.clearCorrupt')}</label>`}
     <//>`}`;
 }

@@ -201,7 +201,11 @@ final class MemberGateTest {
                         .hashes()
                         .hashKv(HashKVRequest.getDefaultInstance(), client));
 
-        assertThat(rest.send("DELETE", "/api/v1/alarms", "").statusCode()).isEqualTo(200);
+        assertThat(rest.send("DELETE", "/api/v1/alarms", "").body()).contains("CORRUPT stays");
+        assertProblem(rest.get("/kv/a"), "CORRUPT");
+
+        assertThat(rest.send("DELETE", "/api/v1/alarms?corrupt=true", "").statusCode())
+                .isEqualTo(200);
         assertThat(rest.get("/kv/a").body()).isEqualTo("1");
     }
 

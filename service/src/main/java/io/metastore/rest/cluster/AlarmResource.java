@@ -1,12 +1,15 @@
 package io.metastore.rest.cluster;
 
 import static io.metastore.rest.resource.Resources.uni;
+import static org.eclipse.microprofile.openapi.annotations.enums.ParameterIn.QUERY;
 
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.AlarmRequest;
 import io.metastore.api.etcdserverpb.AlarmRequest.AlarmAction;
 import io.metastore.api.etcdserverpb.AlarmResponse;
+import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.input.Ids;
+import io.metastore.node.runtime.RejectedException;
 import io.metastore.rest.exchange.Call;
 import io.metastore.rest.resource.Items;
 import io.smallrye.mutiny.Multi;
@@ -17,6 +20,9 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 
 /** The alarms of the cluster. Event loop. */
 @Path("/alarms")
@@ -30,14 +36,34 @@ public final class AlarmResource {
     }
 
     @DELETE
-    @Operation(summary = "Clears all alarms, and responds with those that it cleared.")
+    @Operation(
+            summary = "Clears the alarms except CORRUPT, and responds with those that it cleared.",
+            description = "If CORRUPT stays, it clears the others and then fails.")
+    @Parameter(
+            name = "corrupt",
+            in = QUERY,
+            description = "Clears CORRUPT too. A member whose data is wrong then serves it again.",
+            schema = @Schema(type = SchemaType.BOOLEAN))
     public Uni<Items<Alarm>> clearAlarms(@Context Call call) {
-        return raised(call)
-                .onItem()
-                .transformToMulti(alarms -> Multi.createFrom().iterable(alarms))
+        boolean all = call.parameters().flag("corrupt");
+        return raised(call).chain(alarms -> clear(alarms, all, call));
+    }
+
+    private Uni<Items<Alarm>> clear(List<AlarmMember> raised, boolean all, Call call) {
+        List<AlarmMember> chosen =
+                raised.stream().filter(one -> all || one.getAlarm() != AlarmType.CORRUPT).toList();
+        return Multi.createFrom()
+                .iterable(chosen)
                 .call(alarm -> clear(alarm, call))
                 .collect()
                 .asList()
+                .invoke(
+                        cleared -> {
+                            if (cleared.size() < raised.size()) {
+                                throw new RejectedException(
+                                        "the alarm CORRUPT stays, because it keeps wrong data from clients; no other alarm is left. Replace the member whose data differs. If all members have the right data, clear it with corrupt=true");
+                            }
+                        })
                 .map(AlarmResource::items);
     }
 
