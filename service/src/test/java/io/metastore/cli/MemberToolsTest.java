@@ -1,7 +1,9 @@
 package io.metastore.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import io.grpc.Status;
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.AuthenticateRequest;
@@ -11,6 +13,9 @@ import io.metastore.api.etcdserverpb.MemberPromoteRequest;
 import io.metastore.api.etcdserverpb.MemberRemoveRequest;
 import io.metastore.api.etcdserverpb.MemberUpdateRequest;
 import io.metastore.cli.tool.ExitCode;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -101,12 +106,40 @@ class MemberToolsTest {
                         ETCD_INITIAL_ADVERTISE_PEER_URLS="http://127.0.0.1:4"
                         ETCD_INITIAL_CLUSTER_STATE="existing"
                         """);
+        assertThat(tool.err()).contains("settings cannot be read", "--storage rocksdb");
         assertThat(member.asked)
                 .containsExactly(
                         MemberAddRequest.newBuilder()
                                 .addPeerURLs("http://127.0.0.1:4")
                                 .setIsLearner(true)
                                 .build());
+    }
+
+    @Test
+    void a_new_member_is_told_the_engine_of_the_present_ones() throws IOException {
+        var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        HttpServer pages = HttpServer.create(loopback, 0);
+        pages.createContext(
+                "/api/v1/settings",
+                exchange -> {
+                    byte[] page = "{\"data\": {\"storage\": \"rocksdb\"}}".getBytes(UTF_8);
+                    String user = exchange.getRequestHeaders().getFirst("Authorization");
+                    exchange.sendResponseHeaders(
+                            "Basic cm9vdDpyaWdodA==".equals(user) ? 200 : 401, page.length);
+                    exchange.getResponseBody().write(page);
+                    exchange.close();
+                });
+        pages.start();
+        try {
+            String second = "--endpoints=localhost:" + pages.getAddress().getPort();
+
+            assertThat(run("add", "m4", "--peer-urls=http://a:4", "--user=root:right", second))
+                    .isZero();
+
+            assertThat(tool.out()).endsWith("\"existing\"\nMETASTORE_STORAGE=\"rocksdb\"\n");
+        } finally {
+            pages.stop(0);
+        }
     }
 
     @Test

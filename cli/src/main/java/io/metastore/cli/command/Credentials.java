@@ -2,8 +2,7 @@ package io.metastore.cli.command;
 
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.Terminal;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
+import io.metastore.cli.tool.connection.ConnectionOptions;
 import java.util.function.Supplier;
 
 /**
@@ -36,11 +35,7 @@ record Credentials(String user, String password, String token) {
 
     /** The header {@code Authorization} for requests over HTTP; empty without a user. */
     String authorization() {
-        if (user.isEmpty()) {
-            return token;
-        }
-        byte[] both = (user + ":" + password).getBytes(StandardCharsets.UTF_8);
-        return "Basic " + Base64.getEncoder().encodeToString(both);
+        return user.isEmpty() ? token : ConnectionOptions.basic(user, password);
     }
 
     @Override

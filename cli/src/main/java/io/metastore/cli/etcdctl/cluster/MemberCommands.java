@@ -171,7 +171,17 @@ public final class MemberCommands {
         }
         List<String> urls = peerUrls(call);
         boolean learner = call.arguments().isOn("learner");
-        return print(call, members -> members.add(words.get(0), urls, learner));
+        Function<MemberRequests, MembersAnswer> request =
+                members -> members.add(words.get(0), urls, learner);
+        if (!call.isTool()) {
+            return print(call, request);
+        }
+        var tool = new ToolCall(call);
+        print(tool, tool.send(request));
+        if (tool.isSimple()) {
+            EngineAdvice.print(tool.connection(), tool.context().console());
+        }
+        return ExitCodes.OK;
     }
 
     private static int promote(Invocation call) {

@@ -44,6 +44,10 @@ final class ToolCall {
         return context;
     }
 
+    ConnectionOptions connection() {
+        return connection;
+    }
+
     /** Sends a request to any member. */
     MembersAnswer send(Function<MemberRequests, MembersAnswer> request) {
         try (ClusterConnection cluster = ClusterConnection.open(connection)) {

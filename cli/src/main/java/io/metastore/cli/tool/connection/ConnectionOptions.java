@@ -19,9 +19,11 @@ import io.netty.util.internal.logging.JdkLoggerFactory;
 import java.io.IOException;
 import java.net.URI;
 import java.net.UnixDomainSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -230,6 +232,18 @@ public final class ConnectionOptions {
     public String page(Endpoint endpoint, String path, String authorization) throws IOException {
         return new MemberPages(tls, (int) commandTimeout.toMillis())
                 .read(endpoint.orWithTls(tls.areGiven()), path, authorization);
+    }
+
+    /** Like {@link #page}, as the user that has signed in with these options, if there is one. */
+    public String pageAsUser(Endpoint endpoint, String path) throws IOException {
+        User known = accepted.get();
+        return page(endpoint, path, known == null ? "" : basic(known.name(), known.password()));
+    }
+
+    /** The header with which a user signs in over HTTP. */
+    public static String basic(String user, String password) {
+        byte[] both = (user + ":" + password).getBytes(StandardCharsets.UTF_8);
+        return "Basic " + Base64.getEncoder().encodeToString(both);
     }
 
     /**

@@ -1,0 +1,44 @@
+package io.metastore.cli.etcdctl.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.metastore.cli.tool.Console;
+import io.metastore.cli.tool.Endpoint;
+import io.metastore.cli.tool.connection.ConnectionOptions;
+import io.metastore.text.Reasons;
+import java.io.IOException;
+
+/**
+ * Tells a new member which engine the cluster uses. The present members may have theirs only from
+ * their data directories, so a copy of their settings would put all keys into the new one's memory.
+ */
+final class EngineAdvice {
+    private EngineAdvice() {}
+
+    /**
+     * Adds a line to the variables of {@code member add} if the first endpoint that responds uses
+     * RocksDB.
+     */
+    static void print(ConnectionOptions connection, Console console) {
+        String reason = "";
+        for (Endpoint endpoint : connection.endpoints()) {
+            try {
+                String page = connection.pageAsUser(endpoint, "/api/v1/settings");
+                JsonNode settings = new ObjectMapper().readTree(page).path("data");
+                boolean onDisk =
+                        settings.path("storage").asText().equals("rocksdb")
+                                || settings.path("rocksdb").asBoolean();
+                if (onDisk) {
+                    console.print("METASTORE_STORAGE=\"rocksdb\"\n");
+                }
+                return;
+            } catch (IOException e) {
+                reason = Reasons.of(e);
+            }
+        }
+        console.error(
+                "warning: "
+                        + "the members' settings cannot be read (%s). If they use RocksDB, start the new one with --storage rocksdb"
+                                .formatted(reason));
+    }
+}
