@@ -53,32 +53,60 @@ public final class TenantProtection {
      * @throws RejectedException if anybody could enter it all the same
      */
     public void requireClosedDefault() {
-        if (!tenants.all().get(0).hasAuthentication() && !asksForCertificates()) {
+        if (isDefaultOpen()) {
             throw new RejectedException(
                     "a password or a CA would not protect this tenant: \"default\" asks for neither a user nor a certificate, so anybody is the administrator. Turn authentication on there first (docs/running/tenants.md)");
         }
     }
 
-    /** Throws if a tenant must not turn its authentication on or off. */
-    void checkSwitch(int number, boolean on) {
+    /**
+     * Call it once that change is applied. The check is no part of its log entry, so authentication
+     * may have been turned off in between. Of two such changes, the later one sees the other here.
+     *
+     * @throws RejectedException if anybody can enter the tenant
+     */
+    public void confirmClosedDefault() {
+        if (isDefaultOpen()) {
+            throw new RejectedException(
+                    "the change was made, but does not protect this tenant: authentication was turned off in \"default\" at the same time, so anybody is the administrator. Turn it on there again (docs/running/tenants.md)");
+        }
+    }
+
+    private boolean isDefaultOpen() {
+        return !tenants.all().get(0).hasAuthentication() && !asksForCertificates();
+    }
+
+    /**
+     * Throws if a tenant must not turn its authentication on or off.
+     *
+     * @return the check to repeat once the switch is applied
+     */
+    Runnable checkSwitch(int number, boolean on) {
         Tenant tenant = tenants.present().numbered(number);
         if (tenant == null || tenant.hasAuthentication() == on) {
-            return;
+            return () -> {};
         }
         if (on && !tenant.isDefault() && !isProtected(tenant)) {
             requireClosedDefault();
+            return this::confirmClosedDefault;
         }
-        if (!on && tenant.isDefault() && !asksForCertificates()) {
-            List<String> exposed =
-                    tenants.added().stream()
-                            .filter(TenantProtection::isProtected)
-                            .map(Tenant::name)
-                            .toList();
-            if (!exposed.isEmpty()) {
-                throw new RejectedException(
-                        "anybody would be the administrator, and could read these tenants without their passwords or certificates: %s. Remove them first, or let all client URLs require a certificate"
-                                .formatted(TenantNames.some(exposed)));
-            }
+        if (!on && tenant.isDefault()) {
+            requireNoneExposed();
+            return this::requireNoneExposed;
+        }
+        return () -> {};
+    }
+
+    private void requireNoneExposed() {
+        List<String> exposed =
+                tenants.added().stream()
+                        .filter(TenantProtection::isProtected)
+                        .map(Tenant::name)
+                        .toList();
+        if (!exposed.isEmpty() && !asksForCertificates()) {
+            throw new RejectedException(
+                    "anybody would be the administrator, and could read these tenants without their passwords or certificates: %s. Remove them first, or let all client URLs require a certificate"
+                            .formatted(TenantNames.some(exposed)));
         }
     }
 

@@ -41,10 +41,10 @@ import io.metastore.command.Command;
 import io.metastore.node.access.Caller;
 import io.metastore.node.replication.LinearizableReads;
 import io.metastore.node.replication.Proposer;
+import io.metastore.node.runtime.RejectedException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -55,7 +55,8 @@ public final class AuthService {
     /** Throws if authentication must stay as it is, for the sake of other tenants. */
     @FunctionalInterface
     public interface SwitchCheck {
-        void check(boolean on);
+        /** Returns the check to repeat once the switch is applied. */
+        Runnable check(boolean on);
     }
 
     private final SwitchCheck switchCheck;
@@ -163,23 +164,48 @@ public final class AuthService {
 
     /** Before the first user exists, nobody could sign in, so there must be a root user. */
     public CompletionStage<AuthEnableResponse> enable(AuthEnableRequest request, Caller caller) {
-        var command = Command.newBuilder().setAuthEnable(request);
-        return change(
-                request, () -> switched(true, command, caller), AuthEnableResponse.class, caller);
+        return switched(request, Command.newBuilder().setAuthEnable(request), caller)
+                .thenApply(AuthEnableResponse.class::cast);
     }
 
     public CompletionStage<AuthDisableResponse> disable(AuthDisableRequest request, Caller caller) {
-        var command = Command.newBuilder().setAuthDisable(request);
-        return change(
-                request, () -> switched(false, command, caller), AuthDisableResponse.class, caller);
+        return switched(request, Command.newBuilder().setAuthDisable(request), caller)
+                .thenApply(AuthDisableResponse.class::cast);
     }
 
     /** The check must see what another member has just acknowledged. */
-    private CompletionStage<Command.Builder> switched(
-            boolean on, Command.Builder command, Caller caller) {
-        return reads.latest(caller.executor())
-                .thenRun(() -> switchCheck.check(on))
-                .thenApply(checked -> command);
+    private CompletionStage<Message> switched(
+            Message request, Command.Builder command, Caller caller) {
+        return caller.asRoot(
+                request,
+                () ->
+                        reads.latest(caller.executor())
+                                .thenApply(point -> switchCheck.check(command.hasAuthEnable()))
+                                .thenCompose(recheck -> rechecked(command, recheck, caller)));
+    }
+
+    /** If another change came between the check and the entry, authentication ends up on. */
+    private CompletionStage<Message> rechecked(
+            Command.Builder command, Runnable recheck, Caller caller) {
+        return submit(command, caller)
+                .thenCompose(
+                        response -> {
+                            try {
+                                recheck.run();
+                                return CompletableFuture.completedFuture(response);
+                            } catch (RejectedException exposed) {
+                                return command.hasAuthDisable()
+                                        ? enableAgain(exposed, caller)
+                                        : CompletableFuture.failedFuture(exposed);
+                            }
+                        });
+    }
+
+    private CompletionStage<Message> enableAgain(RejectedException reason, Caller caller) {
+        var enable = Command.newBuilder().setAuthEnable(AuthEnableRequest.getDefaultInstance());
+        return proposals
+                .submitOwn(enable, caller.executor())
+                .thenCompose(enabled -> CompletableFuture.failedFuture(reason));
     }
 
     public CompletionStage<AuthUserDeleteResponse> userDelete(
@@ -276,10 +302,15 @@ public final class AuthService {
             Supplier<CompletionStage<Command.Builder>> command,
             Class<T> type,
             Caller caller) {
-        Function<Command.Builder, CompletionStage<Message>> submit =
-                ready ->
-                        proposals.submit(caller.authored(ready), caller.executor(), caller.trace());
         return caller.asRoot(
-                request, () -> command.get().thenCompose(submit).thenApply(type::cast));
+                request,
+                () ->
+                        command.get()
+                                .thenCompose(ready -> submit(ready, caller))
+                                .thenApply(type::cast));
+    }
+
+    private CompletionStage<Message> submit(Command.Builder command, Caller caller) {
+        return proposals.submit(caller.authored(command), caller.executor(), caller.trace());
     }
 }

@@ -282,7 +282,12 @@ public final class TenantService {
         return parts.reads()
                 .latest(caller.executor())
                 .thenRun(node.protection()::requireClosedDefault)
-                .thenCompose(checked -> submit(change, raisedRevision, caller));
+                .thenCompose(checked -> submit(change, raisedRevision, caller))
+                .thenApply(
+                        response -> {
+                            node.protection().confirmClosedDefault();
+                            return response;
+                        });
     }
 
     /**
