@@ -47,10 +47,10 @@ public final class Authentication {
         if (!realm.isEmpty()) {
             passwords.shareThread();
         }
-        var uses = new TokenUses(users, proposals);
+        var key = new TokenKey(users, proposals, environment.randomLongs());
+        var uses = new TokenUses(users, proposals, key);
         Tokens tokens;
         if (settings.jwt() == null) {
-            var key = new TokenKey(users, proposals, environment.randomLongs());
             tokens =
                     new SimpleTokens(
                             key, uses, settings.tokenTtlMillis(), environment.wallMillis(), cache);

@@ -15,8 +15,10 @@ final class TokenUses {
 
     private final AuthStore users;
     private final Proposer proposals;
+    private final TokenKey key;
 
-    TokenUses(AuthStore users, Proposer proposals) {
+    TokenUses(AuthStore users, Proposer proposals, TokenKey key) {
+        this.key = key;
         this.users = users;
         this.proposals = proposals;
     }
@@ -48,7 +50,11 @@ final class TokenUses {
      */
     CompletionStage<Void> end(
             ByteString token, long untilMillis, long expiredMillis, Executor executor) {
-        return record(ENDED.concat(token), untilMillis, expiredMillis, executor);
+        // A move hands these records over only together with the key, which JWTs alone do not need.
+        return key.ensure(executor)
+                .thenCompose(
+                        present ->
+                                record(ENDED.concat(token), untilMillis, expiredMillis, executor));
     }
 
     private CompletionStage<Void> record(

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.api.EtcdError;
+import io.metastore.api.tenant.ListRepeatableWritesResponse;
+import io.metastore.auth.AuthStore;
+import io.metastore.auth.AuthWriter;
 import io.metastore.auth.PermissionCheck;
 import io.metastore.node.access.Principal;
 import io.metastore.sharing.Caches;
@@ -58,11 +61,28 @@ class JwtTokensTest {
 
         tokens.end(fixture.state(), ended, Runnable::run);
         fixture.member.applySent();
+        fixture.member.applySent();
         nowMillis++;
 
         assertInvalid(tokens, ended);
         String next = tokens.issue(fixture.state(), fixture.account("alice"));
         assertThat(tokens.verify(fixture.state(), next).user()).isEqualTo("alice");
+    }
+
+    @Test
+    void the_end_of_a_token_goes_along_with_a_move() throws Exception {
+        JwtTokens tokens = tokens(settings("HS256"));
+        String ended = tokens.issue(fixture.state(), fixture.account("alice"));
+        tokens.end(fixture.state(), ended, Runnable::run);
+        fixture.member.applySent();
+        fixture.member.applySent();
+
+        var page =
+                AuthStore.withTokens(
+                        ListRepeatableWritesResponse.getDefaultInstance(), fixture.member.engine);
+
+        assertThat(page.getTokens().getUsesList()).hasSize(1);
+        assertThat(page.getTokens().getKey().size()).isEqualTo(AuthWriter.TOKEN_KEY_BYTES);
     }
 
     @Test
@@ -77,8 +97,7 @@ class JwtTokensTest {
                                                 () -> nowMillis,
                                                 realm,
                                                 cache,
-                                                new TokenUses(
-                                                        fixture.users, fixture.member.proposals)))
+                                                fixture.uses()))
                         .toList();
 
         for (JwtTokens own : tenants) {
@@ -188,12 +207,7 @@ class JwtTokensTest {
     }
 
     private JwtTokens tokens(JwtSettings settings) {
-        return new JwtTokens(
-                settings,
-                () -> nowMillis,
-                "",
-                cache,
-                new TokenUses(fixture.users, fixture.member.proposals));
+        return new JwtTokens(settings, () -> nowMillis, "", cache, fixture.uses());
     }
 
     /** Makes the keys of a method and reads them back. */

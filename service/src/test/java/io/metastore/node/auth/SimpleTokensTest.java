@@ -22,12 +22,7 @@ class SimpleTokensTest {
     private final SimpleTokens otherMember = tokens();
 
     private SimpleTokens tokens() {
-        return new SimpleTokens(
-                new TokenKey(fixture.users, fixture.member.proposals, fixture::random),
-                new TokenUses(fixture.users, fixture.member.proposals),
-                TTL_MILLIS,
-                () -> nowMillis,
-                cache);
+        return new SimpleTokens(fixture.key(), fixture.uses(), TTL_MILLIS, () -> nowMillis, cache);
     }
 
     private String issue(String user) {

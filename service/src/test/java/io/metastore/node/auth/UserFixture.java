@@ -70,6 +70,14 @@ final class UserFixture {
         return Objects.requireNonNull(state().account(name));
     }
 
+    TokenKey key() {
+        return new TokenKey(users, member.proposals, this::random);
+    }
+
+    TokenUses uses() {
+        return new TokenUses(users, member.proposals, key());
+    }
+
     long random() {
         return randomNumber++;
     }
