@@ -88,6 +88,10 @@ ETCD_CORS=*
 {cors: "", log-outputs: [stderr], cipher-suites: []}
 {log-outputs: []}
 {discovery-fallback: proxy}
+--client-cert-auth --listen-client-urls=http://0.0.0.0:2379 --advertise-client-urls=http://localhost:2379
+--peer-cert-allowed-cn=m1 --peer-auto-tls --listen-peer-urls=https://0.0.0.0:2380
+ETCD_TRUSTED_CA=ca.crt
+{data_dir: data}
 """
 
 
