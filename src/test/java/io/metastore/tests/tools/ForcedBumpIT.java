@@ -57,9 +57,9 @@ final class ForcedBumpIT {
             assertThat(member.client().inTenant("acme").revision()).isEqualTo(raised + 1);
             assertThat(member.log().sinceMark()).contains("ignoring --force-new-cluster-bump");
             awaitTimeline(agent, 2);
+            assertThat(agent.metric("history_undecided")).as(agent.log()).isZero();
         }
 
-        Tool.METASTORE.run(List.of("backup", "accept", location.toString(), "--timeline=2"));
         Tool.METASTORE.run(List.of("backup", "verify", location.toString()));
         member.kill();
         Folders.delete(member.dataDir());

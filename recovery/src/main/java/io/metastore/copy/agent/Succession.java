@@ -2,6 +2,7 @@ package io.metastore.copy.agent;
 
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.admin.HistoryResponse;
+import io.metastore.api.admin.HistoryResponse.Relation;
 import io.metastore.api.admin.Provenance;
 import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.backup.BackupReader;
@@ -40,8 +41,10 @@ final class Succession {
             if (last.getHeldTimeline() > 0) {
                 return last.getHeldTimeline();
             }
+            var continuity = new Continuity(cluster);
             return isEmpty(location, last)
-                            || new Continuity(cluster).hasTakenOver(last.getPosition())
+                            || continuity.hasTakenOver(last.getPosition())
+                            || hasLostNothing(continuity, last)
                     ? 0
                     : last.getTimeline();
         } catch (StatusRuntimeException e) {
@@ -81,6 +84,12 @@ final class Succession {
                         && now.getPosition().getTenantLife()
                                 != before.getPosition().getTenantLife();
         return ofTenant || now.getHistory().getSource().contains(location.origin());
+    }
+
+    /** A forced member raises its revision also if its log has all that the backup has. */
+    private static boolean hasLostNothing(Continuity cluster, SegmentHeaderOrBuilder last) {
+        HistoryResponse now = cluster.ask(last.getPosition().getProvenance());
+        return now != null && now.getRelation() == Relation.CONTINUES;
     }
 
     /** etcd shows where its data has come from only in a snapshot. */
