@@ -47,8 +47,8 @@ spec:
                 minLength: 1
                 type: "string"
               file:
-                description: "File name of the backup. An existing file is overwritten.\
-                  \ Default: a unique name."
+                description: "File name of the backup. The backup fails if the file\
+                  \ exists, unless overwrite is set. Default: a unique name."
                 maxLength: 128
                 minLength: 1
                 pattern: "^[A-Za-z0-9_][A-Za-z0-9_.-]*$"
@@ -60,6 +60,9 @@ spec:
                 maxLength: 253
                 minLength: 1
                 type: "string"
+              overwrite:
+                description: "Whether to replace the file if it exists. Default: false."
+                type: "boolean"
               s3:
                 description: "S3 bucket to store the backup in, instead of a claim."
                 properties:

@@ -4,6 +4,7 @@ kind: "MetaStoreBackup"
 metadata:
   annotations:
     metastore.io/due: "1970-01-01T00:00:00Z"
+    metastore.io/scheduled-by: "11111111-2222-3333-4444-555555555555"
   labels:
     app.kubernetes.io/instance: "large"
     app.kubernetes.io/managed-by: "metastore-operator"

@@ -25,9 +25,10 @@ public record BackupSpec(
         @Size(min = 1, max = 128)
                 @Pattern("^[A-Za-z0-9_][A-Za-z0-9_.-]*$")
                 @JsonPropertyDescription(
-                        "File name of the backup. An existing file is"
-                                + " overwritten. Default: a unique name.")
+                        "File name of the backup. The backup fails if the file exists, unless overwrite is set. Default: a unique name.")
                 @Nullable String file,
+        @JsonPropertyDescription("Whether to replace the file if it exists. Default: false.")
+                @Nullable Boolean overwrite,
         @Size(min = 1, max = 253)
                 @JsonPropertyDescription(
                         "Secret in the same namespace whose entry backup.key encrypts the backup: 32 random bytes in base64 or hexadecimal. Default: the key in spec.backup of the cluster.")

@@ -9,6 +9,7 @@ import io.metastore.operator.api.MetaStoreBackup;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.manifest.ToolJobs.Tool;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
@@ -35,6 +36,8 @@ public final class Backups {
                         .withNamespace(cluster.getMetadata().getNamespace())
                         .withLabels(Names.of(cluster).labels())
                         .addToAnnotations(Names.DUE_ANNOTATION, due.toString())
+                        .addToAnnotations(
+                                Names.SCHEDULER_ANNOTATION, cluster.getMetadata().getUid())
                         .build());
         backup.setSpec(
                 new BackupSpec(
@@ -42,6 +45,7 @@ public final class Backups {
                         desired.claimName(),
                         desired.s3(),
                         file,
+                        null,
                         BackupKeys.ofSnapshots(cluster)));
         return backup;
     }
@@ -67,13 +71,11 @@ public final class Backups {
                 BackupAccess.to(backup.getSpec(), file(backup), false)
                         .withKey(ownKey == null ? BackupKeys.ofSnapshots(cluster) : ownKey)
                         .asRoot(names);
-        List<String> args =
-                List.of(
-                        "snapshot",
-                        "save",
-                        access.address(),
-                        "--force",
-                        "--endpoints=" + names.clientUrl());
+        List<String> args = new ArrayList<>(List.of("snapshot", "save", access.address()));
+        if (mayOverwrite(backup, cluster)) {
+            args.add("--force");
+        }
+        args.add("--endpoints=" + names.clientUrl());
         Job job =
                 ToolJobs.job(
                         metadata(backup, cluster),
@@ -88,6 +90,25 @@ public final class Backups {
                         JobOverrides.besideMembers(cluster.getSpec().podOrNone()));
         job.getSpec().setActiveDeadlineSeconds(JOB_SECONDS_MAX);
         return job;
+    }
+
+    /**
+     * A resource that is created again, from Git or from a copy of the namespace, names a file that
+     * may be all that is left of a lost cluster. A file gets its name only when it is complete, so
+     * a try that has failed is not in the way of the next.
+     */
+    private static boolean mayOverwrite(MetaStoreBackup backup, MetaStoreCluster cluster) {
+        return backup.getSpec().file() == null
+                || Boolean.TRUE.equals(backup.getSpec().overwrite())
+                || isScheduledBy(backup, cluster);
+    }
+
+    /** False for a backup of an earlier cluster with the same name. */
+    public static boolean isScheduledBy(MetaStoreBackup backup, MetaStoreCluster cluster) {
+        String uid =
+                MemberPods.orEmpty(backup.getMetadata().getAnnotations())
+                        .get(Names.SCHEDULER_ANNOTATION);
+        return uid != null && uid.equals(cluster.getMetadata().getUid());
     }
 
     private static ObjectMeta metadata(MetaStoreBackup backup, MetaStoreCluster cluster) {

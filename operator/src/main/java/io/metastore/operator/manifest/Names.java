@@ -42,6 +42,9 @@ public record Names(String namespace, String cluster, boolean tls) {
     /** On backups: the scheduled time. */
     public static final String DUE_ANNOTATION = "metastore.io/due";
 
+    /** On a scheduled backup: the UID of the cluster whose schedule has chosen its file. */
+    public static final String SCHEDULER_ANNOTATION = "metastore.io/scheduled-by";
+
     static final String VOLUME = "data";
     static final String MEMBER_COMPONENT = "member";
 

@@ -461,6 +461,36 @@ final class ManifestTest {
 
     private static final String TO_S3 = "s3: {bucket: backups, region: eu-central-1}";
 
+    @ParameterizedTest
+    @CsvSource({"'file: a.db', false", "'file: a.db, overwrite: true', true", "'', true"})
+    void a_named_file_is_overwritten_only_on_request(String fields, boolean overwritten) {
+        MetaStoreBackup single = backup("claimName: backups, " + fields);
+
+        assertThat(overwrites(single, scheduling("first"))).isEqualTo(overwritten);
+    }
+
+    @Test
+    void a_scheduled_backup_overwrites_its_file_only_for_the_cluster_that_made_it() {
+        MetaStoreBackup backup = Backups.scheduled(scheduling("lost"), "b", Instant.EPOCH, "a.db");
+
+        assertThat(overwrites(backup, scheduling("lost"))).isTrue();
+        assertThat(overwrites(backup, scheduling("new"))).isFalse();
+    }
+
+    private static MetaStoreCluster scheduling(String uid) {
+        return cluster(
+                """
+                metadata: {name: small, namespace: team, uid: %s}
+                spec: {backup: {schedule: 0 3 * * *, claimName: backups}}
+                """
+                        .formatted(uid));
+    }
+
+    private static boolean overwrites(MetaStoreBackup backup, MetaStoreCluster cluster) {
+        PodTemplateSpec pod = Backups.job(backup, cluster, IMAGES).getSpec().getTemplate();
+        return pod.getSpec().getContainers().get(0).getArgs().contains("--force");
+    }
+
     private static MetaStoreBackup backup(String place) {
         return Serialization.unmarshal(
                 """

@@ -131,7 +131,7 @@ final class ContinuousStatusTest extends ReconcilerFixture {
         specify("{replicas: 1, backup: {claimName: backups, continuous: {keySecret: k}}}");
         var single = new MetaStoreBackup();
         single.setMetadata(cluster.getMetadata());
-        single.setSpec(new BackupSpec("demo", "backups", null, "a.db", null));
+        single.setSpec(new BackupSpec("demo", "backups", null, "a.db", null, null));
 
         assertThat(keysOf(Backups.job(single, cluster, IMAGES).getSpec().getTemplate()))
                 .containsExactly("k");
