@@ -90,6 +90,16 @@ public final class Location {
         }
     }
 
+    /** Whether there is a backup that opens without a key. */
+    public static boolean isPlain(Shelf shelf) throws IOException {
+        try {
+            var unused = open(shelf, null);
+            return true;
+        } catch (LocationException missingOrEncrypted) {
+            return false;
+        }
+    }
+
     public boolean isEncrypted() {
         return key != null;
     }

@@ -67,7 +67,7 @@ public final class BackupAgents {
         Names names = Names.of(cluster);
         BackupAccess place = BackupAccess.to(backup, directory(cluster, settings), false);
         BackupAccess access = place.withKey(BackupKeys.ofContinuous(cluster)).asRoot(names);
-        if (settings.wantsNoKey()) {
+        if (settings.wantsNoKey() || BackupKeys.mayBePlain(cluster)) {
             access = access.allowingNoKey();
         }
         List<String> args = new ArrayList<>(List.of("backup", "run", access.address()));

@@ -37,6 +37,19 @@ public final class BackupKeys {
         return continuous.wantsNoKey() || existsWithoutKey(cluster) ? null : backup.keySecret();
     }
 
+    /**
+     * Whether the agent gets {@code backup.keySecret} for a location that may exist without a key.
+     * The status does not tell in a resource that is new, created again, or was a standby.
+     */
+    public static boolean mayBePlain(MetaStoreCluster cluster) {
+        return Optional.ofNullable(cluster.getSpec().backup())
+                        .map(BackupSchedule::continuous)
+                        .filter(continuous -> continuous.keySecret() == null)
+                        .isPresent()
+                && ofContinuous(cluster) != null
+                && !exists(cluster);
+    }
+
     /** Whether the agent refuses to begin a backup. It goes on with one that exists. */
     public static boolean isUndecided(MetaStoreCluster cluster) {
         BackupSchedule backup = Objects.requireNonNull(cluster.getSpec().backup());
@@ -50,15 +63,17 @@ public final class BackupKeys {
      * condition, and did not give it {@code backup.keySecret}.
      */
     private static boolean existsWithoutKey(MetaStoreCluster cluster) {
-        boolean exists =
-                Optional.ofNullable(cluster.getStatus())
-                        .map(ClusterStatus::backup)
-                        .filter(known -> known.restorableUntil() != null)
-                        .map(known -> known.location())
-                        .equals(BackupAgents.location(cluster));
-        return exists
+        return exists(cluster)
                 && cluster.lastCondition(CONDITION)
                         .filter(last -> last.getStatus().equals("True"))
                         .isEmpty();
+    }
+
+    private static boolean exists(MetaStoreCluster cluster) {
+        return Optional.ofNullable(cluster.getStatus())
+                .map(ClusterStatus::backup)
+                .filter(known -> known.restorableUntil() != null)
+                .map(known -> known.location())
+                .equals(BackupAgents.location(cluster));
     }
 }

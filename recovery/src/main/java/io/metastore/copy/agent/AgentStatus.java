@@ -219,7 +219,8 @@ public final class AgentStatus implements Health {
                         "interval_seconds",
                         settings.interval().toMillis() / 1e3,
                         "The setting --interval.")
-                + metric("encrypted", encrypted ? 1 : 0, "1 if the backup has a key.")
+                + PrometheusText.metric(
+                        AgentMetrics.ENCRYPTED, encrypted ? 1 : 0, "1 if the backup has a key.")
                 + metric("ready", ready ? 1 : 0, "1 while /readyz passes.")
                 + metric(
                         "writing",

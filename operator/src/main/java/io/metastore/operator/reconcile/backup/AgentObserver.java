@@ -93,8 +93,12 @@ public final class AgentObserver {
                         .orElseGet(() -> ReleasedWords.hasLocationTrouble(ready.text()));
         String until = second == 0 ? null : Instant.ofEpochSecond(second).toString();
         var status = new ContinuousStatus(location, until, known(cluster, location).verification());
-        // An agent runs only with the key of its location, or without one in a plain location.
-        Optional<Finding> encryption = pod.map(AgentObserver::encryption);
+        // An agent before 0.8.0 lacks the metric, and runs with a key only where it is needed.
+        Optional<Finding> encryption =
+                value(metrics, AgentMetrics.ENCRYPTED)
+                        .map(flag -> flag > 0)
+                        .or(() -> pod.map(BackupAgents::hasKey))
+                        .map(AgentObserver::encryption);
         if (trouble && !ready.ok()) {
             String words = ready.text().lines().findFirst().orElse("the location has a problem");
             return new Continuous(
@@ -119,8 +123,8 @@ public final class AgentObserver {
                         encryption);
     }
 
-    private static Finding encryption(Pod agent) {
-        return BackupAgents.hasKey(agent)
+    private static Finding encryption(boolean encrypted) {
+        return encrypted
                 ? Finding.holds(BackupKeys.CONDITION, "Encrypted", "the backup has a key")
                 : Finding.lacks(
                         BackupKeys.CONDITION,

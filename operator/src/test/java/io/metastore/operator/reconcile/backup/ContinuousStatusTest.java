@@ -54,15 +54,14 @@ final class ContinuousStatusTest extends ReconcilerFixture {
     private volatile String readiness = "behind";
 
     /** Empty for an agent of 0.6.0. */
-    private volatile String troubleMetric = "";
+    private volatile String moreMetrics = "";
 
     @BeforeEach
     void startAgent() throws IOException {
         agent = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         String metric = "metastore_backup_restorable_timestamp_seconds ";
         agent.createContext(
-                "/metrics",
-                exchange -> respond(exchange, 200, troubleMetric + metric + restorable));
+                "/metrics", exchange -> respond(exchange, 200, moreMetrics + metric + restorable));
         agent.createContext("/readyz", exchange -> respond(exchange, ready ? 200 : 503, readiness));
         agent.start();
         specify("{replicas: 1, backup: {claimName: backups, continuous: {}}}");
@@ -150,14 +149,40 @@ final class ContinuousStatusTest extends ReconcilerFixture {
     }
 
     @Test
-    void an_encrypted_backup_keeps_its_key_while_no_agent_responds() {
+    void without_a_status_the_agent_finds_out_that_its_backup_is_plain() {
         specify(WITH_KEY);
+        giveAgentKey();
+        moreMetrics = "metastore_backup_encrypted 0\n";
+        assertThat(agentMayBePlain()).isTrue();
+
+        settle();
+
+        assertThat(conditionOf("BackupEncrypted").getStatus()).isEqualTo("False");
+        assertThat(keysOfAgent()).isEmpty();
+        assertThat(client.batch().v1().jobs().inNamespace("team").list().getItems())
+                .as("no verification with the key")
+                .allMatch(job -> keysOf(job.getSpec().getTemplate()).isEmpty());
+    }
+
+    private boolean agentMayBePlain() {
+        PodTemplateSpec pod = BackupAgents.deployment(cluster, IMAGES).getSpec().getTemplate();
+        return pod.getSpec().getContainers().get(0).getEnv().stream()
+                .anyMatch(set -> set.getName().equals("METASTORE_BACKUP_ALLOW_UNENCRYPTED"));
+    }
+
+    private void giveAgentKey() {
         client.pods()
                 .inNamespace("team")
                 .withName("demo-backup-agent-abc")
                 .patch(
                         PatchContext.of(PatchType.JSON_MERGE),
                         "{\"spec\":{\"volumes\":[{\"name\":\"key\"}]}}");
+    }
+
+    @Test
+    void an_encrypted_backup_keeps_its_key_while_no_agent_responds() {
+        specify(WITH_KEY);
+        giveAgentKey();
         settle();
         agent.stop(0);
 
@@ -165,6 +190,7 @@ final class ContinuousStatusTest extends ReconcilerFixture {
 
         assertThat(conditionOf("BackupEncrypted").getStatus()).isEqualTo("True");
         assertThat(keysOfAgent()).containsExactly("k");
+        assertThat(agentMayBePlain()).isFalse();
     }
 
     @Test
@@ -262,13 +288,13 @@ final class ContinuousStatusTest extends ReconcilerFixture {
     void the_metric_of_the_agent_counts_and_not_its_words() {
         reconcile();
         ready = false;
-        troubleMetric = AgentMetrics.LOCATION_TROUBLE + " 1\n";
+        moreMetrics = AgentMetrics.LOCATION_TROUBLE + " 1\n";
         readiness = "in other words";
         reconcile();
         assertThat(condition().getReason()).isEqualTo("NotRestorable");
         assertThat(condition().getMessage()).startsWith(readiness);
 
-        troubleMetric = AgentMetrics.LOCATION_TROUBLE + " 0\n";
+        moreMetrics = AgentMetrics.LOCATION_TROUBLE + " 0\n";
         readiness = "the location lacks the latest changes";
         reconcile();
         assertThat(condition().getReason()).isEqualTo("Behind");

@@ -40,7 +40,7 @@ public final class BackupRunCommand {
     private static final Flag ALLOW_UNENCRYPTED =
             Flag.bool(
                             "allow-unencrypted",
-                            "Begin a new backup without a key. Whoever can read its files can then read all values.")
+                            "Begin a new backup without a key, or go on with a plain one although there is a key. Whoever can read its files can then read all values.")
                     .orFrom("METASTORE_BACKUP_ALLOW_UNENCRYPTED");
 
     private BackupRunCommand() {}
@@ -139,11 +139,13 @@ public final class BackupRunCommand {
 
     private static Location open(Shelf shelf, @Nullable BackupKey key, Arguments flags)
             throws IOException {
-        if (key == null && !flags.isOn(ALLOW_UNENCRYPTED.name()) && Location.isNew(shelf)) {
+        boolean mayBePlain = flags.isOn(ALLOW_UNENCRYPTED.name());
+        if (key == null && !mayBePlain && Location.isNew(shelf)) {
             throw new ToolUsageException(
                     "a new backup needs a key: run \"openssl rand -base64 32 > backup.key\", keep a copy elsewhere, and add --key-file backup.key. To store all values in the clear, add --allow-unencrypted");
         }
-        return Location.create(shelf, key);
+        return Location.create(
+                shelf, key != null && mayBePlain && Location.isPlain(shelf) ? null : key);
     }
 
     private static int run(BackupAgent agent, EachTenant tenants, WorkDirectory directory)
