@@ -2,6 +2,9 @@ package io.metastore.operator.reconcile.tenant;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.metastore.api.TenantFacts;
 import io.metastore.api.tenant.AddTenantRequest;
@@ -27,6 +30,7 @@ import io.metastore.operator.reconcile.Conditions;
 import io.metastore.operator.reconcile.MemberConnections;
 import io.metastore.operator.reconcile.PodReports;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.net.HttpURLConnection;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
@@ -50,8 +54,15 @@ public class TenantKeeper {
                     .setOpen(false)
                     .build();
 
+    /**
+     * On a tenant whose secret was issued. Unlike the status, it is in a copy of the resource. Its
+     * value is the name in the cluster, so that a copy under another name begins empty.
+     */
+    private static final String USED_ANNOTATION = "metastore.io/used-as";
+
     private static final String BEGIN_EMPTY =
-            "To begin empty, set spec.whenDeleted to Delete, delete this resource and create it again";
+            "To begin empty, set spec.whenDeleted to Delete, delete this resource and create it again without the annotation "
+                    + USED_ANNOTATION;
 
     /**
      * A member that responds, and what it has said.
@@ -86,6 +97,28 @@ public class TenantKeeper {
     Optional<MetaStoreTenant> latest(MetaStoreTenant tenant) {
         return Optional.ofNullable(client.resource(tenant).get())
                 .filter(now -> now.getMetadata().getUid().equals(tenant.getMetadata().getUid()));
+    }
+
+    static boolean isMarkedAsUsed(MetaStoreTenant tenant) {
+        Map<String, String> annotations = tenant.getMetadata().getAnnotations();
+        return annotations != null
+                && tenant.nameInCluster().equals(annotations.get(USED_ANNOTATION));
+    }
+
+    void markAsUsed(MetaStoreTenant tenant) {
+        if (!isMarkedAsUsed(tenant)) {
+            String patch =
+                    "{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}}}"
+                            .formatted(USED_ANNOTATION, tenant.nameInCluster());
+            try {
+                client.resource(tenant).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
+            } catch (KubernetesClientException e) {
+                // A resource that is gone needs no mark.
+                if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+                    throw e;
+                }
+            }
+        }
     }
 
     Optional<MetaStoreCluster> cluster(MetaStoreTenant tenant, String name) {

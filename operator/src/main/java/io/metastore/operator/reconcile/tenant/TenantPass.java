@@ -220,13 +220,17 @@ public final class TenantPass {
                         .map(TenantSpec.Authority::secretName)
                         .orElse(null);
         Authority authority = given == null ? certificates.authority(standIn) : authorityIn(given);
-        boolean hadData = secretName != null || waitedOnStandby != null;
+        boolean hadData =
+                secretName != null
+                        || waitedOnStandby != null
+                        || TenantKeeper.isMarkedAsUsed(tenant);
         // Only then may it issue anything: the cluster refuses its own authority, whose root is the
         // administrator.
         Link admitted = keeper.admit(found, authority, limits, address, hadData);
         link = admitted;
         certificates.keepRootOfTenant(standIn, authority, Names.of(cluster), address);
         secretName = Names.of(standIn).rootSecret();
+        attempt(() -> keeper.markAsUsed(tenant));
         attempt(() -> certificates.retainAuthority(cluster));
         attempt(() -> link = keeper.limit(admitted, limits));
         if (tenant.statusOrNone().quota() != null) {

@@ -328,6 +328,21 @@ final class TenantReconcilerTest extends ReconcilerFixture {
     }
 
     @Test
+    void a_copy_of_the_resource_without_its_status_is_not_added_empty() {
+        client.resource(tenant).create();
+        publish(ALLOWING, TenantsSpec.RECOVERY_LEVEL);
+        ask("");
+        tenant.getMetadata()
+                .setAnnotations(client.resource(tenant).get().getMetadata().getAnnotations());
+        tenant.setStatus(null);
+        tenants.register.clear();
+
+        ask("");
+
+        assertThat(reason("Ready")).isEqualTo("AwaitingData");
+    }
+
+    @Test
     void a_tenant_that_a_promoted_standby_lacks_is_not_added_empty() {
         for (String mode : List.of("Standby", "Primary")) {
             specify("{replicas: 1, standby: {from: 'https://old:2379'}, %s}".formatted(ALLOWING));
