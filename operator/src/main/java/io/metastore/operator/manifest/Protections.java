@@ -8,7 +8,11 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeerBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
+import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MetaStoreCluster;
+import io.metastore.operator.api.Mode;
+import io.metastore.operator.api.StandbyStatus;
+import io.metastore.operator.api.TenantNumbers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -61,13 +65,16 @@ public final class Protections {
             MetaStoreCluster cluster, String operatorNamespace) {
         String namespace = cluster.getMetadata().getNamespace();
         NetworkPolicyPeer operator = pods(operatorNamespace, Names.NAME_LABEL);
+        // The jobs of moves and the followers of standbys belong to other clusters.
+        var own = List.of(pods(namespace, Names.MANAGED_BY_LABEL), operator);
+        if (awaitsFollower(cluster)) {
+            return List.of(rule(own, Ports.CLIENT, Ports.METRICS));
+        }
         return switch (Audience.of(cluster)) {
             case Listed -> {
                 var listed = Objects.requireNonNull(cluster.getSpec().clientsOrDefault().from());
                 var all = new ArrayList<>(listed);
-                // The jobs of moves and the followers of standbys belong to other clusters.
-                all.add(pods(namespace, Names.MANAGED_BY_LABEL));
-                all.add(operator);
+                all.addAll(own);
                 yield List.of(rule(all, Ports.CLIENT, Ports.METRICS));
             }
             // Prometheus may run anywhere, and the port for metrics serves no keys.
@@ -78,6 +85,26 @@ public final class Protections {
             case Certified, Everybody, NoPolicy ->
                     List.of(rule(EVERYBODY, Ports.CLIENT, Ports.METRICS));
         };
+    }
+
+    /**
+     * Until its follower has reached it, a new standby is an empty primary that takes writes. A
+     * cluster that ran before it got {@code spec.standby} has no mode in its status at first, and
+     * one that has data only in its tenants has the mode Empty. Both keep their clients.
+     */
+    private static boolean awaitsFollower(MetaStoreCluster cluster) {
+        if (cluster.getSpec().standby() == null) {
+            return false;
+        }
+        if (!cluster.wasObserved()) {
+            return true;
+        }
+        ClusterStatus status = cluster.getStatus();
+        StandbyStatus standby = status.standby();
+        TenantNumbers tenants = status.tenants();
+        return standby != null
+                && (standby.mode() == null || standby.mode() == Mode.Empty)
+                && (tenants == null || tenants.total() == 0);
     }
 
     private static NetworkPolicyIngressRule rule(List<NetworkPolicyPeer> from, int... ports) {

@@ -3,13 +3,18 @@ package io.metastore.operator.reconcile.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import io.metastore.operator.api.ClusterSpec;
+import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.ClusterStatusBuilder;
+import io.metastore.operator.manifest.Names;
 import io.metastore.operator.manifest.Ports;
 import io.metastore.operator.manifest.Protections;
 import io.metastore.operator.manifest.StatefulSets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A new cluster lets no strangers in, and one that runs keeps its clients. */
 final class ClosedByDefaultTest extends ReconcilerFixture {
@@ -81,6 +86,31 @@ final class ClosedByDefaultTest extends ReconcilerFixture {
         reconcile();
 
         assertThat(stored().auth()).isNotNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "{observedGeneration: -1} | true",
+                "{observedGeneration: 1, standby: {}} | true",
+                "{observedGeneration: 1, standby: {mode: Empty}} | true",
+                "{observedGeneration: 1, standby: {mode: Empty}, tenants: {total: 1}} | false",
+                "{observedGeneration: 1, standby: {mode: Loading}} | false",
+                "{observedGeneration: 1, standby: {mode: Primary}} | false",
+                "{observedGeneration: 1} | false"
+            })
+    void a_new_standby_admits_no_client_before_it_follows(String status, boolean closed) {
+        specify("{replicas: 1, tls: {}, standby: {from: 'https://first:2379'}}");
+        cluster.setStatus(Serialization.unmarshal("---\n" + status, ClusterStatus.class));
+
+        assertThat(admitted(Ports.CLIENT))
+                .hasSize(closed ? 2 : 0)
+                .allMatch(
+                        peer ->
+                                peer.getPodSelector()
+                                        .getMatchLabels()
+                                        .containsValue(Names.MANAGER));
     }
 
     private ClusterSpec stored() {
