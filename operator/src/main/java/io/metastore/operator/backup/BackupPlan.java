@@ -23,6 +23,10 @@ import java.util.stream.Stream;
  * is empty, and has the old name; its first backup must not replace what may be the only copy. The
  * backups of other histories are neither counted nor forgotten.
  *
+ * <p>Operators before 0.8.0 left the history out of the names. Such a file stays in the rotation if
+ * its backup is of the present history. Only that backup proves it, so it is not forgotten before
+ * another one takes its file.
+ *
  * @param cluster name of the cluster
  * @param history ID of the history that its data has now
  * @param keep number of complete backups to keep, and of failed ones
@@ -33,22 +37,38 @@ public record BackupPlan(String cluster, long history, CronSchedule schedule, in
 
     /** The steps that are due now, in order. */
     public List<BackupStep> steps(List<ScheduledBackup> all, Instant now) {
-        List<ScheduledBackup> present =
-                all.stream().filter(backup -> backup.file().startsWith(filePrefix())).toList();
+        List<ScheduledBackup> present = all.stream().filter(this::isOfHistory).toList();
         List<ScheduledBackup> surplus =
                 Stream.of(State.COMPLETED, State.FAILED)
                         .flatMap(state -> newestFirst(present, state).skip(keep))
                         .toList();
+        Optional<BackupStep.Make> make =
+                due(present, now)
+                        .map(
+                                time ->
+                                        new BackupStep.Make(
+                                                name(time, all, now),
+                                                time,
+                                                freeFile(present, surplus)));
+        Optional<String> reused = make.map(BackupStep.Make::file);
         return Stream.<BackupStep>concat(
-                        surplus.stream().map(backup -> new BackupStep.Forget(backup.name())),
-                        due(present, now).stream()
-                                .map(
-                                        time ->
-                                                new BackupStep.Make(
-                                                        name(time, all, now),
-                                                        time,
-                                                        freeFile(present, surplus))))
+                        surplus.stream()
+                                .filter(
+                                        backup ->
+                                                !hasOldName(backup)
+                                                        || reused.equals(
+                                                                Optional.of(backup.file())))
+                                .map(backup -> new BackupStep.Forget(backup.name())),
+                        make.stream())
                 .toList();
+    }
+
+    private boolean isOfHistory(ScheduledBackup backup) {
+        return backup.file().startsWith(filePrefix()) || (hasOldName(backup) && backup.recent());
+    }
+
+    private boolean hasOldName(ScheduledBackup backup) {
+        return backup.file().startsWith(cluster + "-scheduled-");
     }
 
     private String filePrefix() {
@@ -87,8 +107,15 @@ public record BackupPlan(String cluster, long history, CronSchedule schedule, in
                         .filter(backup -> !surplus.contains(backup))
                         .map(ScheduledBackup::file)
                         .collect(Collectors.toSet());
-        return IntStream.rangeClosed(0, taken.size())
-                .mapToObj(place -> filePrefix() + place + ".db")
+        Stream<String> inherited =
+                present.stream()
+                        .filter(this::hasOldName)
+                        .sorted(Comparator.comparing(ScheduledBackup::due))
+                        .map(ScheduledBackup::file);
+        Stream<String> own =
+                IntStream.rangeClosed(0, taken.size())
+                        .mapToObj(place -> filePrefix() + place + ".db");
+        return Stream.concat(inherited, own)
                 .filter(file -> !taken.contains(file))
                 .findFirst()
                 .orElseThrow();

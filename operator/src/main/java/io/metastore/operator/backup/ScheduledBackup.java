@@ -6,8 +6,9 @@ import java.time.Instant;
  * An existing scheduled backup.
  *
  * @param due the scheduled time
+ * @param recent whether it is known to have been made since the present history began
  */
-public record ScheduledBackup(String name, Instant due, String file, State state) {
+public record ScheduledBackup(String name, Instant due, String file, State state, boolean recent) {
     /** The state of a backup. */
     public enum State {
         UNFINISHED,

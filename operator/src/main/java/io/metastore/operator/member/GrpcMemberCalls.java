@@ -31,10 +31,10 @@ import io.metastore.operator.api.AuthSpec;
 import io.metastore.operator.api.ManagedAccess;
 import io.metastore.operator.plan.Usage;
 import io.netty.channel.ChannelOption;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -153,17 +153,20 @@ public final class GrpcMemberCalls implements MemberCalls {
     }
 
     @Override
-    public OptionalLong history(MemberAddress address) {
+    public Optional<History> history(MemberAddress address) {
         var request = HistoryRequest.getDefaultInstance();
         try {
-            long id =
+            var told =
                     call(address, AdminGrpc.getHistoryMethod(), request, QUESTION_MILLIS_MAX)
-                            .getHistory()
-                            .getId();
-            return id == 0 ? OptionalLong.empty() : OptionalLong.of(id);
+                            .getHistory();
+            long seconds = told.getUnixSeconds();
+            Instant began = seconds == 0 ? Instant.MAX : Instant.ofEpochSecond(seconds);
+            return told.getId() == 0
+                    ? Optional.empty()
+                    : Optional.of(new History(told.getId(), began));
         } catch (StatusRuntimeException e) {
             if (isUnknown(e)) {
-                return OptionalLong.empty();
+                return Optional.empty();
             }
             throw new MemberCallException("History", address.target(), e);
         }

@@ -5,7 +5,6 @@ import io.metastore.operator.api.ManagedAccess;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /** The calls that the operator makes to members. */
 public interface MemberCalls {
@@ -20,7 +19,7 @@ public interface MemberCalls {
      *
      * @throws MemberCallException if the call was rejected or not answered
      */
-    OptionalLong history(MemberAddress address);
+    Optional<History> history(MemberAddress address);
 
     /** The linearizable member list; empty if the member cannot read it. */
     Optional<List<MemberEntry>> members(MemberAddress address);

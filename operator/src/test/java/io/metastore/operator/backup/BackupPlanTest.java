@@ -29,7 +29,8 @@ final class BackupPlanTest {
                 "b" + daysAgo,
                 TODAY.minus(Duration.ofDays(daysAgo)),
                 "demo-00000000000000a1-scheduled-%d.db".formatted(place),
-                state);
+                state,
+                false);
     }
 
     @Test
@@ -104,7 +105,8 @@ final class BackupPlanTest {
                                 "demo-20261121-0300",
                                 TODAY,
                                 "demo-scheduled-0.db",
-                                State.COMPLETED));
+                                State.COMPLETED,
+                                false));
 
         assertThat(successor.steps(present, NOW))
                 .containsExactly(
@@ -112,6 +114,28 @@ final class BackupPlanTest {
                                 "demo-20261121-2015",
                                 TODAY,
                                 "demo-00000000000000b2-scheduled-0.db"));
+    }
+
+    @Test
+    void backups_of_an_earlier_operator_expire_if_they_are_of_this_history() {
+        List<ScheduledBackup> present =
+                List.of(
+                        ofEarlierOperator(4, false),
+                        ofEarlierOperator(3, true),
+                        ofEarlierOperator(2, true),
+                        backup(1, 0, State.COMPLETED));
+
+        assertThat(plan.steps(present, TODAY.minusSeconds(1))).isEmpty();
+        assertThat(plan.steps(present, NOW))
+                .containsExactly(
+                        new BackupStep.Forget("b3"),
+                        new BackupStep.Make("demo-20261121-0300", TODAY, "demo-scheduled-3.db"));
+    }
+
+    private static ScheduledBackup ofEarlierOperator(int daysAgo, boolean recent) {
+        Instant due = TODAY.minus(Duration.ofDays(daysAgo));
+        String file = "demo-scheduled-%d.db".formatted(daysAgo);
+        return new ScheduledBackup("b" + daysAgo, due, file, State.COMPLETED, recent);
     }
 
     @Test
@@ -132,7 +156,7 @@ final class BackupPlanTest {
                     writtenBy.put(make.file(), make.name());
                     present.add(
                             new ScheduledBackup(
-                                    make.name(), make.due(), make.file(), State.UNFINISHED));
+                                    make.name(), make.due(), make.file(), State.UNFINISHED, false));
                 }
             }
             assertThat(present.stream().filter(b -> b.state() == State.COMPLETED))
@@ -151,6 +175,7 @@ final class BackupPlanTest {
                         backup.name(),
                         backup.due(),
                         backup.file(),
-                        random.nextInt(3) == 0 ? State.FAILED : State.COMPLETED);
+                        random.nextInt(3) == 0 ? State.FAILED : State.COMPLETED,
+                        false);
     }
 }

@@ -18,6 +18,7 @@ import io.metastore.operator.backup.ScheduledBackup;
 import io.metastore.operator.manifest.Backups;
 import io.metastore.operator.manifest.Images;
 import io.metastore.operator.manifest.Names;
+import io.metastore.operator.member.History;
 import io.metastore.operator.member.MemberAddress;
 import io.metastore.operator.member.MemberCalls;
 import io.metastore.operator.reconcile.backup.BackupState.Continuous;
@@ -68,17 +69,21 @@ public class BackupScheduler {
             return;
         }
         // For a program without histories, the UID at least tells a new resource from an old one.
-        long history =
-                calls.history(leader)
-                        .orElse(Integer.toUnsignedLong(cluster.getMetadata().getUid().hashCode()));
+        long standIn = Integer.toUnsignedLong(cluster.getMetadata().getUid().hashCode());
+        History history = calls.history(leader).orElse(new History(standIn, Instant.MAX));
         BackupPlan plan =
                 new BackupPlan(
                         cluster.getMetadata().getName(),
-                        history,
+                        history.id(),
                         CronSchedule.parse(String.valueOf(desired.schedule())),
                         desired.keepOrDefault());
         List<ScheduledBackup> scheduled =
-                present.stream().flatMap(backup -> scheduled(backup).stream()).toList();
+                present.stream()
+                        .flatMap(
+                                backup ->
+                                        scheduled(backup, isRecent(backup, cluster, history))
+                                                .stream())
+                        .toList();
         plan.steps(scheduled, clock.instant()).forEach(step -> take(step, cluster));
     }
 
@@ -123,7 +128,19 @@ public class BackupScheduler {
                 .inNamespace(cluster.getMetadata().getNamespace());
     }
 
-    private static Optional<ScheduledBackup> scheduled(MetaStoreBackup backup) {
+    /** The time at which a copy of a lost cluster's resource was created says nothing. */
+    private static boolean isRecent(
+            MetaStoreBackup backup, MetaStoreCluster cluster, History history) {
+        String time =
+                Backups.isScheduledBy(backup, cluster)
+                        ? backup.getMetadata().getCreationTimestamp()
+                        : Optional.ofNullable(backup.getStatus())
+                                .map(BackupStatus::completedAt)
+                                .orElse(null);
+        return time != null && Instant.parse(time).isAfter(history.began());
+    }
+
+    private static Optional<ScheduledBackup> scheduled(MetaStoreBackup backup, boolean recent) {
         Map<String, String> annotations = backup.getMetadata().getAnnotations();
         return Optional.ofNullable(annotations)
                 .map(all -> all.get(Names.DUE_ANNOTATION))
@@ -133,7 +150,8 @@ public class BackupScheduler {
                                         backup.getMetadata().getName(),
                                         Instant.parse(due),
                                         Backups.file(backup),
-                                        state(backup.getStatus())));
+                                        state(backup.getStatus()),
+                                        recent));
     }
 
     private static ScheduledBackup.State state(@Nullable BackupStatus status) {

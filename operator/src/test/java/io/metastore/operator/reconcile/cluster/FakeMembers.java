@@ -6,6 +6,7 @@ import io.metastore.api.MemberTrouble;
 import io.metastore.operator.api.AuthSpec;
 import io.metastore.operator.api.ManagedAccess;
 import io.metastore.operator.manifest.Names;
+import io.metastore.operator.member.History;
 import io.metastore.operator.member.MemberAddress;
 import io.metastore.operator.member.MemberCalls;
 import io.metastore.operator.member.MemberDuties;
@@ -16,11 +17,11 @@ import io.metastore.operator.member.MemberResponse;
 import io.metastore.operator.member.ModeReport;
 import io.metastore.operator.plan.Refusal;
 import io.metastore.operator.plan.Usage;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
@@ -139,8 +140,8 @@ final class FakeMembers implements MemberCalls {
     }
 
     @Override
-    public synchronized OptionalLong history(MemberAddress address) {
-        return OptionalLong.of(history);
+    public synchronized Optional<History> history(MemberAddress address) {
+        return Optional.of(new History(history, Instant.EPOCH));
     }
 
     @Override
