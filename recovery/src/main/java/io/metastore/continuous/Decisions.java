@@ -49,6 +49,11 @@ public final class Decisions {
     /** Says what is to be decided, and how. */
     public static String question(String location, long held, SegmentHeader newest) {
         String quoted = ShellWord.quote(location);
+        // Only the segments of a tenant in the location of its cluster name that one's timeline.
+        if (newest.getClusterTimeline() > 0) {
+            return "the tenant was added again after timeline %2$d, which is kept until you decide. If data was lost, run metastore tenant restore with --timeline %2$d. If the tenant is as it should be, run: metastore backup accept %1$s --timeline %3$d (both with your --key-file, if any)"
+                    .formatted(quoted, held, newest.getTimeline());
+        }
         // etcd does not tell the agent where it is in its history. Neither does MetaStore before
         // 0.6.0.
         String forEtcd =

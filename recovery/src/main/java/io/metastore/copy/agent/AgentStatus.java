@@ -2,6 +2,7 @@ package io.metastore.copy.agent;
 
 import io.metastore.api.AgentMetrics;
 import io.metastore.continuous.Decisions;
+import io.metastore.continuous.Location;
 import io.metastore.copy.Age;
 import io.metastore.copy.AgentLog;
 import io.metastore.copy.Health;
@@ -11,6 +12,7 @@ import io.metastore.feed.SegmentHeader;
 import io.metastore.text.ByteSize;
 import io.metastore.text.ControlCharacters;
 import io.metastore.text.PrometheusText;
+import java.io.IOException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +46,7 @@ public final class AgentStatus implements Health {
     /** When the tenant was last seen to be as it is in the newest segment. */
     volatile long idleMillis;
 
-    /** The last segment of "default" that is stored, with or without a base. */
+    /** The last segment that is stored, with or without a base. */
     volatile SegmentHeader head = SegmentHeader.getDefaultInstance();
 
     /** The highest timeline that is known to be accepted. */
@@ -64,6 +66,22 @@ public final class AgentStatus implements Health {
         this.log = log;
         this.settings = settings;
         this.age = new Age(platform);
+    }
+
+    /** The location ends with this segment. Logs what its timeline leaves to be decided. */
+    void reached(SegmentHeader header) {
+        boolean otherTimeline = header.getTimeline() != head.getTimeline();
+        head = header;
+        if (otherTimeline && !undecided().isEmpty()) {
+            log.log(undecided());
+        }
+    }
+
+    /** Looks whether somebody has accepted the timeline of a segment, unless that is known. */
+    void readDecisions(Location from, SegmentHeader last) throws IOException {
+        if (Decisions.held(last, accepted) > 0) {
+            accepted = Math.max(accepted, Decisions.accepted(from));
+        }
     }
 
     /** The location has this segment. */

@@ -126,8 +126,8 @@ public final class BackupAgent {
     private void takeTurn() throws IOException {
         Catalog catalog = Catalog.read(location);
         catalog.explainedDamage().forEach(log::log);
-        readDecisions(catalog.head().header());
-        reached(catalog.head().header());
+        status.readDecisions(location, catalog.head().header());
+        status.reached(catalog.head().header());
         if (!catalog.chapters().isEmpty()) {
             status.stored(catalog.chapters().get(catalog.chapters().size() - 1));
             stored.raise();
@@ -185,22 +185,8 @@ public final class BackupAgent {
         };
     }
 
-    private void reached(SegmentHeader header) {
-        boolean otherTimeline = header.getTimeline() != status.head.getTimeline();
-        status.head = header;
-        if (otherTimeline && !status.undecided().isEmpty()) {
-            log.log(status.undecided());
-        }
-    }
-
-    private void readDecisions(SegmentHeader head) throws IOException {
-        if (Decisions.held(head, status.accepted) > 0) {
-            status.accepted = Math.max(status.accepted, Decisions.accepted(location));
-        }
-    }
-
     private void seen(SegmentHeader header) {
-        reached(header);
+        status.reached(header);
         status.stored(header);
         stored.raise();
     }
@@ -215,7 +201,7 @@ public final class BackupAgent {
             last = newest.getBase();
 
             try {
-                readDecisions(status.head);
+                status.readDecisions(location, status.head);
                 String damage = audit.check(newest, status::responded, whenDue(newest)).orElse("");
                 // Retention may delete a base as soon as there is a newer one.
                 if (damage.isEmpty() || status.newest().getBase().equals(last)) {

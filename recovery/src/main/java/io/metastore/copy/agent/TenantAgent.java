@@ -1,11 +1,15 @@
 package io.metastore.copy.agent;
 
 import com.google.protobuf.UnsafeByteOperations;
+import io.grpc.StatusRuntimeException;
 import io.metastore.api.admin.BackupReport;
+import io.metastore.api.admin.HistoryResponse;
+import io.metastore.api.admin.Provenance;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantSettings;
 import io.metastore.continuous.Audit;
 import io.metastore.continuous.Catalog;
+import io.metastore.continuous.Decisions;
 import io.metastore.continuous.Location;
 import io.metastore.continuous.Rolls;
 import io.metastore.continuous.SegmentWriter;
@@ -15,6 +19,7 @@ import io.metastore.copy.ClusterClient;
 import io.metastore.copy.EachTenant;
 import io.metastore.copy.Platform;
 import io.metastore.copy.Spool;
+import io.metastore.copy.feed.Continuity;
 import io.metastore.copy.feed.Feed;
 import io.metastore.copy.feed.FeedBreak;
 import io.metastore.feed.Base;
@@ -43,6 +48,7 @@ final class TenantAgent implements EachTenant.Job, Feed.Receiver {
 
     private final TenantBackups all;
     private final String name;
+    private final ClusterClient site;
     private final Platform platform;
     private final AgentStatus status;
     private final Feed feed;
@@ -68,6 +74,7 @@ final class TenantAgent implements EachTenant.Job, Feed.Receiver {
     TenantAgent(TenantBackups all, String name, ClusterClient site, AgentLog log) {
         this.all = all;
         this.name = name;
+        this.site = site;
         this.platform = site.platform();
         this.status = new AgentStatus(platform, log, all.settings);
         this.feed = new Feed(site, all.settings.periodMillis(), all.work, this);
@@ -87,6 +94,9 @@ final class TenantAgent implements EachTenant.Job, Feed.Receiver {
             Location location = all.location.createTenant(name);
             Catalog catalog = Catalog.read(location);
             catalog.explainedDamage().forEach(status.log::log);
+            status.location = location.shelf().show("");
+            status.readDecisions(location, catalog.head().header());
+            status.reached(catalog.head().header());
             chapters = catalog.chapters();
             if (!chapters.isEmpty()) {
                 status.stored(chapters.get(chapters.size() - 1));
@@ -137,7 +147,9 @@ final class TenantAgent implements EachTenant.Job, Feed.Receiver {
             feed.readOn();
             reading = true;
         } catch (FeedBreak e) {
+            long held = timelineToHold(e, writer.state());
             BackupAgent.breakOff(feed, writer, e, status);
+            writer.hold(held);
             if (e.otherHistory) {
                 status.forgetPoint();
             }
@@ -148,6 +160,24 @@ final class TenantAgent implements EachTenant.Job, Feed.Receiver {
                 writer.seal();
                 store();
             }
+        }
+    }
+
+    /** If the whole cluster has another history, the backup of "default" holds for all tenants. */
+    private long timelineToHold(FeedBreak cause, SegmentHeaderOrBuilder last) throws IOException {
+        return cause.otherHistory && hasAnotherLife(last.getPosition().getProvenance())
+                ? Succession.timelineToHold(site, open().location(), last, all.work)
+                : last.getHeldTimeline();
+    }
+
+    private boolean hasAnotherLife(Provenance before) {
+        try {
+            HistoryResponse now = new Continuity(site).ask(before);
+            return now != null
+                    && now.getPosition().getRootId() == before.getPosition().getRootId()
+                    && now.getPosition().getTenantLife() != before.getPosition().getTenantLife();
+        } catch (StatusRuntimeException e) {
+            throw site.failed(e);
         }
     }
 
@@ -175,6 +205,7 @@ final class TenantAgent implements EachTenant.Job, Feed.Receiver {
                     throw new ExplainedFailure("another agent writes to its location");
                 }
             }
+            status.reached(next.label());
             status.stored(next.label());
             status.responded();
             own.spool().removeFirst();
@@ -198,6 +229,7 @@ final class TenantAgent implements EachTenant.Job, Feed.Receiver {
                         .clearAccess()
                         .clearTimeMillis();
         clockOffsetMillis = platform.wallMillis() - platform.steadyMillis();
+        writer.hold(Decisions.held(writer.state(), status.accepted));
         if (moment.base() != null) {
             writer.useBase(moment.base());
         }
@@ -257,6 +289,7 @@ final class TenantAgent implements EachTenant.Job, Feed.Receiver {
     private void audit() throws IOException {
         SegmentHeader newest = status.newest();
         try {
+            status.readDecisions(open().location(), status.head);
             String damage =
                     open().audit().check(newest, status::responded, Optional::empty).orElse("");
             if (!newest.getBase().equals(audited)) {

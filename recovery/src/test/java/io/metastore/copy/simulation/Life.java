@@ -184,7 +184,7 @@ final class Life {
         followers.forEach(Service::start);
     }
 
-    /** Without anybody's help, other than the one that a follower has asked for. */
+    /** Without anybody's help, other than what a follower or an agent has asked for. */
     private void checkRecovered() throws IOException {
         if (followers.stream().anyMatch(Service::hasGivenUp)) {
             helpFollowers();
@@ -192,6 +192,7 @@ final class Life {
         if (tenancy != null) {
             world.sleep(10 * SECOND);
             var unused = tenancy.removeBrokenStandbys();
+            tenancy.accept();
         }
         stage.assertFollowed(MINUTE);
         stage.assertBackedUp(0);

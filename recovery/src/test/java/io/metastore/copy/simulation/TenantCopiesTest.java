@@ -167,6 +167,42 @@ class TenantCopiesTest {
     }
 
     @Test
+    void a_tenant_that_is_added_again_expires_its_predecessor_only_after_a_decision()
+            throws IOException {
+        stage.settings =
+                new AgentSettings(
+                        Duration.ofSeconds(5),
+                        Duration.ofMinutes(1),
+                        Duration.ofMinutes(2),
+                        1 << 30);
+        start(stage.agent);
+        tenancy.remove("acme");
+        Source successor = tenancy.add("acme");
+        useForMinutes(successor, 3);
+        stage.agent.kill();
+        stage.agent.start();
+        useForMinutes(successor, 3);
+
+        assertThat(new PointSearch(catalogOf("acme"), 1).newest().revision())
+                .isEqualTo(acme.now().revision());
+        assertThat(stage.agent.isReady()).isFalse();
+        assertThat(stage.agent.readiness())
+                .contains("backup accept", "tenants/acme", "--timeline 2");
+
+        tenancy.accept();
+        stage.await("ready", MINUTE, stage.agent::isReady);
+        useForMinutes(successor, 2);
+        assertThat(catalogOf("acme").chapters()).allMatch(chapter -> chapter.getTimeline() == 2);
+    }
+
+    private void useForMinutes(Source tenant, int minutes) {
+        for (int i = 0; i < 6 * minutes; i++) {
+            tenant.put("k", 10);
+            world.sleep(10 * SECOND);
+        }
+    }
+
+    @Test
     void a_revision_from_while_the_agent_was_away_says_that_its_tenants_are_older()
             throws IOException {
         start(stage.agent);
