@@ -53,6 +53,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands of a standby, with real members. */
 @Tag("any-java")
@@ -426,6 +427,32 @@ final class StandbyTest {
         assertThat(agent.run.err()).contains("not encrypted");
         assertThat(tool.run("backup", "list", location.toString())).isZero();
         assertThat(tool.err()).contains("not encrypted");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_key_that_may_be_left_unused_is_used_unless_the_backup_is_plain(boolean plain)
+            throws Exception {
+        Path location = directory.resolve("location");
+        Path key = Files.writeString(directory.resolve("backup.key"), "ab".repeat(32));
+        if (plain) {
+            Location.create(new DirectoryShelf(location), null);
+        }
+
+        var agent =
+                new BackgroundRun(
+                        running,
+                        List.of(
+                                "backup",
+                                "run",
+                                location.toString(),
+                                "--key-file=" + key,
+                                "--allow-unencrypted",
+                                "--endpoints=" + a.url,
+                                "--work-dir=" + directory.resolve("agent")));
+
+        agent.await("a base", () -> agent.run.err().contains("can restore"));
+        assertThat(Location.isPlain(new DirectoryShelf(location))).isEqualTo(plain);
     }
 
     @Test
