@@ -153,6 +153,7 @@ pack_debian() {
     mv "$tree/usr/lib/metastore/LICENSE" "$tree/usr/share/doc/metastore/copyright"
     mv "$tree"/usr/lib/metastore/{CHANGELOG.md,docs,examples,deploy,api,service} "$tree/usr/share/doc/metastore"
     rm "$tree/usr/lib/metastore/README.md"
+    install -m 755 "$from/guard-data" "$tree/usr/lib/metastore"
     ln -s ../lib/metastore/metastore "$tree/usr/bin/metastore"
     install -m 644 "$from/metastore.yaml" "$tree/etc/metastore"
     install -m 600 "$from"/{backup,standby}.env "$tree/etc/metastore"

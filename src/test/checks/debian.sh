@@ -30,11 +30,17 @@ install_package() {
     dpkg --install /metastore.deb >/tmp/dpkg.log 2>&1 || fail "$(cat /tmp/dpkg.log)"
 }
 
-# Starts the member like its service: with the same command, user and directory.
+may_start() {
+    setpriv --reuid metastore --regid metastore --clear-groups \
+        sh -c "$(sed -n 's/^ExecStartPre=//p' /usr/lib/systemd/system/metastore.service)"
+}
+
+# Starts the member like its service: with the same commands, user and directory.
 start_member() {
     local command
     read -ra command < <(sed -n 's/^ExecStart=//p' /usr/lib/systemd/system/metastore.service)
     install -d -o metastore -g metastore -m 700 /var/lib/metastore
+    may_start || fail "the service refuses to start"
     setpriv --reuid metastore --regid metastore --clear-groups --no-new-privs --bounding-set=-all \
         "${command[@]}" </dev/null >/tmp/member.log 2>&1 &
     member=$!
@@ -42,6 +48,7 @@ start_member() {
         kill -0 "$member" 2>/dev/null || fail "the member ended: $(tail -n 20 /tmp/member.log)"
         sleep 0.1
     done
+    sh -c "$(sed -n 's/^ExecStartPost=-+//p' /usr/lib/systemd/system/metastore.service)"
 }
 
 stop_member() {
@@ -127,6 +134,17 @@ try_follower() {
     wait "$standby"
 }
 
+try_lost_data() {
+    local settings=/etc/metastore/metastore.yaml
+    mv /var/lib/metastore/data /var/lib/metastore/away
+    ! may_start 2>/tmp/guard.log || fail "a member that has lost its data would found an empty cluster"
+    grep -q 'has no data' /tmp/guard.log || fail "the refusal does not say why: $(</tmp/guard.log)"
+    echo 'initial-cluster-state: "existing" # replaced' >>"$settings"
+    may_start || fail "a member without data may not join a cluster"
+    sed -i '$d' "$settings"
+    mv /var/lib/metastore/away /var/lib/metastore/data
+}
+
 # It only warns about settings that it does not know.
 check_units() {
     local found
@@ -151,6 +169,7 @@ try_package() {
     try_agent
     try_follower
     stop_member
+    try_lost_data
 
     # An upgrade runs the same scripts as an installation over the same version.
     install_package

@@ -215,6 +215,8 @@ esac
 check_machine
 install_missing_files
 if [ -f metastore.yaml ]; then
+    # With this note of an earlier member, the service refuses to start without data.
+    [ "$mode" != --new-cluster ] || rm -f $etc/member-has-run
     [ "$mode" = --files-only ] || start_member
     forbid_new_cluster
 fi
