@@ -629,7 +629,9 @@ final class OperatorIT {
     @Test
     @Order(19)
     void a_continuous_backup_runs_when_a_key_is_deleted() throws Exception {
-        awaitRestorable(Instant.EPOCH);
+        // The first agent is replaced as soon as the status knows that the location has a key.
+        lab.await("the agent that insists on its key", OperatorIT::agentInsistsOnKey);
+        awaitRestorable(Instant.now());
         // The agent marks each second, so the next one is the first that is sure to have all keys.
         beforeDeletion = Instant.now().plusSeconds(2).truncatedTo(ChronoUnit.SECONDS);
         lab.await("that second", () -> Instant.now().isAfter(beforeDeletion));
@@ -818,6 +820,17 @@ final class OperatorIT {
                                 .map(ContinuousStatus::restorableUntil)
                                 .filter(until -> Instant.parse(until).isAfter(time))
                                 .isPresent());
+    }
+
+    private static boolean agentInsistsOnKey() {
+        List<String> variables =
+                lab.admin().pods().inNamespace(NAMESPACE).list().getItems().stream()
+                        .filter(pod -> pod.getMetadata().getName().contains("secure-backup-agent"))
+                        .flatMap(pod -> pod.getSpec().getContainers().stream())
+                        .flatMap(container -> container.getEnv().stream())
+                        .map(variable -> variable.getName())
+                        .toList();
+        return !variables.isEmpty() && !variables.contains("METASTORE_BACKUP_ALLOW_UNENCRYPTED");
     }
 
     private static List<String> agentObjects() {
