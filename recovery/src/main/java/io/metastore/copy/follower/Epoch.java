@@ -164,6 +164,15 @@ public final class Epoch implements AutoCloseable {
         sender.tenantsAre(tenants);
     }
 
+    /**
+     * Like {@link #tenantsAre}, and returns when the standby knows it. Nothing else may be waiting.
+     */
+    void tellOfTenants(FollowedTenants tenants) {
+        sender.tenantsAre(tenants);
+        sender.beat();
+        var unused = flush();
+    }
+
     /** Ends its thread. Returns the status to go on with; null if an import is in doubt. */
     @Nullable StandbyStatusResponse pause() {
         close();

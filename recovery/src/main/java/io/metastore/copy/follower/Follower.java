@@ -81,6 +81,7 @@ public final class Follower {
     private boolean hasJustGivenUp;
 
     private String remedy = REMEDY;
+    private @Nullable TenantFollowers others;
 
     /** The rest is for a tenant, whose follower runs only during visits. */
     private boolean visited;
@@ -106,6 +107,11 @@ public final class Follower {
         this.work = work;
         this.status = status;
         this.log = status.log;
+    }
+
+    /** The source is a whole cluster, whose other tenants the standby must know of. */
+    public void beside(TenantFollowers tenants) {
+        others = tenants;
     }
 
     /** The target is a tenant, which shares its data directories with others. */
@@ -293,6 +299,10 @@ public final class Follower {
     /** Returns why it cannot go on, or nothing if another epoch can. */
     private String importAll(Epoch epoch) throws IOException {
         try {
+            StandbyState state = epoch.status().getState();
+            if (others != null && state.getMode() == Mode.LOADING) {
+                others.foresee(source, state).ifPresent(epoch::tellOfTenants);
+            }
             try {
                 if (visited) {
                     catchUp(epoch);

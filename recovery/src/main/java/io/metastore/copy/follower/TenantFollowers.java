@@ -8,6 +8,7 @@ import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.api.tenant.AddTenantRequest;
+import io.metastore.api.tenant.ListTenantsResponse;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantSettings;
 import io.metastore.api.tenant.TenantsGrpc;
@@ -22,8 +23,10 @@ import io.metastore.feed.Position;
 import io.metastore.feed.TenantRoll;
 import io.metastore.text.ExplainedFailure;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -93,11 +96,7 @@ public final class TenantFollowers implements EachTenant.Work, AutoCloseable {
         wanted = Rolls.byName(roll).keySet();
         StandbyState state = own.state();
         if (state != null && own.importing) {
-            try {
-                refused.cover(roll, state.getEpoch());
-            } catch (ExplainedFailure e) {
-                own.log.failed("keep the clients of the tenants out of default", e);
-            }
+            cover(refused, roll, state);
         }
         boolean hasNoTenants =
                 wanted.isEmpty() && standbys.isEmpty() && (backups == null || hasLookedForEnded);
@@ -121,6 +120,34 @@ public final class TenantFollowers implements EachTenant.Work, AutoCloseable {
         }
         own.tenants.set(summary(roll.getListedMillis()));
         return backups != null && (own.importing || state.hasPromotion());
+    }
+
+    /**
+     * What the standby must know before the first copy of "default": it can be promoted as soon as
+     * that has ended, and the tenants are visited only afterwards. Empty if the source has none.
+     */
+    Optional<FollowedTenants> foresee(ClusterClient source, StandbyState state) {
+        ListTenantsResponse listed = source.listing(false);
+        var roll = TenantRoll.newBuilder().addAllTenants(listed.getTenantsList());
+        roll.getFormerHostsBuilder().addAllValues(listed.getFormerHostsList());
+        // The other one belongs to the thread that lists.
+        cover(new RefusedHosts(target, own.log), roll.build(), state);
+        List<String> names =
+                listed.getTenantsList().stream()
+                        .filter(ClusterClient::isResident)
+                        .map(TenantInfo::getName)
+                        .toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(FollowedTenants.newBuilder().addAllMissing(names).build());
+    }
+
+    private void cover(RefusedHosts hosts, TenantRoll roll, StandbyState state) {
+        try {
+            hosts.cover(roll, state.getEpoch());
+        } catch (ExplainedFailure e) {
+            own.log.failed("keep the clients of the tenants out of default", e);
+        }
     }
 
     private FollowedTenants summary(long nowMillis) {

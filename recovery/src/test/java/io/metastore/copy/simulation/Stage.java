@@ -244,12 +244,12 @@ final class Stage implements AutoCloseable {
                     var standbys = new TenantFollowers(to, status, work, this::backupOf);
                     var tenants = new EachTenant(from, status, log, "metastore_follower_")) {
                 health = tenants;
+                var ofDefault = new Follower(from, to, backup, work, status);
                 if (hasTenants) {
                     tenants.start(standbys);
+                    ofDefault.beside(standbys);
                 }
-                assertThat(new Follower(from, to, backup, work, status).run())
-                        .as("promoted")
-                        .isFalse();
+                assertThat(ofDefault.run()).as("promoted").isFalse();
             }
         }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.api.admin.ChangeModeRequest;
 import io.metastore.api.admin.StandbyState;
+import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.tenant.TenantSettings;
 import io.metastore.command.Command;
 import io.metastore.command.ModeChange;
@@ -312,6 +313,28 @@ class TenantCopiesTest {
         world.sleep(11 * MINUTE);
 
         assertThat(stage.bucket.names("tenant-names")).containsExactly("tenant-names/acme+kept");
+    }
+
+    @Test
+    void a_standby_knows_what_it_lacks_from_the_moment_at_which_it_can_be_promoted() {
+        tenancy.changeSettings("acme");
+        stage.follower.start();
+        while (stage.standby.leader().stores.standby().applied().getMode() != Mode.STANDBY) {
+            assertThat(world.now()).isLessThan(MINUTE);
+            world.sleep(1);
+        }
+
+        assertThat(
+                        stage.standby
+                                .leader()
+                                .stores
+                                .standby()
+                                .applied()
+                                .getTenants()
+                                .getMissingList())
+                .containsExactly("acme");
+        assertThat(stage.standby.formerHosts)
+                .containsAll(acme.cluster.settings.getHosts().getValuesList());
     }
 
     @Test

@@ -92,14 +92,15 @@ Exits with 0 after a promotion, and with 3 if revisions are missing for good."""
                                     tenants,
                                     Map.of("source", sites.from(), "target", sites.to()),
                                     log)) {
-                if ((sites.from().tenant() + sites.to().tenant()).isEmpty()) {
-                    tenants.start(standbys);
-                }
                 Follower.Backup opened = backups.apply(sites.from().tenant());
                 check(opened, log);
                 var follower =
                         new Follower(
                                 sites.source(), sites.target(), opened, directory.path(), status);
+                if ((sites.from().tenant() + sites.to().tenant()).isEmpty()) {
+                    tenants.start(standbys);
+                    follower.beside(standbys);
+                }
                 if (sites.isIntoTenant()) {
                     follower.intoTenant();
                 }
