@@ -54,9 +54,7 @@ final class MemberChecks {
 
     /** Rejects a new member that could not connect to this one. */
     void reach(List<String> peerUrls) {
-        boolean local =
-                peerUrls.stream()
-                        .anyMatch(url -> UrlHosts.isLoopback(UrlHosts.host(URI.create(url))));
+        boolean local = peerUrls.stream().anyMatch(MemberChecks::isLoopback);
         boolean reached =
                 switch (rules.peerPort()) {
                     case OPEN -> true;
@@ -68,6 +66,23 @@ final class MemberChecks {
             throw new RejectedException(
                     "the new member could not connect, because this one listens for members only on its own machine. Restart it with --listen-peer-urls, and make sure that its peer URL leads there (docs/running/members.md)");
         }
+        List<String> own =
+                cluster.member(cluster.self())
+                        .map(Member::getPeerURLsList)
+                        .map(List::copyOf)
+                        .orElse(List.of());
+        if (rules.strict()
+                && !local
+                && !own.isEmpty()
+                && own.stream().allMatch(MemberChecks::isLoopback)) {
+            throw new RejectedException(
+                    "the new member would look for this one at %s, on its own machine. First run metastore member update %x --peer-urls URL, with the address at which this one listens"
+                            .formatted(own.get(0), cluster.self()));
+        }
+    }
+
+    private static boolean isLoopback(String url) {
+        return UrlHosts.isLoopback(UrlHosts.host(URI.create(url)));
     }
 
     /**

@@ -161,6 +161,22 @@ final class MemberChecksTest {
         assertThat(thrown instanceof RejectedException).isEqualTo(refused);
     }
 
+    @Test
+    void a_member_elsewhere_is_not_sent_to_its_own_localhost() {
+        var self = Member.newBuilder().setID(1).setName("m1").addPeerURLs("http://localhost:2380");
+        var identity = new Identity(9, 1, "m1", List.of(), List.of(self.build()));
+        var cluster = new ClusterView(identity, fixture.members, Placement.DEFAULT);
+        var health =
+                new PeerHealth(
+                        cluster, new PeerRequestSender(consensus), consensus, timer::nanoTime);
+        var rules = new ReconfigurationRules(true, 1, 7000, false, PeerPort.OPEN);
+        var checks = new MemberChecks(cluster, health, id -> false, rules);
+
+        checks.reach(List.of("http://127.0.0.2:1"));
+        assertThatThrownBy(() -> checks.reach(List.of("http://192.0.2.1:1")))
+                .hasMessageContaining("metastore member update 1 --peer-urls");
+    }
+
     private MemberChecks checks(int voters, int started, int answering) {
         answer(answering);
         ClusterView cluster = cluster(voters, started);
