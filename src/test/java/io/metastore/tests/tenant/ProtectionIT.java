@@ -12,9 +12,11 @@ import io.metastore.tests.cluster.Product;
 import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.junit.OnCluster;
 import io.metastore.tests.releases.Users;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A tenant has a password only while strangers cannot enter it through "default". */
+@Tag("real-time")
 @OnCluster(members = 1, storages = Storage.MEMORY, products = Product.METASTORE)
 final class ProtectionIT {
     private static final String REFUSED = "would not protect this tenant";
