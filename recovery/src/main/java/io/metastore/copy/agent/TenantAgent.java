@@ -136,6 +136,7 @@ final class TenantAgent implements EachTenant.Job, Feed.Receiver {
     }
 
     private void read(SegmentWriter writer) throws IOException {
+        boolean sameCluster = writer.state().getClusterTimeline() == all.timeline();
         try {
             writer.addIdle(idle.build());
             joinTimeline(writer);
@@ -147,7 +148,7 @@ final class TenantAgent implements EachTenant.Job, Feed.Receiver {
             feed.readOn();
             reading = true;
         } catch (FeedBreak e) {
-            long held = timelineToHold(e, writer.state());
+            long held = timelineToHold(e, sameCluster, writer.state());
             BackupAgent.breakOff(feed, writer, e, status);
             writer.hold(held);
             if (e.otherHistory) {
@@ -164,8 +165,11 @@ final class TenantAgent implements EachTenant.Job, Feed.Receiver {
     }
 
     /** If the whole cluster has another history, the backup of "default" holds for all tenants. */
-    private long timelineToHold(FeedBreak cause, SegmentHeaderOrBuilder last) throws IOException {
-        return cause.otherHistory && hasAnotherLife(last.getPosition().getProvenance())
+    private long timelineToHold(FeedBreak cause, boolean sameCluster, SegmentHeaderOrBuilder last)
+            throws IOException {
+        return cause.otherHistory
+                        && sameCluster
+                        && hasAnotherLife(last.getPosition().getProvenance())
                 ? Succession.timelineToHold(site, open().location(), last, all.work)
                 : last.getHeldTimeline();
     }

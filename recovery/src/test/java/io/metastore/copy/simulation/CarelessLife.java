@@ -147,6 +147,10 @@ final class CarelessLife {
                 PATIENCE_MILLIS,
                 () -> Picture.of(stage.standby).equals(production.now()));
         world.sleep(6 * SECOND);
+        if (stage.agent.readiness().contains("the tenant was added again")) {
+            note("the new tenants are accepted");
+            stage.acceptTenants();
+        }
         stage.await(
                 "readiness", PATIENCE_MILLIS, () -> services.stream().allMatch(Service::isReady));
         world.sleep(2 * SECOND);

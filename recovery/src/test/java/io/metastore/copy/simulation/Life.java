@@ -192,7 +192,7 @@ final class Life {
         if (tenancy != null) {
             world.sleep(10 * SECOND);
             var unused = tenancy.removeBrokenStandbys();
-            tenancy.accept();
+            stage.acceptTenants();
         }
         stage.assertFollowed(MINUTE);
         stage.assertBackedUp(0);

@@ -12,6 +12,7 @@ import io.metastore.continuous.LocationException;
 import io.metastore.continuous.PointSearch;
 import io.metastore.continuous.Replay;
 import io.metastore.continuous.RestorePoint;
+import io.metastore.continuous.TenantLocations;
 import io.metastore.copy.ClusterClient;
 import io.metastore.copy.EachTenant;
 import io.metastore.copy.Health;
@@ -121,6 +122,19 @@ final class Stage implements AutoCloseable {
     void accept() throws IOException {
         Catalog catalog = catalog();
         Decisions.accept(catalog.location(), catalog.head().header().getTimeline());
+    }
+
+    /** Runs {@code backup accept} for each tenant that was added again. */
+    void acceptTenants() throws IOException {
+        Location whole = catalog().location();
+        for (String name : List.copyOf(source.cluster.tenants.keySet())) {
+            if (TenantLocations.has(whole.shelf(), name)) {
+                Catalog own = Catalog.read(whole.ofTenant(name));
+                if (own.heldTimeline() > 0) {
+                    Decisions.accept(own.location(), own.head().header().getTimeline());
+                }
+            }
+        }
     }
 
     PointSearch search() throws IOException {

@@ -12,11 +12,8 @@ import io.metastore.backup.RestoreOptions;
 import io.metastore.command.TenantRecord;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.ClusterPoint;
-import io.metastore.continuous.Decisions;
-import io.metastore.continuous.Location;
 import io.metastore.continuous.PointSearch;
 import io.metastore.continuous.Replay;
-import io.metastore.continuous.TenantLocations;
 import io.metastore.disk.DirectoryTree;
 import io.metastore.engine.Engine;
 import io.metastore.engine.TenantEngine;
@@ -106,19 +103,6 @@ final class Tenancy {
     void remove(String name) {
         cluster.removeTenant(name);
         present.remove(name).until = world.now();
-    }
-
-    /** Runs {@code backup accept} for each tenant that was added again. */
-    void accept() throws IOException {
-        Location whole = stage.catalog().location();
-        for (String name : present.keySet()) {
-            if (TenantLocations.has(whole.shelf(), name)) {
-                Catalog own = Catalog.read(whole.ofTenant(name));
-                if (own.heldTimeline() > 0) {
-                    Decisions.accept(own.location(), own.head().header().getTimeline());
-                }
-            }
-        }
     }
 
     /** What clients and the administrator do in a second or two. */

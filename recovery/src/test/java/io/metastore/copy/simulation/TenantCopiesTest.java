@@ -190,7 +190,7 @@ class TenantCopiesTest {
         assertThat(stage.agent.readiness())
                 .contains("backup accept", "tenants/acme", "--timeline 2");
 
-        tenancy.accept();
+        stage.acceptTenants();
         stage.await("ready", MINUTE, stage.agent::isReady);
         useForMinutes(successor, 2);
         assertThat(catalogOf("acme").chapters()).allMatch(chapter -> chapter.getTimeline() == 2);
@@ -324,14 +324,7 @@ class TenantCopiesTest {
             world.sleep(1);
         }
 
-        assertThat(
-                        stage.standby
-                                .leader()
-                                .stores
-                                .standby()
-                                .applied()
-                                .getTenants()
-                                .getMissingList())
+        assertThat(stage.standby.leader().stores.standby().applied().getTenants().getMissingList())
                 .containsExactly("acme");
         assertThat(stage.standby.formerHosts)
                 .containsAll(acme.cluster.settings.getHosts().getValuesList());
