@@ -2,6 +2,7 @@ package compat
 
 import (
 	"net/http"
+	"os"
 	"strings"
 	"testing"
 
@@ -64,7 +65,7 @@ func TestVersionPath(t *testing.T) {
 	})
 }
 
-func TestBrowsersMayCallFromAnywhere(t *testing.T) {
+func TestBrowsersMayCallOnlyEtcdFromAnywhere(t *testing.T) {
 	t.Parallel()
 	request, err := http.NewRequestWithContext(deadline(t), http.MethodOptions, "http://"+memberOf(t)+"/v3/kv/range", nil)
 	require.NoError(t, err)
@@ -74,6 +75,11 @@ func TestBrowsersMayCallFromAnywhere(t *testing.T) {
 
 	require.NoError(t, err)
 	defer response.Body.Close()
+	if os.Getenv("METASTORE") == "1" {
+		require.Equal(t, http.StatusForbidden, response.StatusCode)
+		require.Empty(t, response.Header.Get("Access-Control-Allow-Origin"))
+		return
+	}
 	require.Equal(t, http.StatusOK, response.StatusCode)
 	require.Equal(t, "*", response.Header.Get("Access-Control-Allow-Origin"))
 	require.Equal(t, "POST, GET, OPTIONS, PUT, DELETE", response.Header.Get("Access-Control-Allow-Methods"))

@@ -240,6 +240,10 @@ final class SimulatedMember {
         var values =
                 new SettingValues(
                         Map.of(
+                                // The model has an answer for every revision. The careless lives
+                                // have the raise.
+                                "force-new-cluster-bump",
+                                "false",
                                 "snapshot-count",
                                 "" + SNAPSHOT_ENTRIES,
                                 "warning-apply-duration",

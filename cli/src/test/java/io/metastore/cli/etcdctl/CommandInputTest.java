@@ -182,8 +182,9 @@ final class CommandInputTest {
         Path file = Files.createDirectory(directory.resolve("metastore")).resolve("contexts.yaml");
         Files.write(file, SavedAs.POWERSHELL.bytes("contexts:\n  01: {user: no}\n"));
 
-        assertThat(script.with("XDG_CONFIG_HOME", directory.toString()).run("context", "use", "01"))
-                .isZero();
+        var person =
+                script.with("XDG_CONFIG_HOME", directory.toString()).with("ETCDCTL_ENDPOINTS", "");
+        assertThat(person.run("context", "use", "01")).isZero();
 
         assertThat(file).content().contains("current: '01'", "user: 'no'");
     }
