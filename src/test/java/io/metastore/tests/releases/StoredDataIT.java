@@ -274,7 +274,7 @@ final class StoredDataIT {
 
         Client root = start(member, recording);
 
-        assertTakesOver(member, root, recorded);
+        assertTakesOver(member, root, recorded, "--no-all-tenants");
         assertThatWorkContinues(member, root, recording);
         if (recording.hasTenants()) {
             List<TenantInfo> tenants = new Tenants(root).list();
