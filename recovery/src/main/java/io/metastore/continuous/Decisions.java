@@ -18,7 +18,26 @@ public final class Decisions {
      */
     private static final String ACCEPTED = "accepted-";
 
+    /** Like {@link #ACCEPTED}, before the ID that a tenant has got in a restore. */
+    private static final String RESTORED = "restored-";
+
     private Decisions() {}
+
+    /**
+     * Notes that the tenant with this ID has its data from the location, so that its timeline needs
+     * no decision. Unlike a cluster, a tenant does not remember where it was restored from.
+     */
+    public static void noteRestore(Location location, long tenantId) throws IOException {
+        var unused = location.shelf().create(restoreNote(tenantId), new byte[0]);
+    }
+
+    public static boolean hasRestored(Location location, long tenantId) throws IOException {
+        return location.shelf().exists(restoreNote(tenantId));
+    }
+
+    private static String restoreNote(long tenantId) {
+        return Location.FORMATS + "/" + RESTORED + Long.toHexString(tenantId);
+    }
 
     public static void accept(Location location, long timeline) throws IOException {
         var unused =
@@ -50,8 +69,9 @@ public final class Decisions {
     public static String question(String location, long held, SegmentHeader newest) {
         String quoted = ShellWord.quote(location);
         // Only the segments of a tenant in the location of its cluster name that one's timeline.
-        if (newest.getClusterTimeline() > 0) {
-            return "the tenant was added again after timeline %2$d, which is kept until you decide. If data was lost, run metastore tenant restore with --timeline %2$d. If the tenant is as it should be, run: metastore backup accept %1$s --timeline %3$d (both with your --key-file, if any)"
+        if (newest.getClusterTimeline() > 0
+                || newest.getPosition().getProvenance().getPosition().getTenantLife() != 0) {
+            return "the tenant was added again or restored from elsewhere after timeline %2$d, which is kept until you decide. If data was lost, run metastore tenant restore with --timeline %2$d. If the tenant is as it should be, run: metastore backup accept %1$s --timeline %3$d (both with your --key-file, if any)"
                     .formatted(quoted, held, newest.getTimeline());
         }
         // etcd does not tell the agent where it is in its history. Neither does MetaStore before

@@ -194,15 +194,27 @@ final class TenantOperationsIT {
                     .map(event -> event.getKv().getValue().toStringUtf8())
                     .isEqualTo(IntStream.range(0, count).mapToObj(Integer::toString).toList());
 
+            String file = scratch.resolve("shop.db").toString();
+            succeed("snapshot save", file);
+            succeed("tenant restore shop --yes", file);
+            awaitLog(
+                    agent,
+                    "restored from elsewhere after timeline 2, which is kept .* tenant=shop");
+            awaitLog(agent, "can restore timeline 3 .* tenant=shop");
+            Await.until("it asks for a decision", SOON, () -> agent.metric("ready") == 0);
+            succeed("tenant restore shop --yes --timeline=2", backup);
+            awaitLog(agent, "can restore timeline 4 .* tenant=shop");
+            agent.await("ready", 1);
+
             remove(member, "shop");
             add(member, "shop", "other").kv().put(put("k", "too early"));
-            awaitLog(agent, "can restore timeline 3 .* tenant=shop");
+            awaitLog(agent, "can restore timeline 5 .* tenant=shop");
         } finally {
             done.set(true);
         }
         Tool empty = run("tenant restore shop --yes", backup);
         assertThat(empty.exitCode()).isEqualTo(1);
-        assertThat(empty.err()).contains("added empty", "--timeline 2");
+        assertThat(empty.err()).contains("added empty", "--timeline 4");
         succeed("tenant restore shop --yes --timeline=1", backup);
         assertThat(value(shop, "k")).isEqualTo("bad");
     }

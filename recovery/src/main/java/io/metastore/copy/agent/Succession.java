@@ -3,10 +3,11 @@ package io.metastore.copy.agent;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.admin.HistoryResponse;
 import io.metastore.api.admin.HistoryResponse.Relation;
-import io.metastore.api.admin.Provenance;
 import io.metastore.api.etcdserverpb.KVGrpc;
+import io.metastore.api.etcdserverpb.ResponseHeader;
 import io.metastore.backup.BackupReader;
 import io.metastore.backup.RestoreStamp;
+import io.metastore.continuous.Decisions;
 import io.metastore.continuous.Location;
 import io.metastore.continuous.TenantLocations;
 import io.metastore.copy.ClusterClient;
@@ -52,21 +53,15 @@ final class Succession {
         }
     }
 
-    /**
-     * A restore from the location, and that of a tenant, go on far above all revisions that the
-     * location has.
-     */
+    /** A restore from the location goes on far above all revisions that it has. */
     private static boolean isRestored(
             ClusterClient cluster, Location location, SegmentHeaderOrBuilder last, Path work)
             throws IOException {
-        long revision =
-                cluster.ask(KVGrpc.getRangeMethod(), ClusterClient.CURRENT)
-                        .getHeader()
-                        .getRevision();
-        Provenance before = last.getPosition().getProvenance();
-        HistoryResponse now = new Continuity(cluster).ask(before);
+        ResponseHeader header =
+                cluster.ask(KVGrpc.getRangeMethod(), ClusterClient.CURRENT).getHeader();
+        HistoryResponse now = new Continuity(cluster).ask(last.getPosition().getProvenance());
         long highest = last.getHighestRevision();
-        if (!RevisionJump.isBetween(highest, revision)) {
+        if (!RevisionJump.isBetween(highest, header.getRevision())) {
             return false;
         }
         if (now == null) {
@@ -79,11 +74,9 @@ final class Succession {
                                             found.isRecentIn(location.origin(), highest, endMillis))
                             .isPresent();
         }
-        boolean ofTenant =
-                now.getPosition().getRootId() == before.getPosition().getRootId()
-                        && now.getPosition().getTenantLife()
-                                != before.getPosition().getTenantLife();
-        return ofTenant || now.getHistory().getSource().contains(location.origin());
+        return now.getPosition().getTenantLife() == 0
+                ? now.getHistory().getSource().contains(location.origin())
+                : Decisions.hasRestored(location, header.getClusterId());
     }
 
     /** A forced member raises its revision also if its log has all that the backup has. */

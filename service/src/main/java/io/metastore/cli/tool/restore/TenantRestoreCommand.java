@@ -5,6 +5,9 @@ import io.metastore.api.EtcdError;
 import io.metastore.api.TenantNames;
 import io.metastore.api.TenantPhase;
 import io.metastore.api.admin.AdminGrpc;
+import io.metastore.api.admin.HistoryRequest;
+import io.metastore.api.admin.HistoryResponse;
+import io.metastore.api.admin.Provenance;
 import io.metastore.api.admin.VersionRequest;
 import io.metastore.api.etcdserverpb.ResponseHeader;
 import io.metastore.api.tenant.AddTenantRequest;
@@ -39,6 +42,7 @@ import io.metastore.cli.tool.snapshot.WorkOption;
 import io.metastore.cli.tool.tenant.TenantCommands;
 import io.metastore.cli.tool.tenant.TenantText;
 import io.metastore.continuous.Catalog;
+import io.metastore.continuous.Decisions;
 import io.metastore.continuous.Replay;
 import io.metastore.continuous.RestorePoint;
 import io.metastore.continuous.Rolls;
@@ -87,6 +91,9 @@ public final class TenantRestoreCommand {
     private TenantSettings settings = TenantSettings.getDefaultInstance();
 
     private long highestRevision;
+
+    /** What the agent has last seen of this tenant; empty for a snapshot or another's backup. */
+    private Provenance backedUp = Provenance.getDefaultInstance();
 
     private TenantRestoreCommand(Invocation call) {
         this.call = call;
@@ -259,6 +266,9 @@ public final class TenantRestoreCommand {
         refuseDefault(own -> own.getClusterId() == found.chapter().getPosition().getClusterId());
         refuseEmpty(found);
         highestRevision = catalog.head().header().getHighestRevision();
+        if (sourceTenant.equals(name)) {
+            backedUp = catalog.head().header().getPosition().getProvenance();
+        }
         boolean needsRoll = existing == null && catalog.location().isOfTenant();
         TenantRoll roll = needsRoll ? Rolls.at(catalog, found) : null;
         if (roll != null) {
@@ -311,6 +321,7 @@ public final class TenantRestoreCommand {
                 LongConsumer progress = bytes -> shown.at("loading:", bytes, base.bytes());
                 FirstCopy.load(target, base, new Patience(FAILURES_MAX), progress);
             }
+            noteInLocation(copy);
             var finish =
                     FinishTenantRestoreRequest.newBuilder()
                             .setName(name)
@@ -326,6 +337,35 @@ public final class TenantRestoreCommand {
             String cause =
                     "the backup does not fit into the quota of the tenant, or beside it into that of the cluster. If the backup is well below the tenant's quota, raise the members' quota-backend-bytes";
             return afterFailure(copy, full ? new ExplainedFailure(cause, e) : e);
+        }
+    }
+
+    /**
+     * Comes before the last step, so that the agent never sees the restored tenant without the
+     * note. A restore into another cluster, such as a rehearsal, only reads the location.
+     */
+    private void noteInLocation(TenantInfo copy) {
+        if (!backedUp.hasPosition()) {
+            return;
+        }
+        try (ClusterClient cluster = Members.site(TenantCommands.options(call))) {
+            HistoryResponse now =
+                    cluster.call(AdminGrpc.getHistoryMethod(), HistoryRequest.getDefaultInstance());
+            if (now.getPosition().getRootId() == backedUp.getPosition().getRootId()) {
+                var unused =
+                        location.use(
+                                place,
+                                (shelf, key) -> {
+                                    Decisions.noteRestore(
+                                            location.open(shelf, key), copy.getClusterId());
+                                    return true;
+                                });
+            }
+        } catch (ExplainedFailure e) {
+            call.console()
+                    .error(
+                            "warning: cannot note this restore in the backup (%s), so its agent will ask for metastore backup accept"
+                                    .formatted(e.getMessage()));
         }
     }
 
