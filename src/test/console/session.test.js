@@ -85,7 +85,10 @@ test('signing out ends the session', async t => {
   await signIn(page, 'alice');
   await page.getByRole('dialog').waitFor({state: 'detached'});
   const [{name, value}] = await page.context().cookies();
-  const statuses = () => Promise.all([{Cookie: `${name}=${value}`, 'Metastore-Console': '1'}, {Authorization: `Bearer ${value}`}]
+  const mask = await page.evaluate(() => localStorage.getItem('metastore.mask'));
+  const maskBytes = Buffer.from(mask, 'base64url');
+  const token = Buffer.from(value, 'base64url').map((byte, at) => byte ^ maskBytes[at]).toString();
+  const statuses = () => Promise.all([{Cookie: `${name}=${value}`, 'Metastore-Console': mask}, {Authorization: `Bearer ${token}`}]
     .map(async headers => (await fetch(`${url}/kv?key=/app/limits`, {headers})).status));
   assert.deepEqual(await statuses(), [200, 200]);
   await page.getByRole('button', {name: 'Sign out'}).click();
@@ -97,7 +100,13 @@ test('the next user sees nothing of the last one, whichever tab signs in', async
   const url = await guarded();
   const {page} = await openConsole(t, {url});
   await new Store(url, {Authorization: `Basic ${btoa(`root:${PASSWORD}`)}`}).put('/vault', 'only for root');
-  const inAnotherTab = name => page.request.post(`${url}/api/v1/session`, {data: {name, password: PASSWORD}});
+  const inAnotherTab = async name => {
+    const answer = await page.request.post(`${url}/api/v1/session`, {data: {name, password: PASSWORD}});
+    const tab = await page.context().newPage();
+    await tab.goto(`${url}/version`);
+    await tab.evaluate(mask => localStorage.setItem('metastore.mask', mask), answer.headers()['metastore-console']);
+    await tab.close();
+  };
   const denied = async () => {
     await page.getByText('Roles of alice: deploy').waitFor();
     assert.doesNotMatch(await page.content(), /only for root/);
@@ -139,6 +148,21 @@ test('scripts cannot read the session', async t => {
   const [cookie] = await page.context().cookies();
   assert.equal(cookie.httpOnly, true);
   assert.equal(cookie.sameSite, 'Strict');
+});
+
+test('the link of a download works in the session, also after a second sign-in', async t => {
+  const url = await guarded();
+  const {page} = await openConsole(t, {url});
+  await page.goto(`${url}/console/#/maintenance`);
+  await signIn(page, 'root');
+  const link = page.getByRole('link', {name: 'Download a backup'});
+  await link.waitFor();
+  await page.context().clearCookies();
+  await page.getByRole('heading', {name: 'Sign in again'}).waitFor();
+  await signIn(page, 'root');
+  await page.getByRole('dialog').waitFor({state: 'detached'});
+  const [download] = await Promise.all([page.waitForEvent('download'), link.click()]);
+  assert.equal(await download.failure(), null);
 });
 
 test('a user with few permissions finds what they allow, and can use every page', async t => {

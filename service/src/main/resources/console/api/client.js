@@ -26,6 +26,15 @@ export function keepToSession(id) {
   shownSession = id;
 }
 
+/** Browsers send the cookie of a session to all ports of the host. It counts only with this mask, which stays with one. */
+const MASK = 'metastore.mask';
+
+/** @param {string|null} mask from a sign-in; null after a sign-out */
+export function keepMask(mask) {
+  if (mask) localStorage.setItem(MASK, mask);
+  else localStorage.removeItem(MASK);
+}
+
 /** @type {string|false} */
 let localReads = false;
 
@@ -61,6 +70,9 @@ export function address(path, query = {}) {
   return url;
 }
 
+/** The address of a file that the browser fetches by itself, without our headers. The mask must come last. */
+export const downloadAddress = (path, query) => address(path, {...query, 'console-mask': localStorage.getItem(MASK)});
+
 /**
  * Sends a request and returns the response as it is.
  *
@@ -71,7 +83,7 @@ export async function send(path, {method = 'GET', query, body, headers, signal} 
   // Another tenant may have the name by now.
   if (tenantStore.value.ended && path !== 'api/v1/session') throw new Problem({code: 'TENANT_NOT_FOUND'});
   const write = method !== 'GET';
-  const sent = {'Metastore-Console': '1', ...TENANT_HEADERS, ...headers};
+  const sent = {'Metastore-Console': localStorage.getItem(MASK) ?? '1', ...TENANT_HEADERS, ...headers};
   if (shownSession && path !== 'api/v1/session') sent['Metastore-Session'] = shownSession;
   if (body !== undefined) sent['Content-Type'] = 'application/json';
   let response;

@@ -1,4 +1,4 @@
-import {Problem, del, get, keepToSession, onSignedOut, post} from './client.js';
+import {Problem, del, get, keepMask, keepToSession, onSignedOut, post} from './client.js';
 import {sessionStore} from './session.js';
 
 const PATH = 'api/v1/session';
@@ -65,7 +65,7 @@ export function askToSignIn() {
 }
 
 export async function signIn(name, password) {
-  await post(PATH, {name, password});
+  keepMask((await post(PATH, {name, password})).headers.get('Metastore-Console'));
   if (!await resume()) throw new Problem({status: 401, code: 'UNAUTHENTICATED'});
 }
 
@@ -76,6 +76,7 @@ export async function signOut() {
     if (problem.code === 'UNREACHABLE') throw problem;
     if (problem.code !== 'UNAUTHENTICATED') sessionStorage.setItem(NOT_ENDED, '');
   }
+  keepMask(null);
   await startAnew();
 }
 

@@ -1,5 +1,7 @@
 import {html, useState} from '../lib.js';
-import {Problem, address, open} from '../api/client.js';
+import {Problem, downloadAddress, open} from '../api/client.js';
+import {sessionStore} from '../api/session.js';
+import {useStore} from '../api/store.js';
 import {entered} from '../api/tenant.js';
 import {t} from '../i18n/text.js';
 import {Dialog} from './dialog.js';
@@ -15,7 +17,9 @@ import {ProblemNotice} from './problem-notice.js';
 export function DownloadLink({path, query, file, children, ...rest}) {
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState(/** @type {Problem|null} */ (null));
-  if (!entered) return html`<a href=${address(path, query).href} download=${file} ...${rest}>${children}</a>`;
+  // Each sign-in changes the address.
+  useStore(sessionStore);
+  if (!entered) return html`<a href=${downloadAddress(path, query).href} download=${file} ...${rest}>${children}</a>`;
   const download = async () => {
     setBusy(true);
     try {

@@ -79,7 +79,7 @@ public final class RestHandler implements Handler<RoutingContext> {
             return;
         }
         HttpServerRequest request = routing.request();
-        Target target = Target.of(request.uri());
+        Target target = Target.of(SessionCookie.withoutMask(request.uri()));
         if (!routes.covers(target.path())) {
             routing.next();
             return;

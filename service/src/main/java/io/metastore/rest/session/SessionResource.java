@@ -75,8 +75,7 @@ public final class SessionResource {
     }
 
     private static Empty cookie(Call call, String token) {
-        var request = call.exchange().request();
-        request.response().putHeader("Set-Cookie", SessionCookie.header(request, token));
+        SessionCookie.give(call.exchange().request(), token);
         return new Empty();
     }
 }

@@ -42,6 +42,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.TrustOptions;
 import io.vertx.ext.web.Router;
@@ -169,10 +170,7 @@ final class TenantRouterTest {
                                 routing.response()
                                         .end(routing.get(HealthRoutes.TENANT, "cluster")));
         router.route("/cookie")
-                .handler(
-                        routing ->
-                                routing.response()
-                                        .end(SessionCookie.header(routing.request(), "t")));
+                .handler(routing -> routing.response().end(cookieFor(routing.request())));
         router.route().handler(rest.paths());
         return router;
     }
@@ -286,6 +284,11 @@ final class TenantRouterTest {
             assertThat(get(client, scheme, "foreign.example", "/kv/key"))
                     .contains("is not known here");
         }
+    }
+
+    private static String cookieFor(HttpServerRequest request) {
+        SessionCookie.give(request, "t");
+        return request.response().headers().get("Set-Cookie");
     }
 
     @ParameterizedTest

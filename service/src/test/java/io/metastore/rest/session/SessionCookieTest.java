@@ -66,14 +66,18 @@ final class SessionCookieTest {
         var server =
                 vertx.createHttpServer(options)
                         .requestHandler(
-                                request ->
-                                        request.response()
-                                                .end(
-                                                        SessionCookie.token(request)
-                                                                + " "
-                                                                + SessionCookie.header(
-                                                                        request, "new")));
+                                request -> {
+                                    SessionCookie.give(request, "new");
+                                    String cookie = request.response().headers().get("Set-Cookie");
+                                    request.response()
+                                            .end(SessionCookie.token(request) + " " + cookie);
+                                });
         int port = await(server.listen(0, "localhost")).actualPort();
+
+        // "OLD", which the mask of three blanks turns into "old".
+        String cookies =
+                "metastore-%d=QUFB; __Host-metastore=QUFB; __Host-metastore-%1$d=T0xE"
+                        .formatted(port);
 
         String answer =
                 await(
@@ -85,16 +89,16 @@ final class SessionCookieTest {
                                 .request(HttpMethod.GET, port, "localhost", "/")
                                 .compose(
                                         request ->
-                                                request.putHeader("Metastore-Console", "1")
-                                                        .putHeader(
-                                                                "Cookie",
-                                                                "metastore=other;"
-                                                                        + " __Host-metastore=old")
+                                                request.putHeader("Metastore-Console", "ICAg")
+                                                        .putHeader("Cookie", cookies)
                                                         .send()
                                                         .compose(HttpClientResponse::body)
                                                         .map(Buffer::toString)));
 
         assertThat(answer)
-                .isEqualTo("old __Host-metastore=new; Path=/; HttpOnly; SameSite=Strict; Secure");
+                .matches(
+                        "old __Host-metastore-"
+                                + port
+                                + "=[\\w-]{4}; Path=/; HttpOnly; SameSite=Strict; Secure");
     }
 }

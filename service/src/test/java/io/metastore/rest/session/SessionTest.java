@@ -159,6 +159,18 @@ final class SessionTest {
 
         assertThat(REST.get("/api/v1/session", "Cookie", token).statusCode()).isEqualTo(200);
         assertThat(REST.get("/kv/app/x", "Cookie", token).statusCode()).isEqualTo(401);
+        // A program at another port of the host gets the cookie, and can send any header.
+        String[] guessing = {
+            "Cookie", token, "Metastore-Console", "1", "Sec-Fetch-Site", "same-origin"
+        };
+        assertThat(REST.get("/kv/app/x", guessing).statusCode()).isEqualTo(401);
+        String value = token.substring(token.indexOf('=') + 1);
+        assertThat(REST.get("/kv/app/x", "Authorization", value).statusCode()).isEqualTo(401);
+
+        String mask = signedIn.headers().firstValue("Metastore-Console").orElseThrow();
+        String link = "/kv/app/x?console-mask=" + mask;
+        assertThat(REST.get(link).statusCode()).isEqualTo(401);
+        assertThat(REST.get(link, "Cookie", token).statusCode()).isIn(200, 404);
         JsonNode session =
                 RestFixture.json(
                                 REST.get(
@@ -166,7 +178,7 @@ final class SessionTest {
                                         "Cookie",
                                         token,
                                         "Metastore-Console",
-                                        "1"))
+                                        mask))
                         .get("data");
         assertThat(session.get("user").asText()).isEqualTo("alice");
         assertThat(session.get("all").asBoolean()).isFalse();
