@@ -3,6 +3,8 @@ package io.metastore.app.sources;
 import static io.metastore.settings.SecurityFlags.AUTO_TLS;
 import static io.metastore.settings.SecurityFlags.CERT_FILE;
 import static io.metastore.settings.SecurityFlags.CIPHER_SUITES;
+import static io.metastore.settings.SecurityFlags.PEER_AUTO_TLS;
+import static io.metastore.settings.SecurityFlags.PEER_CERT_FILE;
 
 import io.metastore.app.config.AccessWarnings;
 import io.metastore.app.config.CipherSuiteNames;
@@ -12,6 +14,7 @@ import io.metastore.app.config.QuarkusProperties;
 import io.metastore.app.reload.SettingsFiles;
 import io.metastore.settings.Setting;
 import io.metastore.settings.UrlList;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,14 +75,19 @@ public record ServerSettings(
         CipherSuiteNames.disabled(List.of(values.getOrDefault(CIPHER_SUITES.name(), "").split(",")))
                 .forEach(suite -> all.add("cipher-suites: this Java has disabled " + suite));
         if (values.containsKey(CERT_FILE.name()) || values.containsKey(AUTO_TLS.name())) {
-            node.urls().listenClientOrHttp().stream()
-                    .filter(url -> !UrlList.isSecure(url))
-                    .map(
-                            "%s does not use TLS, although there is a certificate; use https"
-                                    ::formatted)
-                    .forEach(all::add);
+            all.addAll(withoutTls(node.urls().listenClientOrHttp()));
+        }
+        if (values.containsKey(PEER_CERT_FILE.name()) || values.containsKey(PEER_AUTO_TLS.name())) {
+            all.addAll(withoutTls(node.urls().listenPeer()));
         }
         all.addAll(AccessWarnings.of(values));
         return all;
+    }
+
+    private static List<String> withoutTls(List<URI> listeners) {
+        return listeners.stream()
+                .filter(url -> !UrlList.isSecure(url))
+                .map("%s does not use TLS, although there is a certificate; use https"::formatted)
+                .toList();
     }
 }

@@ -52,7 +52,9 @@ final class RestrictionsTest {
             textBlock =
                     """
                     --listen-client-urls=http://0.0.0.0:2379 --client-cert-auth=false | |
-                    --listen-peer-urls=http://0.0.0.0:2380,https://0.0.0.0:2381 --peer-cert-file=c --peer-key-file=k --peer-trusted-ca-file=ca | |
+                    --listen-peer-urls=http://0.0.0.0:2380,https://0.0.0.0:2381 --peer-cert-file=c --peer-key-file=k --peer-trusted-ca-file=ca | | http://0.0.0.0:2380 does not use TLS
+                    --listen-peer-urls=http://10.0.0.1:2380 --peer-cert-file=c --peer-key-file=k | | http://10.0.0.1:2380 does not use TLS
+                    --listen-peer-urls=https://0.0.0.0:2380 --peer-cert-file=c --peer-key-file=k --peer-trusted-ca-file=ca | |
                     --listen-client-urls=https://0.0.0.0:2379 --auto-tls --cert-file=c --key-file=k --client-cert-auth --client-crl-file=r | |
                     --listen-client-urls=http://0.0.0.0:2379 --peer-client-cert-auth | | peer-client-cert-auth cannot be enforced
                     ETCD_CLIENT_CERT_AUTH=false | {name: a} | ignoring
