@@ -2,10 +2,17 @@ package io.metastore.app.sources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.metastore.address.UrlHosts;
 import io.metastore.command.DataOwner;
 import io.metastore.datadir.ClusterFile;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +60,30 @@ class PeerListenerTest {
     void a_cluster_of_one_listens_only_on_its_machine(String flags, String listens) {
         assertThat(Resolving.flags(flags.split(" ", -1)).urls().listenPeer())
                 .hasToString("[" + listens + "]");
+    }
+
+    @Test
+    void the_command_of_the_dockerfile_opens_no_port_beyond_its_container() throws IOException {
+        String line =
+                Files.readString(Path.of("../Dockerfile"))
+                        .lines()
+                        .filter(each -> each.startsWith("CMD "))
+                        .findFirst()
+                        .orElseThrow();
+        String[] words =
+                new ObjectMapper().readValue(line.substring("CMD ".length()), String[].class);
+        assertThat(words).startsWith("server");
+
+        var urls = Resolving.flags(Arrays.copyOfRange(words, 1, words.length)).urls();
+
+        assertThat(
+                        Stream.of(
+                                        urls.listenClientOrHttp(),
+                                        urls.listenPeer(),
+                                        urls.listenMetrics())
+                                .flatMap(List::stream))
+                .isNotEmpty()
+                .allMatch(url -> UrlHosts.isLoopback(UrlHosts.host(url)));
     }
 
     @Test
