@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.GrpcSslContexts;
+import io.metastore.api.admin.ChangeModeRequest;
 import io.metastore.api.etcdserverpb.AlarmRequest;
 import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.api.tenant.AddTenantRequest;
@@ -201,11 +202,26 @@ final class TenantRecoveryIT {
             assertThat(succeed(standby, "standby promote --accept-data-loss").out())
                     .contains("All 2 tenants");
             assertThatAcmeIsServed(standby);
+            assertThatLostTenantAwaitsItsData(standby, there);
             start(old);
             assertThat(succeed(standby, "standby lost" + from).out())
                     .isEqualTo(
                             "{\"tenant\":\"shop\",\"lost\":{\"key\":\"k\",\"value\":\"lost\"}}\n");
         }
+    }
+
+    private void assertThatLostTenantAwaitsItsData(Site site, Client root) {
+        new Tenants(root).addOpen("half");
+        Client half = root.inTenant("half");
+        var follow = ChangeModeRequest.newBuilder().setAction(ChangeModeRequest.Action.FOLLOW);
+        var unused =
+                half.admin().changeMode(follow.setPrimary("old:1").setPrimaryClusterId(8).build());
+        assertThatThrownBy(() -> value(half)).hasMessageContaining("the primary is old:1");
+
+        succeed(site, "standby promote --accept-data-loss --lost-tenants=half");
+
+        assertThatThrownBy(() -> value(half)).hasMessageContaining("waits for its data");
+        new Tenants(root).remove("half");
     }
 
     @Test

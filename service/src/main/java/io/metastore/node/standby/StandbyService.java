@@ -98,8 +98,13 @@ public final class StandbyService {
                 > TEXT_CHARS_MAX) {
             throw new RejectedException("a text has more than " + TEXT_CHARS_MAX + " characters");
         }
+        // A tenant whose first copy is given up follows nobody, and so waits for its data.
+        boolean givesUp =
+                action == Action.FOLLOW
+                        && now.getState().getMode() == Mode.LOADING
+                        && !status.isOfDefault();
         if ((action == Action.FOLLOW || action == Action.YIELD)
-                && (request.getPrimary().isEmpty()
+                && ((request.getPrimary().isEmpty() && !givesUp)
                         || request.getPrimaryClusterId() == now.getClusterId())) {
             throw new RejectedException("the primary must be named, and have another cluster ID");
         }

@@ -155,6 +155,10 @@ public final class StandbyStatus {
                         });
     }
 
+    boolean isOfDefault() {
+        return stores.state().tenant() == 0;
+    }
+
     private static LogLine line(StandbyState state, String tenant) {
         String who = tenant.isEmpty() ? "the cluster" : "the tenant " + tenant;
         if (state.getMode() == Mode.LOADING) {

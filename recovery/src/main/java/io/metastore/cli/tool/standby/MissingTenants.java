@@ -11,6 +11,7 @@ import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.copy.ClusterClient;
+import io.metastore.text.ExplainedFailure;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -46,8 +47,19 @@ record MissingTenants(Set<String> names, Set<String> wanted) {
         }
     }
 
-    /** After the promotion of "default", ends its list of them unless one is still wanted. */
+    /**
+     * After the promotion of "default", ends its list of them unless one is still wanted, and ends
+     * the first copies of those that are lost.
+     */
     void settle(ClusterClient site, Console console) {
+        for (TenantInfo tenant : site.tenants()) {
+            if (names.contains(tenant.getName())
+                    && !wanted.contains(tenant.getName())
+                    && TenantPhase.of(tenant) == TenantPhase.LOADING
+                    && !tenant.getAwaitsData()) {
+                giveUp(site, tenant.getName(), console);
+            }
+        }
         StandbyStatusResponse status = site.status();
         StandbyState state = status.getState();
         if (wanted.isEmpty()
@@ -59,5 +71,17 @@ record MissingTenants(Set<String> names, Set<String> wanted) {
                 console,
                 "these tenants have no data here until metastore tenant restore fills them",
                 names);
+    }
+
+    /** Otherwise its clients would be sent to the old primary. */
+    private static void giveUp(ClusterClient site, String name, Console console) {
+        try (ClusterClient tenant = site.inTenant(name)) {
+            var unused = tenant.changeMode(ClusterClient.change(Action.FOLLOW, tenant.status()));
+        } catch (ExplainedFailure e) {
+            // Members of 0.7.0 refuse it, and the other tenants must still be promoted.
+            console.error(
+                    "warning: the clients of %s are still told of the old primary: %s"
+                            .formatted(name, e.getMessage()));
+        }
     }
 }

@@ -104,7 +104,7 @@ final class PromoteCommand {
                 missing.requireGivenUp();
             }
             int exitCode = promote(site, before, cluster, console);
-            missing.settle(site, console);
+            missing.settle(shared, console);
             return all ? promoteTenants(shared, cluster, before.getState(), missing) : exitCode;
         }
     }
