@@ -100,6 +100,10 @@ final class RaisedRevisionsIT {
                 Pattern.compile("saved the history of keys in (\\S+\\.db)")
                         .matcher(first.log().sinceMark());
         assertThat(named.find()).isTrue();
+        for (String tool : List.of("undo", "history")) {
+            assertThat(Tool.METASTORE.run(command(tool, "saved")))
+                    .contains("member/before-force-TIME.db");
+        }
         Member reader = launcher.prepareJoiner("reader", List.of());
         reader.restore(Path.of(named.group(1)), "--bump-revision=0");
         start(List.of(reader));

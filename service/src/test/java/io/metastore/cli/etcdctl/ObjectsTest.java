@@ -73,7 +73,7 @@ final class ObjectsTest {
         put(WEB, withSpec("web", spec.formatted("1")));
         put(WEB, withSpec("web", spec.formatted("'y'")));
 
-        assertThat(ok("history Deployments.v1.apps/web -n shop").replaceAll("(?m)^ {12}", ""))
+        assertThat(ok("history Deployments.v1.apps/web -n shop").replaceAll("(?m)^ {18}", ""))
                 .endsWith(
                         """
                         deployment/web  changed

@@ -40,7 +40,7 @@ final class TimeCommandsTest {
             assertThat(script.run("history", "/a", at)).isZero();
             assertThat(script.out())
                     .isEqualTo(
-                            "         2  %s  version 1  \"good\"\n",
+                            "               2  %s  version 1  \"good\"\n",
                             Times.show(good, ZoneId.systemDefault()));
             assertThat(script.run("history", "/a", "--since=" + good.plusSeconds(1))).isZero();
             assertThat(script.out()).hasLineCount(1).endsWith("  deleted\n");

@@ -7,6 +7,7 @@ import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.output.LineAnswer;
+import io.metastore.cli.output.RevisionColumn;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -39,9 +40,11 @@ public final class FolderCommands {
                 call.arguments().prefix(),
                 entry -> {
                     KeyValue key = entry.first();
-                    String numbers = " ".repeat(20);
+                    String numbers = RevisionColumn.BLANK + " ".repeat(8);
                     if (!entry.isFolder()) {
-                        numbers = "%10d  %6d  ".formatted(key.getModRevision(), key.getVersion());
+                        numbers =
+                                RevisionColumn.of(key.getModRevision())
+                                        + "%6d  ".formatted(key.getVersion());
                     }
                     call.print(entry.line(details ? numbers : ""));
                 });

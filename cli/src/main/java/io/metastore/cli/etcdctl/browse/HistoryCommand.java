@@ -11,6 +11,7 @@ import io.metastore.cli.etcdctl.kv.TimeFlags;
 import io.metastore.cli.etcdctl.kv.WatchStream;
 import io.metastore.cli.etcdctl.objects.ObjectHistory;
 import io.metastore.cli.etcdctl.versions.BackupVersions;
+import io.metastore.cli.etcdctl.versions.ForcedStart;
 import io.metastore.cli.etcdctl.versions.KeyChange;
 import io.metastore.cli.etcdctl.versions.KeyChoice;
 import io.metastore.cli.etcdctl.versions.VersionReader;
@@ -21,6 +22,7 @@ import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Numbers;
 import io.metastore.cli.output.GoQuote;
 import io.metastore.cli.output.LineAnswer;
+import io.metastore.cli.output.RevisionColumn;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.text.Times;
 import java.time.Instant;
@@ -131,6 +133,7 @@ public final class HistoryCommand {
                                 .formatted(first));
             }
             call.note("versions before revision %d have been compacted".formatted(first));
+            ForcedStart.advice(call).ifPresent(call::note);
             if (call.output().isJson() && call.arguments().isGiven(TimeFlags.SINCE)) {
                 Map<String, Object> incomplete =
                         Map.of("incomplete", Map.of("compactRevision", first));
@@ -211,7 +214,7 @@ public final class HistoryCommand {
         } else if (serverHasTimes) {
             text = "(no time)  " + text;
         }
-        String line = "%10d  %s".formatted(version.getModRevision(), text);
+        String line = RevisionColumn.of(version.getModRevision()) + text;
         call.print(new LineAnswer(line, ByteString.EMPTY, fields));
     }
 }

@@ -5,6 +5,7 @@ import io.metastore.cli.etcdctl.kubectl.ObjectName;
 import io.metastore.cli.output.Answer;
 import io.metastore.cli.output.GoJson;
 import io.metastore.cli.output.Lines;
+import io.metastore.cli.output.RevisionColumn;
 import io.metastore.kubernetes.KubernetesValues;
 import io.metastore.text.ControlCharacters;
 import io.metastore.text.Times;
@@ -63,15 +64,18 @@ record ObjectChange(
                 };
         lines.line(
                 ControlCharacters.escaped(
-                        "%10d  %s  %s  %s%s%s"
+                        "%s%s  %s  %s%s%s"
                                 .formatted(
-                                        revision,
+                                        RevisionColumn.of(revision),
                                         time,
                                         object.text(),
                                         verb.text,
                                         manager.isEmpty() ? "" : " by " + manager,
                                         remark)));
-        diff.forEach(line -> lines.line(" ".repeat(12) + line.charAt(0) + " " + line.substring(1)));
+        diff.forEach(
+                line ->
+                        lines.line(
+                                RevisionColumn.BLANK + line.charAt(0) + " " + line.substring(1)));
     }
 
     @Override

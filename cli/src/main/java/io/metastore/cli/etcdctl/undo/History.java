@@ -13,6 +13,7 @@ import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.KeyRange;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
 import io.metastore.cli.etcdctl.kv.WatchStream;
+import io.metastore.cli.etcdctl.versions.ForcedStart;
 import io.metastore.cli.output.GoQuote;
 import java.io.IOException;
 import java.util.List;
@@ -93,7 +94,7 @@ final class History {
                                             ? "ask the cluster's administrator"
                                             : "add --backup " + location));
         }
-        return advice.toString();
+        return advice + ForcedStart.advice(call).map(text -> "\n" + text).orElse("");
     }
 
     private Iterable<JsonNode> reports() {

@@ -5,6 +5,7 @@ import io.metastore.api.mvccpb.Event;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kubectl.ObjectName;
 import io.metastore.cli.output.LineAnswer;
+import io.metastore.cli.output.RevisionColumn;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.text.ShellWord;
 import io.metastore.text.Times;
@@ -202,8 +203,9 @@ public final class LatestChanges {
         if (call.output().isSimple()) {
             call.output()
                     .line(
-                            "%10s  %-26s  %-18s  %s"
-                                    .formatted("REVISION", "TIME", "CHANGE", "FIRST KEY"));
+                            "%s%-26s  %-18s  %s"
+                                    .formatted(
+                                            RevisionColumn.HEADING, "TIME", "CHANGE", "FIRST KEY"));
         }
         deleted.stream().limit(limit).forEach(row -> print(call, row, true));
         written.stream().limit(limit).forEach(row -> print(call, row, false));
@@ -259,7 +261,8 @@ public final class LatestChanges {
             time = Times.show(Instant.ofEpochSecond(row.second), ZoneId.systemDefault());
         }
         String change = RestoreCount.keys(row.keys) + (deletion ? " deleted" : " written");
-        String columns = "%10d  %-26s  %-18s  ".formatted(row.revision, time, change);
+        String columns =
+                "%s%-26s  %-18s  ".formatted(RevisionColumn.of(row.revision), time, change);
         call.print(new LineAnswer(columns, row.key, fields));
     }
 }

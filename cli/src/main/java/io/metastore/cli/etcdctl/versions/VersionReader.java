@@ -97,6 +97,9 @@ public final class VersionReader {
                 call.print(new LineAnswer("", ByteString.EMPTY, Map.of("incomplete", fields)));
             }
         }
+        if (!gaps.isEmpty()) {
+            ForcedStart.advice(call).ifPresent(call::note);
+        }
         return damaged ? ExitCodes.ERROR : ExitCodes.OK;
     }
 
