@@ -1,8 +1,7 @@
 package io.metastore.node;
 
 import io.metastore.backup.BackupWriter;
-import io.metastore.disk.DurableFiles;
-import io.metastore.disk.PrivateFiles;
+import io.metastore.disk.PartialFile;
 import io.metastore.engine.Snapshot;
 import io.metastore.log.LogLine;
 import io.metastore.node.runtime.NodeEnvironment;
@@ -10,8 +9,6 @@ import io.metastore.raft.OtherHistoryException;
 import io.metastore.text.ByteSize;
 import io.metastore.text.Reasons;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -65,17 +62,12 @@ final class SurvivorBackup {
     private void write(Path file) throws IOException {
         // One name for all attempts, so that a crash leaves nothing behind for good.
         Path part = file.resolveSibling("before-force.part");
-        Files.deleteIfExists(part);
-        try (Snapshot state = shared.stores.engine().snapshot()) {
+        try (var target = new PartialFile(file, part);
+                Snapshot state = shared.stores.engine().snapshot()) {
             BackupWriter backup = BackupWriter.of(state);
             requireRoom(backup.databaseBytes(), Objects.requireNonNull(file.getParent()));
-            try (FileChannel channel = PrivateFiles.create(part)) {
-                backup.writeWithDigest(channel);
-                channel.force(true);
-            }
-            DurableFiles.move(part, file);
-        } finally {
-            Files.deleteIfExists(part);
+            backup.writeWithDigest(target.channel());
+            target.complete();
         }
     }
 

@@ -3,6 +3,7 @@ package io.metastore.cli.tool.transfer;
 import io.metastore.api.etcdserverpb.SnapshotResponse;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.disk.BackupDigest;
+import io.metastore.disk.PartialFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Iterator;

@@ -1,8 +1,8 @@
 package io.metastore.cli.tool.snapshot;
 
-import io.metastore.cli.tool.transfer.SnapshotTarget;
 import io.metastore.continuous.BackupKey;
 import io.metastore.continuous.EncryptedSnapshot;
+import io.metastore.disk.SnapshotTarget;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;

@@ -2,9 +2,9 @@ package io.metastore.cli.tool.snapshot;
 
 import io.metastore.backup.BackupReader;
 import io.metastore.cli.tool.Progress;
-import io.metastore.cli.tool.transfer.SnapshotTarget;
 import io.metastore.continuous.EncryptedSnapshot;
 import io.metastore.disk.PrivateFiles;
+import io.metastore.disk.SnapshotTarget;
 import io.metastore.s3.ObjectLocation;
 import io.metastore.s3.ObjectStore;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.metastore.cli.tool.snapshot;
 
-import io.metastore.cli.tool.transfer.SnapshotTarget;
+import io.metastore.disk.SnapshotTarget;
 import io.metastore.s3.ObjectUpload;
 import java.nio.ByteBuffer;
 

@@ -3,7 +3,7 @@ package io.metastore.cli.tool.snapshot;
 import io.metastore.backup.BackupReader;
 import io.metastore.cli.tool.Progress;
 import io.metastore.cli.tool.ToolUsageException;
-import io.metastore.cli.tool.transfer.SnapshotTarget;
+import io.metastore.disk.SnapshotTarget;
 import io.metastore.s3.ObjectLocation;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,11 +1,9 @@
-package io.metastore.cli.tool.transfer;
+package io.metastore.disk;
 
-import io.metastore.disk.DurableFiles;
-import io.metastore.disk.PrivateFiles;
-import io.metastore.disk.SteadyOutput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.WritableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -20,11 +18,23 @@ public final class PartialFile implements SnapshotTarget {
     private final SteadyOutput output;
 
     public PartialFile(Path file) throws IOException {
+        this(file, file.resolveSibling(file.getFileName() + ".part"));
+    }
+
+    /**
+     * @param part its name until it is complete; replaces a file of that name
+     */
+    public PartialFile(Path file, Path part) throws IOException {
         this.file = file;
-        this.part = file.resolveSibling(file.getFileName() + ".part");
+        this.part = part;
         Files.deleteIfExists(part);
         this.channel = PrivateFiles.create(part);
         this.output = new SteadyOutput(channel);
+    }
+
+    /** Another way to write. The caller does not close it. */
+    public WritableByteChannel channel() {
+        return output;
     }
 
     @Override

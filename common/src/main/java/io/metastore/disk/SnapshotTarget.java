@@ -1,4 +1,4 @@
-package io.metastore.cli.tool.transfer;
+package io.metastore.disk;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
