@@ -6,7 +6,6 @@ import io.metastore.api.authpb.Role;
 import io.metastore.api.authpb.User;
 import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.command.Author;
-import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -52,7 +51,10 @@ public class PermissionBenchmark {
         User user = User.newBuilder().addRoles(NAME).build();
         AuthState state =
                 new AuthState(
-                        true, 1, Map.of(NAME, user), Map.of(NAME, role.build()), ByteString.EMPTY);
+                        true,
+                        1,
+                        UsersAndRoles.NONE.with(NAME, user).with(NAME, role.build()),
+                        ByteString.EMPTY);
         check =
                 new PermissionCheck(
                         state, Author.newBuilder().setUser(NAME).build(), (lease, from) -> null);

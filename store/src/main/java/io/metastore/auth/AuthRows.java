@@ -37,9 +37,19 @@ final class AuthRows {
         return new AuthState(
                 enabled != null && enabled.length == 1 && enabled[0] == 1,
                 revision == null ? 1 : ByteBuffer.wrap(revision).getLong(),
-                all(view, USERS, User.parser()),
-                all(view, ROLES, Role.parser()),
+                usersAndRoles(view),
                 tokenKey(view));
+    }
+
+    private static UsersAndRoles usersAndRoles(View view) {
+        UsersAndRoles read = UsersAndRoles.NONE;
+        for (var user : all(view, USERS, User.parser()).entrySet()) {
+            read = read.with(user.getKey(), user.getValue());
+        }
+        for (var role : all(view, ROLES, Role.parser()).entrySet()) {
+            read = read.with(role.getKey(), role.getValue());
+        }
+        return read;
     }
 
     static ByteString tokenKey(View view) {

@@ -1,15 +1,14 @@
 package io.metastore.auth;
 
-import com.google.common.base.Suppliers;
 import com.google.protobuf.ByteString;
 import io.metastore.api.authpb.Role;
 import io.metastore.api.authpb.User;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +21,7 @@ public final class AuthState {
 
     /** No users, and authentication is off. */
     public static final AuthState OFF =
-            new AuthState(false, 1, Map.of(), Map.of(), ByteString.EMPTY);
+            new AuthState(false, 1, UsersAndRoles.NONE, ByteString.EMPTY);
 
     /** What a user, a role or a permission takes in memory besides its texts, at most. */
     public static final int ENTRY_BYTES = 256;
@@ -34,11 +33,8 @@ public final class AuthState {
 
     private final boolean enabled;
     private final long revision;
-    private final Map<String, User> users;
-    private final Map<String, Role> roles;
+    private final UsersAndRoles all;
     private final ByteString tokenKey;
-
-    private final Supplier<Long> memoryBytes = Suppliers.memoize(this::countMemory);
 
     /** The keys of the roles that have been used. All users of a role share them. */
     private final Map<String, Rights> roleRights = new ConcurrentHashMap<>();
@@ -46,17 +42,10 @@ public final class AuthState {
     /** The accounts that have been used, because their permissions take time to compute. */
     private final Map<String, Account> accounts = new ConcurrentHashMap<>();
 
-    /** Takes over the maps, which must not be changed afterwards. */
-    AuthState(
-            boolean enabled,
-            long revision,
-            Map<String, User> users,
-            Map<String, Role> roles,
-            ByteString tokenKey) {
+    AuthState(boolean enabled, long revision, UsersAndRoles all, ByteString tokenKey) {
         this.enabled = enabled;
         this.revision = revision;
-        this.users = users;
-        this.roles = roles;
+        this.all = all;
         this.tokenKey = tokenKey;
     }
 
@@ -78,7 +67,7 @@ public final class AuthState {
     /** The account of a user, or null if there is no such user. */
     public @Nullable Account account(String name) {
         Account known = accounts.get(name);
-        User user = known == null ? users.get(name) : null;
+        User user = known == null ? user(name) : null;
         if (user != null) {
             known = Account.of(user, Rights.of(user, this::rightsOfRole));
             accounts.put(name, known);
@@ -88,70 +77,54 @@ public final class AuthState {
 
     private Rights rightsOfRole(String name) {
         return roleRights.computeIfAbsent(
-                name, first -> Rights.of(roles.getOrDefault(name, Role.getDefaultInstance())));
+                name,
+                first ->
+                        Rights.of(
+                                Objects.requireNonNullElse(role(name), Role.getDefaultInstance())));
     }
 
     /** The most that users and roles take in memory, with what follows from them. */
     public long memoryBytes() {
-        return memoryBytes.get();
-    }
-
-    private long countMemory() {
-        long bytes = 0;
-        for (User user : users.values()) {
-            bytes +=
-                    2L * user.getSerializedSize()
-                            + ENTRY_BYTES
-                            + (long) user.getRolesCount() * ENTRY_BYTES / 4;
-        }
-        for (Role role : roles.values()) {
-            bytes +=
-                    4L * role.getSerializedSize()
-                            + (1L + role.getKeyPermissionCount()) * ENTRY_BYTES;
-        }
-        return bytes;
+        return all.memoryBytes();
     }
 
     public @Nullable User user(String name) {
-        return users.get(name);
+        return all.users().get(name);
     }
 
     /** The names of the users, ascending. */
     public List<String> userNames() {
-        return sorted(users.keySet());
+        return all.users().names();
     }
 
     /** The names of the users with a role, ascending. */
     public List<String> userNames(String role) {
-        return sorted(
-                users.keySet().stream()
-                        .filter(name -> users.get(name).getRolesList().contains(role))
-                        .toList());
+        List<String> names = new ArrayList<>();
+        all.users()
+                .forEach(
+                        (name, user) -> {
+                            if (user.getRolesList().contains(role)) {
+                                names.add(name);
+                            }
+                        });
+        return names;
     }
 
     public @Nullable Role role(String name) {
-        return roles.get(name);
+        return all.roles().get(name);
     }
 
     /** The names of the roles, ascending. */
     public List<String> roleNames() {
-        return sorted(roles.keySet());
+        return all.roles().names();
     }
 
     /** The number of users and roles. */
     public int size() {
-        return users.size() + roles.size();
+        return all.users().size() + all.roles().size();
     }
 
-    Map<String, User> users() {
-        return users;
-    }
-
-    Map<String, Role> roles() {
-        return roles;
-    }
-
-    private static List<String> sorted(Collection<String> names) {
-        return names.stream().sorted(BY_BYTES).toList();
+    UsersAndRoles all() {
+        return all;
     }
 }

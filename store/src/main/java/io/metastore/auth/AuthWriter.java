@@ -7,8 +7,7 @@ import io.metastore.api.authpb.User;
 import io.metastore.api.tenant.Tokens;
 import io.metastore.command.AuthTokenUse;
 import io.metastore.engine.WriteBatch;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,17 +22,13 @@ public final class AuthWriter {
     private final WriteBatch batch;
     private final AuthState before;
 
-    /** The same maps as before until something is changed; tokens are used far more often. */
-    private Map<String, User> users;
-
-    private Map<String, Role> roles;
+    private UsersAndRoles all;
 
     AuthWriter(AuthStore store, WriteBatch batch) {
         this.store = store;
         this.batch = batch;
         this.before = store.state();
-        this.users = before.users();
-        this.roles = before.roles();
+        this.all = before.all();
     }
 
     /** From now on, clients must sign in. There must be a root user. */
@@ -101,50 +96,37 @@ public final class AuthWriter {
         return before.isEnabled();
     }
 
-    Iterable<User> users() {
-        return before.users().values();
+    /** The names of the users that had a role before this command. */
+    List<String> userNames(String role) {
+        return before.userNames(role);
     }
 
     @Nullable User user(String name) {
-        return users.get(name);
+        return all.users().get(name);
     }
 
     void put(User user) {
-        ownUsers().put(user.getName().toStringUtf8(), user);
+        all = all.with(user.getName().toStringUtf8(), user);
         AuthRows.put(batch, user);
     }
 
     void deleteUser(String name) {
-        ownUsers().remove(name);
+        all = all.withoutUser(name);
         AuthRows.deleteUser(batch, name);
     }
 
     @Nullable Role role(String name) {
-        return roles.get(name);
+        return all.roles().get(name);
     }
 
     void put(Role role) {
-        ownRoles().put(role.getName().toStringUtf8(), role);
+        all = all.with(role.getName().toStringUtf8(), role);
         AuthRows.put(batch, role);
     }
 
     void deleteRole(String name) {
-        ownRoles().remove(name);
+        all = all.withoutRole(name);
         AuthRows.deleteRole(batch, name);
-    }
-
-    private Map<String, User> ownUsers() {
-        if (users == before.users()) {
-            users = new HashMap<>(users);
-        }
-        return users;
-    }
-
-    private Map<String, Role> ownRoles() {
-        if (roles == before.roles()) {
-            roles = new HashMap<>(roles);
-        }
-        return roles;
     }
 
     /** Ends a change of users or roles, which gets the next auth revision. */
@@ -154,6 +136,6 @@ public final class AuthWriter {
     }
 
     private void replace(boolean enabled, long revision, ByteString tokenKey) {
-        store.replace(new AuthState(enabled, revision, users, roles, tokenKey));
+        store.replace(new AuthState(enabled, revision, all, tokenKey));
     }
 }

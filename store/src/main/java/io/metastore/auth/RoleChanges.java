@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import io.metastore.api.EtcdError;
 import io.metastore.api.authpb.Permission;
 import io.metastore.api.authpb.Role;
-import io.metastore.api.authpb.User;
 import io.metastore.api.etcdserverpb.AuthRoleAddRequest;
 import io.metastore.api.etcdserverpb.AuthRoleDeleteRequest;
 import io.metastore.api.etcdserverpb.AuthRoleGrantPermissionRequest;
@@ -41,10 +40,8 @@ public final class RoleChanges {
         }
         existing(writer, name);
         writer.deleteRole(name);
-        for (User user : writer.users()) {
-            if (user.getRolesList().contains(name)) {
-                writer.put(UserChanges.without(user, name));
-            }
+        for (String user : writer.userNames(name)) {
+            writer.put(UserChanges.without(UserChanges.existing(writer, user), name));
         }
         writer.end();
     }

@@ -97,7 +97,7 @@ public final class UserChanges {
         return user.toBuilder().clearRoles().addAllRoles(rest).build();
     }
 
-    private static User existing(AuthWriter writer, String name) {
+    static User existing(AuthWriter writer, String name) {
         User user = writer.user(name);
         if (user == null) {
             throw EtcdError.USER_NOT_FOUND.exception();

@@ -31,7 +31,7 @@ public final class Authentication {
             Headers headers,
             NodeEnvironment environment,
             String realm,
-            SharedCache cache,
+            SharedCache.Share cache,
             AuthService.SwitchCheck switchCheck) {
         turns =
                 new PasswordTurns(

@@ -62,7 +62,7 @@ final class JwtTokens implements Tokens {
             JwtSettings settings,
             LongSupplier wallMillis,
             String realm,
-            SharedCache cache,
+            SharedCache.Share cache,
             TokenUses uses) {
         this.uses = uses;
         verified = cache.newPart(Verified.class);

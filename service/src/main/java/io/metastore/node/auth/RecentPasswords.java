@@ -25,7 +25,7 @@ final class RecentPasswords {
     /**
      * @param key any secret bytes
      */
-    RecentPasswords(ByteString key, LongSupplier nanoTime, SharedCache cache) {
+    RecentPasswords(ByteString key, LongSupplier nanoTime, SharedCache.Share cache) {
         checkedNanos = cache.newPart(Long.class);
         this.signature = new Signature(key);
         this.nanoTime = nanoTime;

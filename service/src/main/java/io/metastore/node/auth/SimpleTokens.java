@@ -38,7 +38,7 @@ final class SimpleTokens implements Tokens {
             TokenUses uses,
             long ttlMillis,
             LongSupplier wallMillis,
-            SharedCache cache) {
+            SharedCache.Share cache) {
         sessions = cache.newPart(Session.class);
         this.key = key;
         this.uses = uses;

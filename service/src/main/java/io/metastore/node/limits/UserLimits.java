@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Bounds the users and roles of one tenant. Every member keeps all of them on its heap. Any thread.
  */
 final class UserLimits {
-    /** Each change of users and roles takes the apply thread time for all of them. */
+    /** The deletion of a role takes the apply thread time for all users. */
     private static final int USERS_MAX = 10_000;
 
     private static final int USER_BYTES_MAX = 256 << 10;

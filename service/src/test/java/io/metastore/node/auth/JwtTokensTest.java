@@ -39,7 +39,7 @@ class JwtTokensTest {
     @TempDir Path folder;
 
     private final UserFixture fixture = new UserFixture();
-    private final SharedCache cache = new SharedCache(1 << 20);
+    private final SharedCache.Share cache = new SharedCache(1 << 20).newShare();
     private long nowMillis = 1_800_000_000_000L;
 
     @ParameterizedTest

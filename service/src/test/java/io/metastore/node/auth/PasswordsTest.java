@@ -20,7 +20,7 @@ class PasswordsTest {
     private static final Origin CLIENT = new Origin("192.0.2.1:5000", "grpc");
 
     private final ManualTimer thread = new ManualTimer();
-    private final SharedCache cache = new SharedCache(1 << 20);
+    private final SharedCache.Share cache = new SharedCache(1 << 20).newShare();
     private final Passwords passwords =
             new Passwords(
                     4,

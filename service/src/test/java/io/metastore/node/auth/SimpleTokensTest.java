@@ -16,7 +16,7 @@ class SimpleTokensTest {
     private static final long TTL_MILLIS = 1000;
 
     private final UserFixture fixture = new UserFixture();
-    private final SharedCache cache = new SharedCache(1 << 20);
+    private final SharedCache.Share cache = new SharedCache(1 << 20).newShare();
     private long nowMillis = 1_800_000_000_000L;
     private final SimpleTokens tokens = tokens();
     private final SimpleTokens otherMember = tokens();
