@@ -146,6 +146,7 @@ public final class Tenant {
                 .setAutomatic(new AutoCompactionSettings(AutoCompactionSettings.Mode.PERIODIC, 0));
         watches.close();
         indexes.close();
+        share.cache().close();
     }
 
     void measure(Meters meters) {

@@ -169,7 +169,7 @@ final class TenantWiring {
                 headers,
                 environment,
                 audience,
-                shared.limits.cache(),
+                share.cache(),
                 on -> shared.protection.checkSwitch(stores.state().tenant(), on));
     }
 
@@ -195,7 +195,7 @@ final class TenantWiring {
                         headers,
                         shared.stats,
                         environment.timer(),
-                        shared.limits.cache());
+                        share.cache());
         var writer =
                 new KvWriter(
                         stores.keys(), proposer, responses, settings.proposals().requestBytesMax());

@@ -40,7 +40,7 @@ public final class PageCounts {
     /** All pages are one entry, so that those of finished lists do not pile up in the cache. */
     private final SharedCache.Part<PageCounts, Recent> cache;
 
-    public PageCounts(SharedCache cache) {
+    public PageCounts(SharedCache.Share cache) {
         this.cache = cache.newPart(Recent.class);
     }
 

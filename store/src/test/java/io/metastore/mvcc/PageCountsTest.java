@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 final class PageCountsTest {
     private final StoreFixture fixture = new StoreFixture();
-    private final SharedCache cache = new SharedCache(1 << 20);
+    private final SharedCache.Share cache = new SharedCache(1 << 20).newShare();
     private final List<PageCounts> members =
             List.of(new PageCounts(cache), new PageCounts(cache), new PageCounts(cache));
     private long rowsRead;

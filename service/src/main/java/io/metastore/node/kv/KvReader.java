@@ -75,7 +75,7 @@ public final class KvReader {
             Headers headers,
             NodeStats stats,
             TaskScheduler timer,
-            SharedCache cache) {
+            SharedCache.Share cache) {
         counts = new PageCounts(cache);
         this.store = store;
         this.answers = answers;

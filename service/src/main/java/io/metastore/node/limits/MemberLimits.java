@@ -225,7 +225,7 @@ public final class MemberLimits {
         return resident.admitTenant();
     }
 
-    public SharedCache cache() {
+    SharedCache cache() {
         return cache;
     }
 

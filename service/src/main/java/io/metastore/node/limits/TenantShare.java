@@ -14,6 +14,7 @@ import io.metastore.node.runtime.TaskScheduler;
 import io.metastore.node.state.Stores;
 import io.metastore.sharing.Budget;
 import io.metastore.sharing.HeapShares;
+import io.metastore.sharing.SharedCache;
 import io.metastore.watch.WatchQuota;
 import io.metastore.watch.WatchTime;
 import java.util.function.LongSupplier;
@@ -45,6 +46,7 @@ public final class TenantShare {
     private final Quota quota;
     private final Admission admission;
     private final Proposer proposer;
+    private final SharedCache.Share cache;
 
     /**
      * @param record tells the tenant's present limits
@@ -56,6 +58,7 @@ public final class TenantShare {
             NodeEnvironment environment) {
         this.member = member;
         this.record = record;
+        cache = member.cache().newShare();
         MemberLimits.Log log = member.log;
         TaskScheduler timer = environment.timer();
         long timeoutMillis = member.settings.proposals().timeoutMillis();
@@ -105,6 +108,11 @@ public final class TenantShare {
         }
         admission = new Admission(stores, quota, member.quota(), log.disk(), log.leaderDisk());
         proposer = new QuotaProposer(queue, stores, admission, users, member);
+    }
+
+    /** Where it keeps tokens, checked passwords and the counts of lists. */
+    public SharedCache.Share cache() {
+        return cache;
     }
 
     /** Its record has other limits. What it owed under the former ones is forgotten. */

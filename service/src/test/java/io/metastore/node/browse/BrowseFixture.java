@@ -108,7 +108,7 @@ final class BrowseFixture {
                         headers,
                         member.stats,
                         new TestEnvironment(member.timer).environment().timer(),
-                        new SharedCache(1 << 20)),
+                        new SharedCache(1 << 20).newShare()),
                 new KvWriter(member.store, member.proposals, responses, REQUEST_BYTES_MAX),
                 reads,
                 space,

@@ -246,7 +246,7 @@ final class KvReaderTest {
                 member.headers,
                 member.stats,
                 new TestEnvironment(member.timer).environment().timer(),
-                new SharedCache(1 << 20));
+                new SharedCache(1 << 20).newShare());
     }
 
     private void put(String key, int valueBytes) {

@@ -122,7 +122,7 @@ final class KvServiceTest {
                         headers,
                         member.stats,
                         new TestEnvironment(member.timer).environment().timer(),
-                        new SharedCache(1 << 20)),
+                        new SharedCache(1 << 20).newShare()),
                 new KvWriter(member.store, member.proposals, responses, 1 << 20),
                 reads(),
                 space,

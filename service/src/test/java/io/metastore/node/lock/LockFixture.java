@@ -88,7 +88,7 @@ final class LockFixture {
                         member.headers,
                         member.stats,
                         new TestEnvironment(member.timer).environment().timer(),
-                        new SharedCache(1 << 20));
+                        new SharedCache(1 << 20).newShare());
         KvService kv =
                 new KvService(
                         reader,
