@@ -7,6 +7,7 @@ import io.metastore.command.TenantOutcome;
 import io.metastore.command.TenantRecord;
 import io.metastore.jdk.Background;
 import io.metastore.log.LogLine;
+import io.metastore.node.lease.ExpiryRounds;
 import io.metastore.node.lease.LeaseClockTicker;
 import io.metastore.node.maintenance.QuotaWarning;
 import io.metastore.node.runtime.NodeEnvironment;
@@ -33,12 +34,14 @@ final class TenantTicks {
     private final Replication replication;
     private final NodeEnvironment environment;
     private final LeaseClockTicker leaseClock;
+    private final ExpiryRounds expiries;
 
     TenantTicks(
             Tenants tenants, Replication replication, Stores cluster, NodeEnvironment environment) {
         this.tenants = tenants;
         this.replication = replication;
         this.environment = environment;
+        expiries = new ExpiryRounds(environment.timer());
         leaseClock =
                 new LeaseClockTicker(
                         replication.leaseClock(),
@@ -56,9 +59,8 @@ final class TenantTicks {
     /** Timer. */
     void tick() {
         long nowNanos = environment.nanoTime().getAsLong();
-        boolean leasesWait = false;
+        boolean leasesWait = expiries.tick(tenants.all().stream().map(Tenant::expirer).toList());
         for (Tenant tenant : tenants.all()) {
-            leasesWait |= tenant.expirer().tick();
             tenant.indexes().tick();
             if (tenant.watches().stats().streams() > 0) {
                 tenant.watches().tick(nowNanos);

@@ -40,7 +40,8 @@ public final class TenantTimes {
         if (!command.hasImportPart()) {
             Spent its = spent.computeIfAbsent(command.getTenant(), first -> new Spent());
             its.nanos += nanos;
-            its.commands++;
+            // Each lease counts like a write. Its grant was held to the tenant's rate of writes.
+            its.commands += Math.max(1, command.getLeaseExpiry().getIdsCount());
         }
     }
 

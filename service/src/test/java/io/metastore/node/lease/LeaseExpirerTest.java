@@ -25,8 +25,10 @@ final class LeaseExpirerTest {
             new LeaseClockTicker(
                     member.clock, member.stores::clockMillis, member.proposals, Runnable::run);
 
+    private final ExpiryRounds rounds = new ExpiryRounds(Runnable::run);
+
     private void tick() {
-        if (keeper.tick()) {
+        if (rounds.tick(List.of(keeper))) {
             clock.tick();
         }
     }
@@ -83,8 +85,8 @@ final class LeaseExpirerTest {
     }
 
     @Test
-    void one_command_at_a_time_expires_a_bounded_number() {
-        for (int id = 1; id <= LeaseExpirer.EXPIRED_PER_COMMAND_MAX + 1; id++) {
+    void one_command_at_a_time_expires_a_bounded_number_and_the_next_needs_no_tick() {
+        for (int id = 1; id <= ExpiryRounds.LEASES_PER_ROUND + 1; id++) {
             member.carryOut(ReplicaFixture.grant(id, 10));
         }
         member.timer.passMillis(10_001);
@@ -92,17 +94,13 @@ final class LeaseExpirerTest {
         int sent = member.sent.size();
         tick();
         assertThat(member.sent).as("one is under way").hasSize(sent);
-        assertThat(last().getLeaseExpiry().getIdsCount())
-                .isEqualTo(LeaseExpirer.EXPIRED_PER_COMMAND_MAX);
+        assertThat(last().getLeaseExpiry().getIdsCount()).isEqualTo(ExpiryRounds.LEASES_PER_ROUND);
 
         member.applySent();
-        tick();
 
         assertThat(last().getLeaseExpiry())
                 .isEqualTo(
-                        LeaseExpiry.newBuilder()
-                                .addIds(LeaseExpirer.EXPIRED_PER_COMMAND_MAX + 1)
-                                .build());
+                        LeaseExpiry.newBuilder().addIds(ExpiryRounds.LEASES_PER_ROUND + 1).build());
     }
 
     @Test
