@@ -180,7 +180,7 @@ public final class Replay implements StateSource {
     }
 
     Engine temporaryEngine() throws IOException {
-        UnpackedLibrary.loadRocksDb();
+        UnpackedLibrary.loadRocksDb(room);
         Path state = PrivateFiles.createDirectory(room).resolve("state");
         DirectoryTree.delete(state);
         return RocksDbEngine.openTemporary(Files.createDirectory(state), KeyMetadata::ofRow);

@@ -122,7 +122,6 @@ public final class RestoredDirectory {
      */
     public RestoredState create(Source source, RestoreOptions options, boolean disableAuth)
             throws IOException {
-        UnpackedLibrary.loadRocksDb();
         requireEmpty("data directory", directory);
         Content content = (fresh, member) -> build(fresh, member, source, options, disableAuth);
         try {
@@ -301,6 +300,7 @@ public final class RestoredDirectory {
             Path fresh, Path member, Source source, RestoreOptions options, boolean disableAuth)
             throws IOException {
         Path work = Files.createDirectory(PrivateFiles.createDirectory(fresh).resolve(WORK));
+        UnpackedLibrary.loadRocksDb(work);
         RestoredState restored;
         int level;
         // Use an engine on disk to sort the rows, because the backup may be larger than memory.

@@ -87,6 +87,7 @@ class LauncherTest {
         builder.redirectInput(input);
         builder.environment().put("JAVA_HOME", javaHome.toString());
         builder.environment().remove("METASTORE_JAVA_OPTS");
+        builder.environment().remove("INVOCATION_ID");
         builder.environment().put("METASTORE_CLASS_ARCHIVE", when);
         Process process = builder.start();
         said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -24,7 +24,8 @@ import org.rocksdb.util.Environment;
  * each process would write 16 MB when it starts, and leave them behind when it is killed.
  *
  * <p>A library cannot be loaded from a file system that is mounted {@code noexec}, as the temporary
- * directory often is. The user's cache directory is tried next, and then a member's data directory.
+ * directory often is. The user's cache directory is tried next, and then the directory that the
+ * process works on, which may be the only one that it can write to.
  */
 public final class UnpackedLibrary {
     private static final Set<PosixFilePermission> MINE =
@@ -47,18 +48,27 @@ public final class UnpackedLibrary {
     }
 
     /**
-     * Like {@link #loadRocksDb}, with the data directory as the last place to try.
+     * Like {@link #loadRocksDb()}, with a directory of the caller as the last place to try. The
+     * caller may delete it afterwards.
+     */
+    public static void loadRocksDb(Path own) {
+        List<Path> places = places();
+        places.add(own.toAbsolutePath().resolve(".native"));
+        loadOnce(places);
+    }
+
+    /**
+     * Like {@link #loadRocksDb(Path)}, with the data directory as the last place to try.
      *
      * @param needed if not, the library is only loaded to find a place for other libraries
      */
     public static void loadForMember(Path dataDirectory, boolean needed) {
-        List<Path> places = places();
-        if (!needed && allowsPrograms(places.get(0))) {
-            System.getProperties().putIfAbsent(NETTY_DIRECTORY, places.get(0).toString());
+        Path temporary = places().get(0);
+        if (!needed && allowsPrograms(temporary)) {
+            System.getProperties().putIfAbsent(NETTY_DIRECTORY, temporary.toString());
             return;
         }
-        places.add(dataDirectory.toAbsolutePath().resolve(".native"));
-        loadOnce(places);
+        loadRocksDb(dataDirectory);
     }
 
     /** On a file system that is mounted noexec, no file is executable. */

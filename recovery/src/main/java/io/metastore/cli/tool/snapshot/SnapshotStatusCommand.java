@@ -16,10 +16,10 @@ import io.metastore.cli.tool.ToolContext;
 import io.metastore.disk.DirectoryTree;
 import io.metastore.text.ByteSize;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.UUID;
 
 /** Shows what a snapshot contains. */
 public final class SnapshotStatusCommand {
@@ -63,14 +63,16 @@ public final class SnapshotStatusCommand {
         BackupStatus status =
                 SnapshotSource.read(
                         SnapshotPlace.of(place, location),
-                        "cannot write to " + temporary,
+                        "cannot write to %s; name another directory with --temp-dir"
+                                .formatted(temporary),
                         this::status);
         context.console().print(text(status));
         return ExitCode.OK;
     }
 
     private BackupStatus status(SnapshotPlace snapshot) throws IOException {
-        Path room = Files.createTempDirectory(temporary, "metastore-snapshot");
+        // It is created only for a copy, so a plain file needs no directory to write to.
+        Path room = temporary.resolve("metastore-snapshot-" + UUID.randomUUID());
         try (var interrupted = new ExitHook(() -> DirectoryTree.delete(room));
                 var shown = context.progress("");
                 BackupReader reader = location.ofTenant(snapshot.open(room, location, shown))) {
