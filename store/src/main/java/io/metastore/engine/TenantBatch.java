@@ -80,6 +80,14 @@ public final class TenantBatch extends TenantView implements WriteBatch {
         batch.delete(keyspace.twin(), stored(key));
     }
 
+    @Override
+    public void deleteExisting(Keyspace latest, byte[] key) {
+        lastKey = key;
+        lastExists = true;
+        account(latest, key, null);
+        batch.deleteExisting(latest.twin(), stored(key));
+    }
+
     private void account(Keyspace keyspace, byte[] key, byte @Nullable [] value) {
         switch (keyspace) {
             case LATEST -> {

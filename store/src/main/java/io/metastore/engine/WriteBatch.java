@@ -26,6 +26,14 @@ public interface WriteBatch extends View, AutoCloseable {
     void delete(Keyspace keyspace, byte[] key);
 
     /**
+     * Deletes a row of {@link Keyspace#LATEST} that the caller has found in this batch. Whoever
+     * counts these rows need not look it up again.
+     *
+     * @param latest LATEST or its twin
+     */
+    void deleteExisting(Keyspace latest, byte[] key);
+
+    /**
      * Sets the applied index and term of the state after this batch.
      *
      * @throws IllegalArgumentException if the index or the term would decrease

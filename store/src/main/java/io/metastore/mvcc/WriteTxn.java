@@ -245,7 +245,7 @@ public final class WriteTxn implements ReadView {
         byte[] keyBytes = previous.getKey().toByteArray();
         // The key of the record refers to its whole row, including the value.
         ByteString key = UnsafeByteOperations.unsafeWrap(keyBytes);
-        batch.delete(Keyspace.LATEST, keyBytes);
+        batch.deleteExisting(Keyspace.LATEST, keyBytes);
         byte[] row = KeyValue.newBuilder().setKey(key).build().toByteArray();
         putHistory(keyBytes, HistoryKey.of(main, changes.count(), ChangeKind.TOMBSTONE), row);
         KeyValue tombstone = KeyValue.newBuilder().setKey(key).setModRevision(main).build();

@@ -465,6 +465,27 @@ public abstract class EngineContract {
         }
     }
 
+    @Test
+    void a_row_that_is_known_to_exist_is_deleted_and_no_longer_counted() {
+        try (WriteBatch batch = engine.begin()) {
+            batch.put(LATEST, bytes("a"), bytes("1"));
+            batch.put(LATEST, bytes("b"), bytes("1"));
+            batch.commit();
+        }
+
+        try (WriteBatch batch = engine.begin()) {
+            batch.deleteExisting(LATEST, bytes("a"));
+            batch.delete(LATEST, bytes("a"));
+            assertThat(batch.get(LATEST, bytes("a"))).isNull();
+            assertThat(batch.count(LATEST, bytes("b"), null)).isOne();
+            batch.commit();
+        }
+
+        try (Snapshot snapshot = engine.snapshot()) {
+            assertThat(snapshot.count(LATEST, new byte[0], null)).isOne();
+        }
+    }
+
     private void delete(String key) {
         try (WriteBatch batch = engine.begin()) {
             batch.delete(LATEST, bytes(key));

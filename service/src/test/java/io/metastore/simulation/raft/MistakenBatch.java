@@ -72,6 +72,11 @@ public class MistakenBatch implements WriteBatch {
     }
 
     @Override
+    public void deleteExisting(Keyspace latest, byte[] key) {
+        delete(latest, key);
+    }
+
+    @Override
     public void applied(long index, long term) {
         batch.applied(index, term);
     }

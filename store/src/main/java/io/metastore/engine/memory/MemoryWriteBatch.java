@@ -73,6 +73,11 @@ final class MemoryWriteBatch implements WriteBatch {
     }
 
     @Override
+    public void deleteExisting(Keyspace latest, byte[] key) {
+        delete(latest, key);
+    }
+
+    @Override
     public void applied(long index, long term) {
         requireOpen();
         editor.applied(index, term);

@@ -109,6 +109,12 @@ final class RocksDbWriteBatch implements WriteBatch {
     }
 
     @Override
+    public void deleteExisting(Keyspace latest, byte[] key) {
+        remember(latest, key, true);
+        delete(latest, key);
+    }
+
+    @Override
     public void applied(long index, long term) {
         beginWrite();
         meta.applied(index, term);
@@ -138,7 +144,7 @@ final class RocksDbWriteBatch implements WriteBatch {
             return database.leases().get(database, keyspace, key);
         }
         byte[] committed = database.get(keyspace, key);
-        remember(keyspace, key, committed);
+        remember(keyspace, key, committed != null);
         return committed;
     }
 
@@ -150,7 +156,7 @@ final class RocksDbWriteBatch implements WriteBatch {
             return find(latest, key);
         }
         byte[] committed = database.get(family, key);
-        remember(latest, key, committed);
+        remember(latest, key, committed != null);
         return committed;
     }
 
@@ -159,10 +165,10 @@ final class RocksDbWriteBatch implements WriteBatch {
         return lookedUp ? lastExists : getMetadata(Keyspace.LATEST, key) != null;
     }
 
-    private void remember(Keyspace keyspace, byte[] key, byte @Nullable [] committed) {
+    private void remember(Keyspace keyspace, byte[] key, boolean exists) {
         if (keyspace == Keyspace.LATEST) {
             lastKey = key;
-            lastExists = committed != null;
+            lastExists = exists;
         }
     }
 

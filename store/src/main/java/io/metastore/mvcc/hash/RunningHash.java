@@ -62,6 +62,11 @@ public final class RunningHash implements WriteBatch {
         batch.delete(keyspace, key);
     }
 
+    @Override
+    public void deleteExisting(Keyspace latest, byte[] key) {
+        batch.deleteExisting(latest, key);
+    }
+
     private void add(Keyspace keyspace, byte[] key, byte @Nullable [] value) {
         if (before == null) {
             return;
