@@ -22,11 +22,12 @@ final class LimitsPage {
             - As in etcd, a client that may write can fill the quota of its tenant. In `default`, that is the quota of the cluster.
             - Many clients that do not read their responses can delay the large responses of their tenant for some seconds. From `default`, that also hits the other tenants.
             - Writes are applied one at a time. One that deletes 100,000 keys, or ends a lease with as many, can take seconds.
+              While the member [advances through it](#large-reads-and-writes), no write times out.
             - A client that floods a member with large requests, and never finishes them, makes Java's collector pause the member for 100 ms or more at a time.
             - A new process is slower for its first minute or two.
             - A member that takes over four fifths of its machine's memory collects garbage more often, and is slower. With 512 MiB, a full quota can cause that.
             - A connection with TLS and a watch takes about 22 kB. With a heap below 1 GiB, lower `max-connections`.
-            - All tenants share the [memory](#memory) for leases and for caches. One that fills them leaves each other tenant 256 leases, and makes its clients sign in more often.
+            - All tenants share the [memory](#memory) for leases. One that fills it leaves each other tenant 256 leases.
 
             This page lists the limits that have a setting, the metric that shows each, and what happens to a client that reaches it.
             [HTTP](../using/rest.md) has some fixed limits of its own.
@@ -50,6 +51,11 @@ final class LimitsPage {
             - A watcher that is behind takes memory for a page of history before it reads it. Pages shrink as the memory fills, so all watchers go on.
             - A watcher gets the previous values of a large revision, such as the deletion of a prefix, in pieces too. The other watchers of its stream wait meanwhile.
               If it does not allow fragments, the member reads the values twice, and the JSON gateway sends the one line in several chunks.
+            - The deletion of a million keys takes seconds to apply. It gets its response, and so do the writes behind it: the time in which the member
+              advances through such an entry does not count towards `request timed out`. The client's own deadline still applies, and `etcdctl` waits only 5 s
+              without `--command-timeout`.
+            - Leases that expire together end as fast as the cluster can apply that, 500 at a time, and other writes pass in between.
+              Tenants have equal parts of these 500. Within a tenant, leases end in the order of their expiry.
             - A nested Txn with more compares and operations than three times `max-txn-ops` counts as a write, even if it only reads.
             - A range that is sorted by anything but the key has pieces of a sixteenth of `message-memory-bytes`, and the member reads all its keys again for each piece. As in etcd, RangeStream accepts a `sort_target`, but no custom `sort_order`.
             - A request above 64 KiB waits at its client while that client's other large requests take an eighth of `message-memory-bytes`, or
@@ -141,7 +147,7 @@ final class LimitsPage {
             | Events that clients have not read, and long keys of watchers. The first 512 bytes of each watcher are free | A sixteenth of the heap | `metastore_watch_memory_bytes` | A stream with unread events gets the next ones later, from the history. At twice the limit, the stream that holds most ends after 3 s with `etcdserver: server stopped`, and its client resumes it. If long keys alone fill the memory, a new watcher with long keys is canceled with `mvcc: too many watchers`, and the log says so |
             | Users and roles. Those of a restore or of a follower are never refused | A sixteenth of the heap for `default`, and as much for the other tenants | `grpc_server_handled_total` | `the users and roles take all the memory that they may have` |
             | Users, leases and tenants together. A lease counts 80 bytes, and a tenant 32 KiB. The leases of a restore or of a follower are never refused | An eighth of the heap, or a third with RocksDB | `metastore_memory_ledger_bytes` | A grant gets `etcdserver: too many requests`, unless its tenant has fewer than 256 leases. Users are refused as above. From three quarters on, no tenant is added or moved here |
-            | The caches of all tenants: tokens, checked passwords, and the counts of lists | A hundredth of the heap | `metastore_memory_ledger_bytes` | The least recently used entry is dropped. An unused simple token can then expire after half of `auth-token-ttl` |
+            | The caches of all tenants: tokens, checked passwords, and the counts of lists | A hundredth of the heap | `metastore_memory_ledger_bytes` | The tenant that holds most loses an entry that it has not used lately, so each keeps an even share. An unused simple token can then expire after half of `auth-token-ttl` |
             | Snapshots that tenants besides `default` are sending, at 512 KiB each | A sixteenth of the heap, of which half is kept for the administrator | `metastore_memory_ledger_bytes` | The next one waits up to a minute, then `etcdserver: too many requests` |
             | With the memory engine, *earlier states*: data that has changed since, but that a snapshot still has to send | 55 %% of the heap together with the data, and at least 10 %% | `metastore_old_states_memory_bytes` | The oldest snapshot ends with `the snapshot holds too much memory` |
             | Entries on their way to followers | A sixteenth of the heap, at most 128 MiB, in equal parts. One entry always fits | `metastore_replication_memory_bytes` | The leader sends more when that follower has confirmed some |

@@ -28,6 +28,9 @@ final class PendingCommand {
     /** Its puts that keep a value, which may be large. Set before the command is queued. */
     int keptValues;
 
+    /** {@link ApplyProgress#excusedNanos} at its arrival. Set before the command is queued. */
+    long excusedNanos;
+
     /** Null unless the request is traced. */
     private @Nullable CommandPhases phases;
 
@@ -74,9 +77,9 @@ final class PendingCommand {
         return startNanos;
     }
 
-    /** Whether the command arrived before a time of the same clock. */
+    /** Whether the command arrived before a time of the clock that leaves out excused time. */
     boolean isOlderThan(long nanos) {
-        return startNanos - nanos < 0;
+        return startNanos - excusedNanos - nanos < 0;
     }
 
     /** Limits the size of the response. */

@@ -45,6 +45,7 @@ public final class Proposals implements Proposer {
     private final LongSupplier nanoTime;
     private final LongAdder failed = new LongAdder();
     private final OwnFailures ownFailures;
+    private final ApplyProgress applyProgress;
 
     private final Object lock = new Object();
     private final ProposalQueue queue;
@@ -79,6 +80,7 @@ public final class Proposals implements Proposer {
         this.encoder = encoder;
         this.nanoTime = nanoTime;
         this.ownFailures = new OwnFailures(nanoTime);
+        this.applyProgress = new ApplyProgress(nanoTime);
         this.queue = new ProposalQueue(limits);
         this.inFlight = new EntriesInFlight(proposerId, limits.entriesInFlightMax());
         leadership.onChange(leader -> leaderChanged(leader.memberId()));
@@ -116,6 +118,7 @@ public final class Proposals implements Proposer {
                         nanoTime.getAsLong(),
                         room);
         pending.keptValues = command.hasAllowance() ? RequestCosts.keptValues(command) : 0;
+        pending.excusedNanos = applyProgress.excusedNanos();
         if (trace.isOn()) {
             pending.traceWith(new CommandPhases(trace, nanoTime));
         }
@@ -219,7 +222,7 @@ public final class Proposals implements Proposer {
         List<PendingCommand> expired = new ArrayList<>();
         synchronized (lock) {
             long oldest =
-                    givenUpNanos.orElse(nanoTime.getAsLong() - limits.timeoutMillis() * 1_000_000);
+                    givenUpNanos.orElse(waitClockNanos() - limits.timeoutMillis() * 1_000_000);
             givenUpNanos = OptionalLong.empty();
             inFlight.expire(oldest, expired);
             queue.expire(oldest, expired);
@@ -237,8 +240,17 @@ public final class Proposals implements Proposer {
     /** Lets the commands that wait time out at the next tick, because no response will come. */
     public void giveUp() {
         synchronized (lock) {
-            givenUpNanos = OptionalLong.of(nanoTime.getAsLong());
+            givenUpNanos = OptionalLong.of(waitClockNanos());
         }
+    }
+
+    /** Where the apply thread reports on large entries, whose time counts for no timeout. */
+    public ApplyProgress applyProgress() {
+        return applyProgress;
+    }
+
+    private long waitClockNanos() {
+        return nanoTime.getAsLong() - applyProgress.excusedNanos();
     }
 
     /** Fails all waiting commands and rejects new ones. */

@@ -47,7 +47,7 @@ public final class EntryApplier {
         long startNanos = meter.nanoTime();
         Entry entry = Entry.parse(bytes);
         EntryResult result;
-        try (WriteBatch batch = engine.begin()) {
+        try (WriteBatch batch = new ReportingBatch(engine.begin(), proposals.applyProgress())) {
             batch.applied(index, term);
             times.begin();
             BiConsumer<Command, Outcome> timed =
