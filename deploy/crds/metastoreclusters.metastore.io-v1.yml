@@ -1047,7 +1047,8 @@ spec:
                   rule: "self.from == oldSelf.from"
               replaceAfter:
                 description: "How long a node may be down before its member is replaced\
-                  \ and its volume given up, such as 30m (default: for ever)."
+                  \ and its volume given up, such as 30m (default: for ever). The\
+                  \ member stays until another node can take a new one."
                 pattern: "^[1-9][0-9]{0,4}[smh]$"
                 type: "string"
               replicas:

@@ -5,6 +5,8 @@ from cluster import await_true
 from store import WAIT_SECONDS, conditions
 from witness import WRITES
 
+STAYS = "stays until another node can take a new one"
+
 
 def emptied_disk(fixture):
     """A member whose disk is empty under the same claim is replaced."""
@@ -34,6 +36,52 @@ def dead_node(fixture):
         fixture.bring_back(node)
         store.witness.await_writes()
         assert not store.restarted_since(starts)
+
+
+def missing_node(fixture):
+    """No node can take a new member, so replaceAfter keeps the old one. It votes when it returns as a second dies."""
+    store = fixture.shared()
+    members = {pod: store.member_at(pod) for pod in store.starts()}
+    first, second = (store.node_of(pod) for pod in (store.follower(), store.leader()))
+    fixture.cordon(_spare_node(fixture, store))
+    with store.changed({"replaceAfter": "10s"}):
+        fixture.power_off(first)
+        store.await_condition("Degraded", "True", f"{STAYS}.*anti-affinity")
+        fixture.power_off(second)
+        store.await_condition("Available", "False")
+        store.witness.await_judged(WRITES)
+        fixture.bring_back(first)
+        store.await_condition("Available", "True")
+        store.witness.await_writes()
+        fixture.bring_back(second)
+        store.await_healthy()
+    assert members == {pod: store.member_at(pod) for pod in members}
+    await_true("no trial is left", lambda: "trial" not in store.kubectl("get", "jobs,pods,pvc"), WAIT_SECONDS)
+
+
+def missing_zone(fixture):
+    """With a member in each zone, a spare node counts only in the zone of the dead one, whose pod is still there."""
+    store = fixture.create("zoned", spread="Zones", replaceAfter="10s")
+    spare = _spare_node(fixture, store)
+    pods = {store.node_of(pod).zone == spare.zone: pod for pod in store.starts()}
+    node = store.node_of(pods[False])
+    fixture.power_off(node)
+    store.await_condition("Degraded", "True", f"{STAYS}.*topology spread")
+    fixture.bring_back(node)
+    store.await_healthy()
+
+    member = store.member_at(pods[True])
+    fixture.cordon(spare)
+    fixture.power_off(store.node_of(pods[True]))
+    store.await_condition("Degraded", "True", f"{STAYS}.*unschedulable")
+    fixture.bring_back(spare)
+    store.await_replaced(pods[True], member)
+    assert store.node_of(pods[True]) is spare
+
+
+def _spare_node(fixture, store):
+    (spare,) = set(fixture.lab.nodes[1:]) - {store.node_of(pod) for pod in store.starts()}
+    return spare
 
 
 def deleted_node(fixture):
@@ -142,4 +190,5 @@ def _spread(store, rule):
     store.await_healthy()
 
 
-CASES = (emptied_disk, dead_node, deleted_node, isolated_node, grown_volume, full_disk, last_member, crowded_members)
+CASES = (emptied_disk, dead_node, missing_node, missing_zone, deleted_node, isolated_node, grown_volume, full_disk,
+         last_member, crowded_members)

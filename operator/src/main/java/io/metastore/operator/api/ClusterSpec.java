@@ -138,7 +138,8 @@ public record ClusterSpec(
         @Pattern("^[1-9][0-9]{0,4}[smh]$")
                 @JsonPropertyDescription(
                         "How long a node may be down before its member is replaced and its"
-                                + " volume given up, such as 30m (default: for ever).")
+                                + " volume given up, such as 30m (default: for ever)."
+                                + " The member stays until another node can take a new one.")
                 @Nullable String replaceAfter,
         @JsonPropertyDescription(
                         "Continues from one member when the majority is lost, once."

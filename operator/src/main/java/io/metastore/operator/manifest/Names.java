@@ -156,6 +156,11 @@ public record Names(String namespace, String cluster, boolean tls) {
         return cluster + "-image-" + digest;
     }
 
+    /** The common prefix of the jobs that try whether a node can take a new member. */
+    public String trialJobs() {
+        return cluster + "-trial-";
+    }
+
     public String pod(int ordinal) {
         return cluster + "-" + ordinal;
     }

@@ -35,11 +35,23 @@ final class Claims {
 
     /** What the user can do about a pod whose node is down. */
     static String adviceForDeadNode(ObservedState state, int ordinal) {
-        return mayGiveUp(state, ordinal) && !state.hasOtherHistory(ordinal)
-                ? "If it stays down while the others are healthy, delete the pod and its claim"
-                : "Its volume may have the only copy of some data. If the volume can move, make"
-                        + " sure that the node is off, and move the pod with kubectl delete pod"
-                        + " --force. Otherwise bring the node back";
+        if (!mayGiveUp(state, ordinal) || state.hasOtherHistory(ordinal)) {
+            return "Its volume may have the only copy of some data. If the volume can move, make"
+                    + " sure that the node is off, and move the pod with kubectl delete pod"
+                    + " --force. Otherwise bring the node back";
+        }
+        String byHand =
+                "If it stays down while the others are healthy and another node can take a new"
+                        + " member, delete the pod and its claim";
+        if (state.member(ordinal).filter(lost -> Losses.needsSuccessor(state, lost)).isEmpty()) {
+            return byHand;
+        }
+        if (!state.desired().deletesVolumes()) {
+            return "Its member stays, because spec.storage.whenScaled is Retain. " + byHand;
+        }
+        String cause = state.trial().cause();
+        return "Its member stays until another node can take a new one"
+                + (cause.isEmpty() ? "" : "; " + cause);
     }
 
     /**

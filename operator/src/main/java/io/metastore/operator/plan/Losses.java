@@ -72,9 +72,51 @@ final class Losses {
     }
 
     private static boolean isGivenUp(ObservedState state, Member member) {
+        boolean replaceable =
+                state.desired().deletesVolumes() && state.trial().stage() == Trial.Stage.Passed;
         return state.pod(member.ordinal())
-                .filter(pod -> pod.has(Trouble.Kind.NodeLost) || holdsUpClaim(state, pod))
+                .filter(
+                        pod ->
+                                holdsUpClaim(state, pod)
+                                        || (pod.isOnLostNode()
+                                                && (replaceable || !needsSuccessor(state, member))))
                 .isPresent();
+    }
+
+    /**
+     * A voter on a lost node still helps when that node returns. Without a successor, three members
+     * would become two, and those have no majority after the next failure.
+     */
+    static boolean needsSuccessor(ObservedState state, Member member) {
+        return member.isVoter()
+                && member.ordinal() < state.desired().replicas()
+                && state.pod(member.ordinal())
+                        .filter(pod -> pod.isOnLostNode() && !holdsUpClaim(state, pod))
+                        .isPresent();
+    }
+
+    /** A trial takes a volume and may preempt pods, so it runs only if nothing else is missing. */
+    private static Optional<Member> awaitingTrial(ObservedState state) {
+        return state.memberList().stream()
+                .filter(member -> needsSuccessor(state, member) && state.desired().deletesVolumes())
+                .filter(member -> Quorum.survivesRemoval(state, member))
+                .findFirst();
+    }
+
+    static Optional<Decision> trial(ObservedState state) {
+        String text = "try whether a node can take the successor of member %x, whose node is down";
+        return awaitingTrial(state)
+                .filter(member -> state.trial().stage() == Trial.Stage.Absent)
+                .map(member -> new Act(new Step.StartTrial(), text.formatted(member.id())));
+    }
+
+    /** It goes before the successor comes, which may need the room of its volume. */
+    static Optional<Decision> needlessTrial(ObservedState state) {
+        boolean needed =
+                awaitingTrial(state).isPresent() && state.trial().stage() != Trial.Stage.Obsolete;
+        return state.trial().hasJob() && !needed
+                ? Optional.of(new Act(new Step.EndTrial(), "delete the trial for a new member"))
+                : Optional.empty();
     }
 
     static Optional<Decision> podOnDeadNode(ObservedState state) {

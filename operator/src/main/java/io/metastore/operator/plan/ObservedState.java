@@ -26,6 +26,7 @@ public record ObservedState(
         Restore restore,
         Upgrade upgrade,
         Optional<Recovery> recovery,
+        Trial trial,
         Optional<Fleet> fleet,
         Optional<JoinList> joinList,
         List<Pod> pods,
@@ -159,6 +160,7 @@ public record ObservedState(
                 restore,
                 upgrade,
                 recovery,
+                trial,
                 fleet.map(
                         set -> new Fleet(set.replicas(), present, false, set.missingPod(), false)),
                 joinList,

@@ -1,5 +1,6 @@
 package io.metastore.operator.plan;
 
+import io.metastore.api.TroubleCause;
 import java.util.Optional;
 
 /**
@@ -61,6 +62,20 @@ public record Pod(
     /** Whether the pod serves nobody: it is not ready and tells the operator no status. */
     boolean isDown() {
         return !ready && answer.isEmpty();
+    }
+
+    /** Whether its member runs, and reports no fault of its own. */
+    boolean isSound() {
+        return answer.map(
+                        told ->
+                                told.troubles().stream()
+                                        .allMatch(one -> one.cause() == TroubleCause.COMMIT))
+                .orElse(recovering);
+    }
+
+    /** Whether its node has been down for longer than the user wants to wait. */
+    public boolean isOnLostNode() {
+        return has(Trouble.Kind.NodeLost);
     }
 
     boolean isOnDeadNode() {

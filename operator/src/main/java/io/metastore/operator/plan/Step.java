@@ -46,6 +46,12 @@ public sealed interface Step {
     /** Starts the job that saves a snapshot of the last member on its volume. */
     record SaveSnapshot(int ordinal) implements Step {}
 
+    /** Starts the job that shows whether a node can take a new member. */
+    record StartTrial() implements Step {}
+
+    /** Deletes that job, with its pod and its volume. */
+    record EndTrial() implements Step {}
+
     record AddLearner(int ordinal, String peerUrl) implements Step {}
 
     record Promote(Member member) implements Step {}

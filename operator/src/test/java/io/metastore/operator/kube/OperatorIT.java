@@ -75,10 +75,14 @@ final class OperatorIT {
     private static Instant beforeDeletion;
     private static Instant afterDeletion;
 
-    /** An admission plugin asks whether a maker of owner references may do this. */
+    /**
+     * An admission plugin asks whether a maker of owner references may do this. Persistent volumes
+     * are listed only when a node is lost, which takes a scheduler to test.
+     */
     private static final List<String> ONLY_ASKED =
             List.of(
                     "delete secrets",
+                    "list persistentvolumes",
                     "update metastorebackups/finalizers.metastore.io",
                     "update metastoreclusters/finalizers.metastore.io",
                     "update metastoretenants/finalizers.metastore.io");

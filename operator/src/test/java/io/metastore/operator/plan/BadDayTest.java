@@ -36,6 +36,7 @@ final class BadDayTest {
         cluster.warmUpRounds = 3;
         specify(1 + 2 * random.nextInt(3), "first");
         cluster.deadNodes = random.nextBoolean() ? Trouble.Kind.NodeLost : Trouble.Kind.NodeDown;
+        cluster.spareNode = random.nextBoolean();
         becomeWhole();
 
         for (int event = 0; event < EVENTS; event++) {
@@ -132,6 +133,7 @@ final class BadDayTest {
         return cluster.members.size() == size
                 && cluster.volumes.size() == size
                 && !cluster.otherClaimSize
+                && !cluster.trial.hasJob()
                 && cluster.members.stream()
                         .allMatch(member -> !member.learner && cluster.stores(member))
                 && cluster.pods.values().stream().allMatch(this::isUpdated)
@@ -174,6 +176,10 @@ final class BadDayTest {
             assertThat(cluster.members)
                     .as("the data of a listed member stays")
                     .noneMatch(member -> data.equals(OptionalLong.of(member.id)));
+        } else if (step instanceof Step.RemoveMember remove) {
+            assertThat(cluster.spareNode || !mayReturn(remove.member()))
+                    .as("a voter that may return stays while no node can take its successor")
+                    .isTrue();
         } else if (step instanceof Step.RestartPod restart && restart.pod().ready()) {
             assertThat(cluster.pods.values())
                     .filteredOn(this::isUpdated)
@@ -193,6 +199,14 @@ final class BadDayTest {
             default -> operator.take(step);
         }
         assertThat(!mustLast || cluster.hasQuorum()).as("a majority is left: %s", step).isTrue();
+    }
+
+    private boolean mayReturn(Member member) {
+        SimulatedVolume volume = cluster.volumes.get(member.ordinal());
+        return member.isVoter()
+                && member.ordinal() < cluster.desired.replicas()
+                && !volume.terminating
+                && volume.data.equals(OptionalLong.of(member.id()));
     }
 
     private void checkDeletion(int ordinal) {

@@ -71,9 +71,52 @@ final class LossesTest {
     void a_member_on_a_lost_node_goes_before_its_claim_and_its_pod() {
         Scene scene = Scene.settled(3).down(1).troubled(1, Kind.NodeLost);
 
-        step(scene, Step.RemoveMember.class);
-        step(scene.withoutMember(1), Step.DeleteVolume.class);
+        step(scene, Step.StartTrial.class);
+        step(scene.with(Trial.PASSED), Step.RemoveMember.class);
+        step(scene.withoutMember(1), Step.EndTrial.class);
+        step(scene.with(Trial.ABSENT), Step.DeleteVolume.class);
         step(scene.deletedVolumeOf(1), Step.AbandonPod.class);
+    }
+
+    @Test
+    void a_member_on_a_lost_node_stays_until_a_node_can_take_its_successor() {
+        Scene scene = Scene.settled(3).down(1).troubled(1, Kind.NodeLost);
+
+        for (Trial.Stage stage : List.of(Trial.Stage.Waiting, Trial.Stage.Hindered)) {
+            assertThat(waits(scene.with(new Trial(stage, "no room")))).isEqualTo(Reason.MemberDown);
+            assertThat(scene.next().text())
+                    .endsWith("stays until another node can take a new one; no room")
+                    .doesNotContain("delete");
+        }
+        step(scene.with(Trial.OBSOLETE), Step.EndTrial.class);
+    }
+
+    @Test
+    void a_trial_counts_for_nothing_once_the_node_is_back_or_the_majority_is_at_risk() {
+        step(Scene.settled(3).down(1).with(Trial.PASSED), Step.EndTrial.class);
+        step(
+                Scene.settled(3).down(1).troubled(1, Kind.NodeLost).down(2).with(Trial.PASSED),
+                Step.EndTrial.class);
+    }
+
+    @Test
+    void a_member_whose_volume_is_retained_stays_until_the_user_deletes_its_claim() {
+        Scene scene = Scene.settled(3).down(1).troubled(1, Kind.NodeLost);
+        scene.wants(new DesiredState(3, "t", false, true, false));
+
+        assertThat(waits(scene)).isEqualTo(Reason.MemberDown);
+        assertThat(scene.next().text()).contains("whenScaled is Retain");
+        step(scene.deletedVolumeOf(1), Step.RemoveMember.class);
+    }
+
+    @Test
+    void a_member_that_has_no_vote_or_no_successor_needs_no_trial() {
+        step(
+                Scene.settled(3).learner(2, true).down(2).troubled(2, Kind.NodeLost),
+                Step.RemoveMember.class);
+        step(
+                Scene.settled(5).wantsReplicas(3).down(4).troubled(4, Kind.NodeLost),
+                Step.RemoveMember.class);
     }
 
     @Test

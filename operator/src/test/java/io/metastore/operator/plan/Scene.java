@@ -26,6 +26,7 @@ final class Scene {
     private Restore restore = new Restore(Restore.Stage.NotWanted);
     private Upgrade upgrade = NO_UPGRADE;
     private Optional<Recovery> recovery = Optional.empty();
+    private Trial trial = Trial.ABSENT;
     private DesiredState desired;
     private Optional<Fleet> fleet;
     private Optional<JoinList> joinList;
@@ -358,6 +359,11 @@ final class Scene {
         return this;
     }
 
+    Scene with(Trial observed) {
+        trial = observed;
+        return this;
+    }
+
     Decision next() {
         return Planner.next(state());
     }
@@ -368,6 +374,7 @@ final class Scene {
                 restore,
                 upgrade,
                 recovery,
+                trial,
                 fleet,
                 joinList,
                 pods,

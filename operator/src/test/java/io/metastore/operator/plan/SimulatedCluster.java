@@ -35,6 +35,8 @@ final class SimulatedCluster {
     final List<SimulatedMember> members = new ArrayList<>();
     long leader;
     Trouble.Kind deadNodes = Trouble.Kind.NodeLost;
+    Trial trial = Trial.ABSENT;
+    boolean spareNode = true;
     boolean operatorCutOff;
     boolean otherClaimSize;
     int warmUpRounds;
@@ -52,6 +54,9 @@ final class SimulatedCluster {
         volumes.values().removeIf(v -> v.terminating && !pods.containsKey(v.ordinal));
         fleet.ifPresent(this::keepPods);
         pods.values().forEach(this::run);
+        if (trial.hasJob() && spareNode) {
+            trial = Trial.PASSED;
+        }
         elect();
         if (hasQuorum()) {
             members.stream()
@@ -202,6 +207,7 @@ final class SimulatedCluster {
                 new Restore(Restore.Stage.NotWanted),
                 Scene.NO_UPGRADE,
                 Optional.empty(),
+                trial,
                 fleet.map(
                         set ->
                                 new Fleet(

@@ -62,6 +62,10 @@ final class SimulatedOperator {
                     Optional.of(new Fleet(set.replicas(), cluster.fleet.orElseThrow().template()));
         } else if (step instanceof Step.RestartPod restart) {
             deletePod(restart.pod());
+        } else if (step instanceof Step.StartTrial) {
+            cluster.trial = new Trial(Trial.Stage.Waiting, "");
+        } else if (step instanceof Step.EndTrial) {
+            cluster.trial = Trial.ABSENT;
         } else {
             return false;
         }

@@ -60,6 +60,7 @@ public class ClusterObserver {
     private final JobTroubles troubles;
     private final Nodes nodes;
     private final MemberTroubles memberTroubles;
+    private final Trials trials;
 
     ClusterObserver(
             KubernetesClient client,
@@ -75,6 +76,7 @@ public class ClusterObserver {
         this.troubles = new JobTroubles(client);
         this.nodes = new Nodes(client, clock);
         this.memberTroubles = new MemberTroubles(troubles, nodes, clock);
+        this.trials = new Trials(client);
     }
 
     Observation observe(MetaStoreCluster cluster, ImageQueue queue) {
@@ -219,6 +221,7 @@ public class ClusterObserver {
                 upgrade,
                 Recoveries.observe(client, cluster)
                         .map(recovery -> recovery.heldBy(sizes.memoryObstacle())),
+                trials.observe(cluster, observed),
                 seen.set().map(set -> fleet(set, pods.keySet(), repairs, accepted, bytes)),
                 joinList.map(Observations::joinList),
                 observed,

@@ -39,11 +39,13 @@ public class KubernetesSteps {
     private final KubernetesClient client;
     private final Images images;
     private final Clock clock;
+    private final Trials trials;
 
     KubernetesSteps(KubernetesClient client, Images images, Clock clock) {
         this.client = client;
         this.images = images;
         this.clock = clock;
+        this.trials = new Trials(client);
     }
 
     void take(Step step, MetaStoreCluster cluster, Observation observation) {
@@ -95,6 +97,10 @@ public class KubernetesSteps {
             abandon(objects, abandon);
         } else if (step instanceof Step.SaveSnapshot save) {
             saveSnapshot(cluster, observation, save.ordinal());
+        } else if (step instanceof Step.StartTrial) {
+            trials.start(cluster, observation.state().pods());
+        } else if (step instanceof Step.EndTrial) {
+            trials.end(cluster);
         } else {
             throw new IllegalStateException("unknown step " + step);
         }

@@ -166,13 +166,14 @@ final class MemberTroubles {
                 unplaced.flatMap(pods::of)
                         .map(text -> ". No other node takes the pod: " + text)
                         .orElse("");
+        if (due.filter(this::hasPassed).isPresent()) {
+            return new Trouble(Kind.NodeLost, outage.text() + scheduler);
+        }
         String replacement =
-                ". If the others have a majority, its member is replaced at %s,"
-                        + " which needs a spare node";
+                ". Its member is replaced at %s, if the others have a majority and another node can"
+                        + " take a new one";
         String remedy = due.map(time -> replacement.formatted(time)).orElse("");
-        return new Trouble(
-                due.filter(this::hasPassed).isPresent() ? Kind.NodeLost : Kind.NodeDown,
-                outage.text() + remedy + scheduler);
+        return new Trouble(Kind.NodeDown, outage.text() + remedy + scheduler);
     }
 
     private static String forcedDeletion(Pod pod) {

@@ -28,8 +28,11 @@ final class HealingTest extends ReconcilerFixture {
         crash(1, "See docs/running/histories.md");
         reconcile();
         assertThat(members.list()).hasSize(3);
+        assertThat(trials()).isEmpty();
 
         crash(1, "an accident");
+        reconcile();
+        endTrial("Complete");
         reconcile();
         assertThat(members.list()).hasSize(2);
     }
@@ -56,6 +59,8 @@ final class HealingTest extends ReconcilerFixture {
 
         clock.now = clock.now.plus(Duration.ofMinutes(1));
         reconcile();
+        endTrial("Complete");
+        reconcile();
         assertThat(members.list()).hasSize(2);
     }
 
@@ -72,6 +77,7 @@ final class HealingTest extends ReconcilerFixture {
         clock.now = clock.now.plusSeconds(60);
         reconcile();
         assertThat(members.list()).hasSize(3);
+        assertThat(trials()).isEmpty();
 
         members.start(1, address(1), 0);
         reconcile();

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -298,6 +299,19 @@ public abstract class ReconcilerFixture {
                                 .endStatus()
                                 .build())
                 .create();
+    }
+
+    /** The jobs that try whether a node can take a new member. */
+    List<Job> trials() {
+        return client.batch().v1().jobs().inNamespace("team").list().getItems().stream()
+                .filter(job -> job.getMetadata().getName().startsWith("demo-trial-"))
+                .toList();
+    }
+
+    /** Gives the only one of them this condition. */
+    void endTrial(String condition) {
+        String status = "{\"status\":{\"conditions\":[{\"type\":\"%s\",\"status\":\"True\"}]}}";
+        client.resource(trials().get(0)).patch(KubernetesSteps.MERGE, status.formatted(condition));
     }
 
     /** The status and the reason of a condition. */
