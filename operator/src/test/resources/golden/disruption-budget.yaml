@@ -18,8 +18,11 @@ metadata:
 spec:
   maxUnavailable: 1
   selector:
+    matchExpressions:
+    - key: "metastore.io/evictable"
+      operator: "DoesNotExist"
     matchLabels:
       app.kubernetes.io/component: "member"
       app.kubernetes.io/instance: "small"
       app.kubernetes.io/name: "metastore"
-  unhealthyPodEvictionPolicy: "AlwaysAllow"
+  unhealthyPodEvictionPolicy: "IfHealthyBudget"

@@ -18,6 +18,9 @@ public record Names(String namespace, String cluster, boolean tls) {
     public static final String NAME_LABEL = "app.kubernetes.io/name";
     public static final String ZONE_LABEL = "topology.kubernetes.io/zone";
 
+    /** On pods: the disruption budget no longer protects it. */
+    public static final String EVICTABLE_LABEL = "metastore.io/evictable";
+
     /** On pods: digest of the template that they were created from. */
     public static final String TEMPLATE_ANNOTATION = "metastore.io/template";
 

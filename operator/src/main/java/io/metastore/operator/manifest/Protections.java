@@ -25,7 +25,8 @@ public final class Protections {
     private Protections() {}
 
     /**
-     * Allows one member at a time to be evicted. Members that are not ready can always be evicted.
+     * Allows a member to be evicted while all others are ready. A pod with {@link
+     * Names#EVICTABLE_LABEL} can always go, and counts as unavailable.
      */
     public static PodDisruptionBudget disruptionBudget(MetaStoreCluster cluster) {
         Names names = Names.of(cluster);
@@ -33,9 +34,13 @@ public final class Protections {
                 .withMetadata(Owner.metadata(cluster, names.cluster()))
                 .withNewSpec()
                 .withNewMaxUnavailable(1)
-                .withUnhealthyPodEvictionPolicy("AlwaysAllow")
+                .withUnhealthyPodEvictionPolicy("IfHealthyBudget")
                 .withNewSelector()
                 .withMatchLabels(names.selector())
+                .addNewMatchExpression()
+                .withKey(Names.EVICTABLE_LABEL)
+                .withOperator("DoesNotExist")
+                .endMatchExpression()
                 .endSelector()
                 .endSpec()
                 .build();

@@ -175,6 +175,17 @@ public record ObservedState(
                 || volume(ordinal).filter(Volume::otherHistory).isPresent();
     }
 
+    /**
+     * Whether the member in a pod has no fault of its own, while the cluster lacks a healthy
+     * majority or does not know whose data is right. It is then one of the last that the cluster
+     * has.
+     */
+    public boolean waitsForOthers(int ordinal) {
+        boolean sound = pod(ordinal).filter(Pod::isSound).isPresent();
+        long healthy = voters().stream().filter(this::isHealthy).count();
+        return sound && (healthy < Quorum.majority(voters().size()) || !corrupt().isEmpty());
+    }
+
     /** Whether no member responds to the operator, although a majority of the pods is ready. */
     public boolean cannotAsk() {
         long ready = pods.stream().filter(Pod::servesUnseen).count();

@@ -17,7 +17,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -227,6 +229,16 @@ final class KubeLab implements AutoCloseable {
     /** Ends the process of a pod, which starts again after a few seconds. */
     void kill(String pod) {
         kubelet.with(NAMESPACE + "/" + pod, StandInPod::end);
+    }
+
+    /** Sends a signal, such as STOP, to the process of a pod. */
+    void signal(String pod, String name) throws IOException, InterruptedException {
+        var pid = new AtomicLong();
+        kubelet.with(
+                NAMESPACE + "/" + pod,
+                running -> pid.set(Objects.requireNonNull(running.process()).pid()));
+        assertThat(new ProcessBuilder("kill", "-" + name, pid.toString()).start().waitFor())
+                .isZero();
     }
 
     String addressOf(String pod) {

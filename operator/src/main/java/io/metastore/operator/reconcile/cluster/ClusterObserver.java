@@ -127,7 +127,8 @@ public class ClusterObserver {
                 image,
                 levels,
                 Spreading.of(state, pods, nodes),
-                sizes);
+                sizes,
+                Evictions.due(state, pods, now));
     }
 
     /** The pods and what their members have said, by ordinal. */

@@ -186,6 +186,7 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
         boolean changed = failures.test(() -> settings.update(cluster, first));
         Observation observation = changed ? observer.observe(cluster, queue) : first;
         OldClaims.finding(cluster, observation.state()).ifPresent(others::add);
+        failures.attempt(() -> stepTaker.labelPods(observation));
         SiteState site = sites.keep(cluster, observation);
         Outcome step = planAndAct(cluster, observation, failures);
         stepTaker.checkImage(cluster, observation).ifPresent(failures::add);

@@ -135,6 +135,25 @@ public class KubernetesSteps {
         }
     }
 
+    /** Leaves a pod alone that has changed or gone since it was observed. */
+    void label(Evictions.Change change) {
+        String patch =
+                "{\"metadata\":{\"resourceVersion\":\"%s\",\"labels\":{\"%s\":%s}}}"
+                        .formatted(
+                                change.pod().getMetadata().getResourceVersion(),
+                                Names.EVICTABLE_LABEL,
+                                change.evictable() ? "\"true\"" : "null");
+        try {
+            client.resource(change.pod()).patch(MERGE, patch);
+        } catch (KubernetesClientException e) {
+            // That change has already caused the next reconciliation.
+            if (e.getCode() != HttpURLConnection.HTTP_CONFLICT
+                    && e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+                throw e;
+            }
+        }
+    }
+
     private Images chosen(Observation observation) {
         return images.pinnedTo(observation.image().image());
     }

@@ -30,7 +30,8 @@ record Observation(
         ImageChoice image,
         Optional<Levels> levels,
         Optional<Finding> spreading,
-        Sizes sizes) {
+        Sizes sizes,
+        List<Evictions.Change> evictions) {
 
     /** The address of the healthiest member, for requests that every member can execute. */
     Optional<MemberAddress> anyAddress() {

@@ -60,6 +60,11 @@ public class StepTaker {
         }
     }
 
+    /** No step of the planner, because it is most needed while that waits for a majority. */
+    void labelPods(Observation observation) {
+        observation.evictions().forEach(kubernetes::label);
+    }
+
     /** A member that remains in the cluster and can therefore report the result. */
     private static MemberAddress remover(Observation observation, Member leaving) {
         return observation.state().memberList().stream()
