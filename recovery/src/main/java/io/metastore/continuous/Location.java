@@ -1,6 +1,7 @@
 package io.metastore.continuous;
 
 import com.google.protobuf.ByteString;
+import io.metastore.api.MissingBackup;
 import io.metastore.backup.RestoreStamp;
 import io.metastore.continuous.LocationException.Damage;
 import io.metastore.disk.BackupDigest;
@@ -154,8 +155,7 @@ public final class Location {
         long[] segments = plain.segmentNumbers();
         if (segments.length == 0) {
             throw new LocationException(
-                    "there is no continuous backup at %s: %s"
-                            .formatted(shelf.show(""), damage.getMessage()));
+                    MissingBackup.text(shelf.show(""), String.valueOf(damage.getMessage())));
         }
         // Only encryption needs the ID.
         Optional<Boolean> encrypted = plain.looksEncrypted(segments);

@@ -133,6 +133,10 @@ public record Names(String namespace, String cluster, boolean tls) {
         return cluster + "-verify";
     }
 
+    String listJob(int digest) {
+        return "%s-list-%08x".formatted(cluster, digest);
+    }
+
     /** The deployment and the service that keep a standby equal to its primary. */
     public String follower() {
         return cluster + "-follower";

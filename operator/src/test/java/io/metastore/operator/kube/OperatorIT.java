@@ -856,6 +856,7 @@ final class OperatorIT {
         tenants.areAddedWhereTheyAreAllowed();
         tenants.seeOnlyTheirOwnKeys();
         tenants.areChangedAndBackedUp();
+        tenants.areNotServedEmptyBesideTheirBackup();
         tenants.keepTheirDataUnlessToldOtherwise();
     }
 

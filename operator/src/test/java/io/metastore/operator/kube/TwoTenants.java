@@ -29,6 +29,8 @@ final class TwoTenants {
     private static final String CLUSTER = "shared";
     private static final String TEAM = "team";
     private static final String KEY = "/registry/owner";
+    private static final String OWN_BACKUP =
+            "backup: {claimName: backups, continuous: {unencrypted: true, interval: 1s, verify: {enabled: false}}}";
 
     private final KubeLab lab;
 
@@ -48,9 +50,7 @@ final class TwoTenants {
                 spec: {replicas: 1, tls: {}, auth: {}, storage: {whenDeleted: Delete}}
                 """);
         create("red", "kamaji: true");
-        create(
-                "blue",
-                "backup: {claimName: backups, continuous: {unencrypted: true, interval: 1s, verify: {enabled: false}}}");
+        create("blue", OWN_BACKUP);
         await("red", "Ready", "ClusterMissing");
         assertThat(
                         patch(
@@ -93,6 +93,16 @@ final class TwoTenants {
         await("blue", "BackupCurrent", "Current");
         assertThat(status("blue").backup().location())
                 .isEqualTo("pvc://backups/team.blue-continuous");
+    }
+
+    void areNotServedEmptyBesideTheirBackup() throws Exception {
+        patch("blue", "{whenDeleted: Delete}");
+        delete("blue");
+
+        create("blue", OWN_BACKUP);
+
+        await("blue", "Ready", "AwaitingData");
+        assertThat(write(secret("blue"), KEY, "new")).isNotEqualTo(Status.Code.OK);
     }
 
     void keepTheirDataUnlessToldOtherwise() throws Exception {

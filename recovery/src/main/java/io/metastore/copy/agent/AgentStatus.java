@@ -252,8 +252,8 @@ public final class AgentStatus implements Health {
                 + metric("gaps_total", gaps, "Times that revisions were missed.")
                 + metric(
                         "timelines_total", timelines, "Times that the cluster had another history.")
-                + metric(
-                        "history_undecided",
+                + PrometheusText.metric(
+                        AgentMetrics.HISTORY_UNDECIDED,
                         undecided().isEmpty() ? 0 : 1,
                         "1 while the cluster has another history that nobody has accepted.")
                 + PrometheusText.metric(

@@ -25,6 +25,7 @@ import java.net.URISyntaxException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -99,14 +100,14 @@ public final class AgentObserver {
                         .map(flag -> flag > 0)
                         .or(() -> pod.map(BackupAgents::hasKey))
                         .map(AgentObserver::encryption);
+        List<Finding> facts =
+                Stream.of(encryption, history(cluster, location, metrics, second))
+                        .flatMap(Optional::stream)
+                        .toList();
         if (trouble && !ready.ok()) {
             String words = ready.text().lines().findFirst().orElse("the location has a problem");
             return new Continuous(
-                    status,
-                    "False",
-                    "NotRestorable",
-                    JobTroubles.start(words) + advice,
-                    encryption);
+                    status, "False", "NotRestorable", JobTroubles.start(words) + advice, facts);
         }
         if (second == 0) {
             return withoutPoint(
@@ -114,13 +115,35 @@ public final class AgentObserver {
         }
         return ready.ok()
                 ? new Continuous(
-                        status, "True", "Current", "the latest changes can be restored", encryption)
+                        status, "True", "Current", "the latest changes can be restored", facts)
                 : new Continuous(
                         status,
                         "False",
                         "Behind",
                         "the latest changes are not stored" + advice,
-                        encryption);
+                        facts);
+    }
+
+    /**
+     * A point that is older than the resource may be that of a lost cluster, which the agent has
+     * not compared yet. The stand-in of a tenant has no age, and needs no such condition.
+     */
+    private static Optional<Finding> history(
+            MetaStoreCluster cluster, String location, String metrics, long second) {
+        String type = BackupState.HISTORY_CONDITION;
+        String created = cluster.getMetadata().getCreationTimestamp();
+        if (created == null) {
+            return Optional.empty();
+        }
+        if (value(metrics, AgentMetrics.HISTORY_UNDECIDED).orElse(0.0) > 0) {
+            String text =
+                    "the backup holds an earlier history, so new tenants wait; see BackupCurrent";
+            return Optional.of(Finding.lacks(type, "OtherHistory", text));
+        }
+        return Instant.ofEpochSecond(second).isAfter(Instant.parse(created))
+                ? Optional.of(
+                        Finding.holds(type, "Accepted", "the backup holds no earlier history"))
+                : remembered(cluster, location, type);
     }
 
     private static Finding encryption(boolean encrypted) {
@@ -153,11 +176,18 @@ public final class AgentObserver {
         boolean overdue =
                 Conditions.last(cluster, BackupState.CONDITION).filter(this::isOverdue).isPresent();
         ContinuousStatus known = known(cluster, location);
-        Optional<Finding> encryption =
-                cluster.lastCondition(BackupKeys.CONDITION)
-                        .filter(last -> known.restorableUntil() != null)
-                        .map(Finding::unchanged);
-        return new Continuous(known, overdue ? "False" : "Unknown", reason, message, encryption);
+        List<Finding> facts =
+                Stream.of(BackupKeys.CONDITION, BackupState.HISTORY_CONDITION)
+                        .flatMap(type -> remembered(cluster, location, type).stream())
+                        .toList();
+        return new Continuous(known, overdue ? "False" : "Unknown", reason, message, facts);
+    }
+
+    private static Optional<Finding> remembered(
+            MetaStoreCluster cluster, String location, String type) {
+        return cluster.lastCondition(type)
+                .filter(last -> known(cluster, location).restorableUntil() != null)
+                .map(Finding::unchanged);
     }
 
     private boolean isOverdue(Condition last) {

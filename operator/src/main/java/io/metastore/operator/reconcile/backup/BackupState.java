@@ -20,6 +20,9 @@ public record BackupState(
         Optional<LastBackup> last, Optional<Continuous> continuous, Optional<Verdict> verified) {
     public static final String CONDITION = "BackupCurrent";
 
+    /** Whether the backup is known to hold no data that the cluster has lost. */
+    public static final String HISTORY_CONDITION = "HistoryAccepted";
+
     public Optional<ContinuousStatus> status() {
         VerifyStatus verification = verified.map(Verdict::status).orElse(null);
         Function<ContinuousStatus, ContinuousStatus> verified =
@@ -31,21 +34,21 @@ public record BackupState(
      * A continuous backup and its condition.
      *
      * @param current the status of the condition: True, False or Unknown
-     * @param encryption empty until an agent has stored something
+     * @param facts what an agent has found out about the location
      */
     public record Continuous(
             ContinuousStatus status,
             String current,
             String reason,
             String message,
-            Optional<Finding> encryption) {
+            List<Finding> facts) {
         public List<Finding> findings() {
             var own = new Finding(CONDITION, current, reason, message, current.equals("False"));
-            return Stream.concat(Stream.of(own), encryption.stream()).toList();
+            return Stream.concat(Stream.of(own), facts.stream()).toList();
         }
 
         Continuous withNote(String note) {
-            return new Continuous(status, current, reason, message + "; " + note, encryption);
+            return new Continuous(status, current, reason, message + "; " + note, facts);
         }
     }
 }

@@ -2,19 +2,24 @@ package io.metastore.operator.reconcile.tenant;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.metastore.api.MissingBackup;
 import io.metastore.operator.api.ContinuousStatus;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.MetaStoreTenant;
 import io.metastore.operator.manifest.BackupAgents;
 import io.metastore.operator.manifest.DataStore;
 import io.metastore.operator.manifest.Images;
+import io.metastore.operator.manifest.ListJobs;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.manifest.TenantAddress;
+import io.metastore.operator.reconcile.JobState;
+import io.metastore.operator.reconcile.JobTroubles;
 import io.metastore.operator.reconcile.backup.AgentObserver;
 import io.metastore.operator.reconcile.backup.BackupState;
 import io.metastore.operator.reconcile.backup.BackupVerifier;
@@ -38,6 +43,7 @@ public class TenantExtras {
     private final Images images;
     private final AgentObserver agents;
     private final BackupVerifier verifier;
+    private final JobTroubles troubles;
 
     public TenantExtras(KubernetesClient client, Images images, Clock clock) {
         this.client = client;
@@ -45,6 +51,37 @@ public class TenantExtras {
         this.images = images;
         this.agents = new AgentObserver(client, clock);
         this.verifier = new BackupVerifier(client, images, clock);
+        this.troubles = new JobTroubles(client);
+    }
+
+    /**
+     * Whether the location of the tenant's own backup has one already. Throws until a job has found
+     * that out, because the agent can start only when the tenant serves.
+     */
+    boolean hasBackup(MetaStoreCluster standIn) {
+        if (standIn.getSpec().backup() == null) {
+            return false;
+        }
+        var resource = client.resource(ListJobs.job(standIn, images));
+        Job job = Optional.ofNullable(resource.get()).orElseGet(resource::create);
+        String waits =
+                "the tenant is added when job %s has found out whether its backup has data"
+                        .formatted(job.getMetadata().getName());
+        return switch (JobState.of(job)) {
+            case COMPLETE -> true;
+            case RUNNING ->
+                    throw new TenantObstacle(
+                            TenantObstacle.ADDING,
+                            waits + troubles.obstacle(job).map(": "::concat).orElse(""));
+            case FAILED -> {
+                String error = troubles.firstError(job);
+                if (!MissingBackup.isReportedBy(error)) {
+                    throw new TenantObstacle(
+                            "BackupUnreadable", waits + "; it has failed: " + error);
+                }
+                yield false;
+            }
+        };
     }
 
     /** The agent runs in the tenant's namespace, with the tenant's own secret. */

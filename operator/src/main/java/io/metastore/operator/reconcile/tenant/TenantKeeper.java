@@ -1,5 +1,6 @@
 package io.metastore.operator.reconcile.tenant;
 
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -20,6 +21,7 @@ import io.metastore.operator.api.TenantsSpec;
 import io.metastore.operator.api.VolumePolicy;
 import io.metastore.operator.certificate.Authority;
 import io.metastore.operator.certificate.Issued;
+import io.metastore.operator.manifest.BackupAgents;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.manifest.TenantAddress;
 import io.metastore.operator.member.ClusterTls;
@@ -29,6 +31,7 @@ import io.metastore.operator.member.TenantCalls;
 import io.metastore.operator.reconcile.Conditions;
 import io.metastore.operator.reconcile.MemberConnections;
 import io.metastore.operator.reconcile.PodReports;
+import io.metastore.operator.reconcile.backup.BackupState;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.net.HttpURLConnection;
 import java.security.cert.X509Certificate;
@@ -62,7 +65,8 @@ public class TenantKeeper {
 
     private static final String BEGIN_EMPTY =
             "To begin empty, set spec.whenDeleted to Delete, delete this resource and create it again without the annotation "
-                    + USED_ANNOTATION;
+                    + USED_ANNOTATION
+                    + ". If it has a backup of its own, give that a new directory";
 
     /**
      * A member that responds, and what it has said.
@@ -193,6 +197,27 @@ public class TenantKeeper {
         if (cluster.getSpec().isPaused()) {
             throw new TenantObstacle(
                     "Paused", "the cluster is paused, so its tenants are not changed");
+        }
+    }
+
+    /** Throws while the backup of the cluster may have a tenant that the cluster has lost. */
+    static void requireAcceptedHistory(MetaStoreCluster cluster, MetaStoreTenant tenant) {
+        if (BackupAgents.location(cluster).isEmpty()) {
+            return;
+        }
+        String name = cluster.getMetadata().getName();
+        Optional<Condition> history = cluster.lastCondition(BackupState.HISTORY_CONDITION);
+        if (history.isEmpty()) {
+            throw new TenantObstacle(
+                    TenantObstacle.ADDING,
+                    "the tenant is added when the continuous backup of the cluster %s has begun, because that may have its data; see the cluster's condition BackupCurrent"
+                            .formatted(name));
+        }
+        if (!history.get().getStatus().equals("True")) {
+            throw new TenantObstacle(
+                    "DataMissing",
+                    "the backup of the cluster %s holds an earlier history, which may have this tenant. Have the cluster created from that, or the tenant restored with metastore tenant restore %s, or the present history accepted with metastore backup accept"
+                            .formatted(name, tenant.nameInCluster()));
         }
     }
 

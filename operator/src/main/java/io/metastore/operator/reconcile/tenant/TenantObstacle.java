@@ -11,6 +11,9 @@ import java.util.Optional;
 public final class TenantObstacle extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    /** The reason of a wait that is no cause for a warning. */
+    static final String ADDING = "Adding";
+
     private final String reason;
 
     public TenantObstacle(String reason, String message) {
@@ -63,6 +66,9 @@ public final class TenantObstacle extends RuntimeException {
     }
 
     public Finding as(String type) {
-        return Finding.fails(type, reason, String.valueOf(getMessage()));
+        String message = String.valueOf(getMessage());
+        return reason.equals(ADDING)
+                ? Finding.lacks(type, reason, message)
+                : Finding.fails(type, reason, message);
     }
 }

@@ -220,10 +220,7 @@ public final class TenantPass {
                         .map(TenantSpec.Authority::secretName)
                         .orElse(null);
         Authority authority = given == null ? certificates.authority(standIn) : authorityIn(given);
-        boolean hadData =
-                secretName != null
-                        || waitedOnStandby != null
-                        || TenantKeeper.isMarkedAsUsed(tenant);
+        boolean hadData = found.info().isEmpty() && hadData(cluster);
         // Only then may it issue anything: the cluster refuses its own authority, whose root is the
         // administrator.
         Link admitted = keeper.admit(found, authority, limits, address, hadData);
@@ -237,6 +234,21 @@ public final class TenantPass {
             attempt(() -> extras.startAgent(standIn, address));
         }
         keepDataStore(address);
+    }
+
+    /**
+     * For a tenant that its cluster lacks. A resource that is created again from its manifest knows
+     * nothing of its past, so then the backups must tell.
+     */
+    private boolean hadData(MetaStoreCluster cluster) {
+        if (secretName != null
+                || waitedOnStandby != null
+                || TenantKeeper.isMarkedAsUsed(tenant)
+                || extras.hasBackup(standIn)) {
+            return true;
+        }
+        TenantKeeper.requireAcceptedHistory(cluster, tenant);
+        return false;
     }
 
     private Authority authorityIn(String given) {
@@ -331,7 +343,7 @@ public final class TenantPass {
             return progress.finding().get();
         }
         return secretName == null
-                ? Finding.lacks(APPLIED, "Adding", "the tenant is being added")
+                ? Finding.lacks(APPLIED, TenantObstacle.ADDING, "the tenant is being added")
                 : Finding.holds(APPLIED, "Applied", "the tenant is as specified");
     }
 

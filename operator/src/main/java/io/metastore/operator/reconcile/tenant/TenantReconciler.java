@@ -1,5 +1,6 @@
 package io.metastore.operator.reconcile.tenant;
 
+import io.fabric8.kubernetes.api.model.Condition;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Cleaner;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -24,6 +25,7 @@ import io.metastore.operator.reconcile.Events;
 import io.metastore.operator.reconcile.Finding;
 import io.metastore.operator.reconcile.Retries;
 import io.metastore.operator.reconcile.StatusPatch;
+import io.metastore.operator.reconcile.backup.BackupState;
 import io.metastore.operator.reconcile.cluster.CertificateKeeper;
 import io.metastore.operator.reconcile.tenant.TenantMoves.Progress;
 import java.time.Clock;
@@ -99,6 +101,7 @@ public final class TenantReconciler
                 cluster.getMetadata().getGeneration(),
                 status.map(ClusterStatus::level),
                 Conditions.refusal(cluster),
+                cluster.lastCondition(BackupState.HISTORY_CONDITION).map(Condition::getStatus),
                 status.map(ClusterStatus::readyReplicas),
                 status.map(ClusterStatus::takesWrites));
     }

@@ -164,6 +164,23 @@ final class ContinuousStatusTest extends ReconcilerFixture {
                 .allMatch(job -> keysOf(job.getSpec().getTemplate()).isEmpty());
     }
 
+    @Test
+    void a_history_is_accepted_once_the_agent_has_stored_a_point_of_this_resource() {
+        cluster.getMetadata().setCreationTimestamp("2026-01-01T00:00:08Z");
+        settle();
+        assertThat(cluster.lastCondition("HistoryAccepted")).as("an older point").isEmpty();
+
+        restorable = "1.767225609E9";
+        reconcile();
+        assertThat(conditionOf("HistoryAccepted").getStatus()).isEqualTo("True");
+
+        moreMetrics = "metastore_backup_history_undecided 1\n";
+        reconcile();
+        agent.stop(0);
+        reconcile();
+        assertThat(conditionOf("HistoryAccepted").getStatus()).isEqualTo("False");
+    }
+
     private boolean agentMayBePlain() {
         PodTemplateSpec pod = BackupAgents.deployment(cluster, IMAGES).getSpec().getTemplate();
         return pod.getSpec().getContainers().get(0).getEnv().stream()

@@ -3,6 +3,7 @@ package io.metastore.operator.reconcile.tenant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -39,6 +40,7 @@ final class TenantReconcilerTest extends ReconcilerFixture {
     private static final String NAME = "shop.acme";
     private static final String SECRET = "acme.tenant.root";
     private static final String ALLOWING = "tls: {}, tenants: {namespaces: [shop]}";
+    private static final String OWN_BACKUP = "backup: {s3: {bucket: saved}, continuous: {}}";
 
     private final MetaStoreTenant tenant =
             Serialization.unmarshal(
@@ -267,7 +269,10 @@ final class TenantReconcilerTest extends ReconcilerFixture {
 
     @Test
     void the_agent_of_a_backup_has_only_what_belongs_to_the_tenant() {
-        ask("backup: {s3: {bucket: saved}, continuous: {}}");
+        ask(OWN_BACKUP);
+        failListing("there is no continuous backup at s3://saved: format is missing");
+        ask(OWN_BACKUP);
+        assertThat(reason("Ready")).isEqualTo("SecretWorks");
 
         var agent =
                 client.apps()
@@ -340,6 +345,65 @@ final class TenantReconcilerTest extends ReconcilerFixture {
         ask("");
 
         assertThat(reason("Ready")).isEqualTo("AwaitingData");
+    }
+
+    @Test
+    void a_new_resource_whose_own_backup_exists_is_not_added_empty() {
+        publish(ALLOWING, TenantsSpec.RECOVERY_LEVEL);
+        ask(OWN_BACKUP);
+        assertThat(reason("Ready")).isEqualTo("Adding");
+        failListing("access denied");
+        ask(OWN_BACKUP);
+        assertThat(reason("Ready")).isEqualTo("BackupUnreadable");
+        assertThat(tenants.register).isEmpty();
+
+        endListing("Complete");
+        ask(OWN_BACKUP);
+
+        assertThat(reason("Ready")).isEqualTo("AwaitingData");
+    }
+
+    @Test
+    void a_new_resource_waits_while_the_backup_of_its_cluster_may_have_its_data() {
+        publish(ALLOWING + ", " + OWN_BACKUP, TenantsSpec.RECOVERY_LEVEL);
+        ask("");
+        assertThat(reason("Ready")).isEqualTo("Adding");
+        publishHistory("False");
+        ask("");
+        assertThat(reason("Ready")).isEqualTo("DataMissing");
+        assertThat(tenants.register).isEmpty();
+
+        publishHistory("True");
+        ask("");
+        assertThat(reason("Ready")).isEqualTo("SecretWorks");
+
+        publishHistory("False");
+        tenant.setStatus(null);
+        ask("");
+        assertThat(reason("Ready")).as("one that the cluster has").isEqualTo("SecretWorks");
+    }
+
+    private void publishHistory(String accepted) {
+        String status =
+                "{\"status\":{\"conditions\":[{\"type\":\"HistoryAccepted\",\"status\":\"%s\"}]}}";
+        client.resource(cluster)
+                .patch(PatchContext.of(PatchType.JSON_MERGE), status.formatted(accepted));
+    }
+
+    private void failListing(String error) {
+        String pod =
+                """
+                metadata: {name: listing, namespace: shop}
+                status: {containerStatuses: [{state: {terminated: {message: 'metastore: %s'}}}]}
+                """;
+        client.resource(Serialization.unmarshal(pod.formatted(error), Pod.class)).create();
+        endListing("Failed");
+    }
+
+    private void endListing(String condition) {
+        String status = "{\"status\":{\"conditions\":[{\"type\":\"%s\",\"status\":\"True\"}]}}";
+        client.resource(client.batch().v1().jobs().inNamespace("shop").list().getItems().get(0))
+                .patch(PatchContext.of(PatchType.JSON_MERGE), status.formatted(condition));
     }
 
     @Test
