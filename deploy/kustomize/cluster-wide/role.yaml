@@ -15,6 +15,10 @@ rules:
   - apiGroups: [metastore.io]
     resources: [metastoretenants, metastorepools]
     verbs: [get, list, watch, patch]
+  # A retained tenant stays with its namespace, which only the UID tells from a later one of that name.
+  - apiGroups: [""]
+    resources: [namespaces]
+    verbs: [get]
   # Backups that the schedule asks for are made, and forgotten when there are enough.
   - apiGroups: [metastore.io]
     resources: [metastorebackups]

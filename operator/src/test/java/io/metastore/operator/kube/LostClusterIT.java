@@ -242,6 +242,45 @@ final class LostClusterIT {
         assertThat(lab.kubectl("get", "datastores", "-o", "name")).isEmpty();
     }
 
+    @Test
+    @Order(5)
+    void the_next_namespace_of_a_name_gets_a_retained_tenant_only_from_the_administrator()
+            throws Exception {
+        String retained =
+                """
+                apiVersion: metastore.io/v1alpha1
+                kind: MetaStoreTenant
+                metadata: {name: kept, namespace: doomed}
+                spec: {cluster: {name: shared, namespace: default}, quota: 1Mi}
+                """;
+        lab.kubectl("create", "namespace", "doomed");
+        lab.admin().resource(retained).create();
+        awaitReady("doomed", "kept", "SecretWorks");
+        Kv.put(channel(secret("doomed", "kept.tenant.root")), "/owner", "first");
+        lab.kubectl("delete", "namespace", "doomed");
+
+        lab.kubectl("create", "namespace", "doomed");
+        lab.admin().resource(retained).create();
+        awaitReady("doomed", "kept", "NameTaken");
+        assertThat(secret("doomed", "kept.tenant.root")).isNull();
+
+        administer("tenant", "set", "doomed.kept", "--authority", "");
+        awaitReady("doomed", "kept", "SecretWorks");
+        assertThat(Kv.get(channel(secret("doomed", "kept.tenant.root")), "/owner"))
+                .isEqualTo("first");
+
+        lab.kubectl(
+                "patch",
+                "mst",
+                "-n",
+                "doomed",
+                "kept",
+                "--type=merge",
+                "-p",
+                "spec: {whenDeleted: Delete}");
+        lab.kubectl("delete", "namespace", "doomed");
+    }
+
     /** What Kamaji does when control planes come and go. */
     private static void useDataStore(String users) throws IOException, InterruptedException {
         assertThat(
@@ -264,7 +303,7 @@ final class LostClusterIT {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void a_switch_takes_all_tenants_along() throws Exception {
         for (HostedPlane plane : planes) {
             assertThat(plane.losses()).isEmpty();
@@ -320,7 +359,13 @@ final class LostClusterIT {
     }
 
     private static void awaitReady(String name, String reason) throws InterruptedException {
-        var tenant = lab.admin().resources(MetaStoreTenant.class).inNamespace(TEAM).withName(name);
+        awaitReady(TEAM, name, reason);
+    }
+
+    private static void awaitReady(String namespace, String name, String reason)
+            throws InterruptedException {
+        var tenant =
+                lab.admin().resources(MetaStoreTenant.class).inNamespace(namespace).withName(name);
         lab.await(
                 reason + " of " + name,
                 () -> reason(tenant.get().statusOrNone().conditions(), "Ready").equals(reason));

@@ -35,6 +35,7 @@ import io.metastore.operator.reconcile.backup.BackupState;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.net.HttpURLConnection;
 import java.security.cert.X509Certificate;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -90,8 +91,14 @@ public class TenantKeeper {
     private final KubernetesClient client;
     private final MemberConnections connections;
     private final TenantCalls calls;
+    private final Clock clock;
 
-    public TenantKeeper(KubernetesClient client, MemberConnections connections, TenantCalls calls) {
+    public TenantKeeper(
+            KubernetesClient client,
+            MemberConnections connections,
+            TenantCalls calls,
+            Clock clock) {
+        this.clock = clock;
         this.client = client;
         this.connections = connections;
         this.calls = calls;
@@ -233,6 +240,12 @@ public class TenantKeeper {
             TenantLimits limits,
             TenantAddress address,
             boolean hadData) {
+        if (Seal.in(authority.own().parse()).isPresent()) {
+            // Its access would never end, because the tenant would look closed already.
+            throw new TenantObstacle(
+                    "BadAuthority",
+                    "spec.authority: its subject is reserved for retained tenants; use another CA");
+        }
         var authorities = Texts.newBuilder().addValues(authority.own().certificate());
         var settings = TenantSettings.newBuilder().setAuthorities(authorities);
         if (address.own()) {
@@ -291,15 +304,62 @@ public class TenantKeeper {
         }
         requireNotPaused(cluster);
         Link link = link(cluster, tenant);
-        if (link.info().isEmpty()) {
+        if (link.info().isEmpty() || isOfAnotherOwner(link, tenant)) {
             return;
         }
         TenantInfo info = link.info().get();
-        var access = info.getSettings().toBuilder().clearLimits().clearByHostOnly();
         if (tenant.getSpec().whenDeleted() == VolumePolicy.Delete && cluster.allows(tenant)) {
             calls.remove(link.member(), info);
-        } else if (!access.build().equals(CLOSED)) {
-            set(link, CLOSED);
+            return;
+        }
+        TenantSettings closed = closed(info, tenant);
+        var access = info.getSettings().toBuilder().clearLimits().clearByHostOnly();
+        if (!access.build().equals(closed)) {
+            set(link, closed);
+        }
+    }
+
+    /** Whoever has the namespace of the cluster is its administrator, so that needs no seal. */
+    private TenantSettings closed(TenantInfo info, MetaStoreTenant tenant) {
+        if (tenant.clusterNamespace().equals(tenant.getMetadata().getNamespace())) {
+            return CLOSED;
+        }
+        Texts present = info.getSettings().getAuthorities();
+        Texts seal =
+                Seal.on(info).isPresent() && present.getValuesCount() == 1
+                        ? present
+                        : Texts.newBuilder().addValues(sealOf(tenant).certificate(clock)).build();
+        return CLOSED.toBuilder().setAuthorities(seal).build();
+    }
+
+    /** Throws if the tenant was retained for an earlier namespace of the same name. */
+    void requireOwner(Link link, MetaStoreTenant tenant) {
+        if (isOfAnotherOwner(link, tenant)) {
+            throw new TenantObstacle(
+                    "NameTaken",
+                    ("the cluster keeps data under this name that is not known to come from this namespace, but perhaps from an earlier one with its name. Choose another name."
+                                    + " Or the administrator hands the data over with metastore tenant set %1$s --authority \"\", or deletes it with metastore tenant remove %1$s")
+                            .formatted(link.name()));
+        }
+    }
+
+    private boolean isOfAnotherOwner(Link link, MetaStoreTenant tenant) {
+        return link.info()
+                .flatMap(Seal::on)
+                .filter(seal -> !seal.hasSameOwnerAs(sealOf(tenant)))
+                .isPresent();
+    }
+
+    private Seal sealOf(MetaStoreTenant tenant) {
+        try {
+            var namespace = client.namespaces().withName(tenant.getMetadata().getNamespace()).get();
+            return new Seal(namespace == null ? Seal.UNKNOWN : namespace.getMetadata().getUid());
+        } catch (KubernetesClientException e) {
+            // The access must also end with the role of an earlier operator.
+            if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
+                return new Seal(Seal.UNKNOWN);
+            }
+            throw e;
         }
     }
 

@@ -150,6 +150,7 @@ public final class TenantPass {
         Optional<ClusterStatus> state = Optional.ofNullable(cluster.getStatus());
         standIn = StandIns.of(tenant, state.map(ClusterStatus::image).orElse(null));
         Link found = keeper.link(cluster, tenant);
+        keeper.requireOwner(found, tenant);
         link = found;
         TenantKeeper.requireNotPaused(cluster);
         Mode mode = state.map(ClusterStatus::standby).map(StandbyStatus::mode).orElse(null);

@@ -272,7 +272,8 @@ final class PoolTest extends ReconcilerFixture {
 
         assertThat(isDeleted()).isTrue();
         assertThat(register("b").get(NAME).getSettings().getAuthorities().getValuesList())
-                .isEmpty();
+                .map(pem -> new Issued(pem, "").parse().getSubjectX500Principal().getName())
+                .containsExactly("CN=retained for namespace unknown");
         assertThat(service()).isNull();
     }
 
@@ -367,7 +368,7 @@ final class PoolTest extends ReconcilerFixture {
     }
 
     private TenantKeeper keeper() {
-        return new TenantKeeper(client, new MemberConnections(client), clusters);
+        return new TenantKeeper(client, new MemberConnections(client), clusters, clock);
     }
 
     private void ask(String name) {

@@ -2,6 +2,7 @@ package io.metastore.operator.reconcile.tenant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -52,6 +53,64 @@ final class TenantReconcilerTest extends ReconcilerFixture {
         specify("{replicas: 1, pod: {serviceAccountName: admin}, %s}".formatted(ALLOWING));
         settle();
         publish(ALLOWING, TenantsSpec.LEVEL);
+        createNamespace();
+    }
+
+    /** Each has another UID. */
+    private void createNamespace() {
+        client.resource(Serialization.unmarshal("metadata: {name: shop}", Namespace.class))
+                .create();
+    }
+
+    /** Whether its only authority is one whose key nobody has. */
+    private boolean isSealed() {
+        return authorities().size() == 1 && Seal.on(tenants.register.get(NAME)).isPresent();
+    }
+
+    @Test
+    void a_retained_tenant_is_adopted_by_its_namespace_and_left_alone_by_the_next() {
+        ask("");
+        assertThat(isDeleted()).isTrue();
+        tenant.setStatus(null);
+        ask("");
+        assertThat(reason("Ready")).isEqualTo("SecretWorks");
+        assertThat(isDeleted()).isTrue();
+        List<String> seal = authorities();
+        client.resource(secret(SECRET)).delete();
+
+        createNamespace();
+        // In a pool, the status can have the name before the cluster with the data is asked.
+        tenant.setStatus(Serialization.unmarshal("name: " + NAME, TenantStatus.class));
+        ask("whenDeleted: Delete");
+
+        assertThat(reason("Ready")).isEqualTo("NameTaken");
+        assertThat(tenant.getStatus().size()).isNull();
+        assertThat(secret(SECRET)).isNull();
+        assertThat(isDeleted()).isTrue();
+        assertThat(authorities()).isEqualTo(seal);
+    }
+
+    @Test
+    void no_namespace_adopts_a_tenant_whose_owner_is_unknown() {
+        client.namespaces().withName("shop").delete();
+        ask("");
+        assertThat(isDeleted()).isTrue();
+        tenant.setStatus(null);
+
+        ask("");
+
+        assertThat(reason("Ready")).isEqualTo("NameTaken");
+    }
+
+    @Test
+    void a_given_authority_cannot_pass_for_a_seal() {
+        Issued own = Authority.create("retained for namespace x", clock).own();
+        var standIn = StandIns.of(withSpec(""), null);
+        client.resource(TlsSecrets.of(standIn, "mine", "", own.certificate(), own.key())).create();
+
+        ask("authority: {secretName: mine}");
+
+        assertThat(reason("Ready")).isEqualTo("BadAuthority");
     }
 
     @Test
@@ -132,13 +191,13 @@ final class TenantReconcilerTest extends ReconcilerFixture {
         useDataStore("[\"shop/plane\"]");
 
         assertThat(isDeleted()).isFalse();
-        assertThat(authorities()).hasSize(1);
+        assertThat(authorities()).containsExactly(text("acme.tenant-ca", "tls.crt"));
         assertThat(List.of(secret(SECRET), secret("acme.tenant-ca")))
                 .allMatch(secret -> secret.hasFinalizer("metastore.io/kamaji-acme"));
 
         useDataStore("[]");
         assertThat(isDeleted()).isTrue();
-        assertThat(authorities()).isEmpty();
+        assertThat(isSealed()).isTrue();
         assertThat(List.of(secret(SECRET), secret("acme.tenant-ca")))
                 .allMatch(secret -> secret.getFinalizers().isEmpty());
     }
@@ -301,7 +360,8 @@ final class TenantReconcilerTest extends ReconcilerFixture {
         publish("tls: {}", TenantsSpec.LEVEL);
 
         ask("whenDeleted: Delete");
-        assertThat(authorities()).isEmpty();
+        assertThat(isSealed()).isTrue();
+        assertThat(tenants.changes).as("it is added and closed once").isEqualTo(2);
         assertThat(isDeleted()).isTrue();
         assertThat(tenants.register).containsKey(NAME);
     }
@@ -451,7 +511,7 @@ final class TenantReconcilerTest extends ReconcilerFixture {
         assertThat(isDeleted()).isFalse();
         tenants.refusal = Status.OK;
         assertThat(isDeleted()).isTrue();
-        assertThat(authorities()).isEmpty();
+        assertThat(isSealed()).isTrue();
     }
 
     @Test
@@ -463,7 +523,7 @@ final class TenantReconcilerTest extends ReconcilerFixture {
         ask("whenDeleted: Delete");
 
         assertThat(isDeleted()).isTrue();
-        assertThat(authorities()).hasSize(1);
+        assertThat(authorities()).containsExactly(text("acme.tenant-ca", "tls.crt"));
     }
 
     @Test
@@ -486,12 +546,17 @@ final class TenantReconcilerTest extends ReconcilerFixture {
         client.resource(cluster).create();
     }
 
-    /** Reconciles until nothing changes. */
-    private void ask(String fields) {
+    private MetaStoreTenant withSpec(String fields) {
         tenant.setSpec(
                 Serialization.unmarshal(
                         "---\n{cluster: {name: demo, namespace: team}, %s}".formatted(fields),
                         TenantSpec.class));
+        return tenant;
+    }
+
+    /** Reconciles until nothing changes. */
+    private void ask(String fields) {
+        withSpec(fields);
         for (int round = 0; round < 3; round++) {
             reconciler()
                     .reconcile(tenant, context())
@@ -508,7 +573,8 @@ final class TenantReconcilerTest extends ReconcilerFixture {
     }
 
     private TenantReconciler reconciler() {
-        return tenantReconciler(new TenantKeeper(client, new MemberConnections(client), tenants));
+        return tenantReconciler(
+                new TenantKeeper(client, new MemberConnections(client), tenants, clock));
     }
 
     private String reason(String type) {
