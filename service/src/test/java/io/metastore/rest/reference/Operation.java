@@ -59,6 +59,10 @@ record Operation(
     }
 
     private int rank() {
+        if (toString().equals("put /api/v1/members/{id}")) {
+            // A member whose peer URL is local takes no member on another machine.
+            return -1;
+        }
         if (!path.contains("{name}")) {
             // The node that /store adds never starts, so the cluster is unhealthy afterwards.
             return path.startsWith("/store") ? 4 : 0;
