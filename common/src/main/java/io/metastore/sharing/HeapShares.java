@@ -29,7 +29,7 @@ public final class HeapShares {
 
     /**
      * The memory for the entries that a leader is sending, or that a follower has yet to apply. As
-     * much again may wait for a stalled disk.
+     * much again may wait for a stalled disk, and as much for a majority.
      */
     public static long logBytes(long heapBytes) {
         return Math.min(LOG_BYTES_MAX, heapBytes / 16);

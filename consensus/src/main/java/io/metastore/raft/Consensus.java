@@ -157,6 +157,17 @@ public interface Consensus extends AutoCloseable {
      */
     default void standAside(boolean aside) {}
 
+    /**
+     * Tells the others that this leader {@link #standAside stands aside}, so that they elect
+     * without waiting for the timeout. It serves no more reads by lease in its term. Never waits.
+     */
+    default void resign() {}
+
+    /** The memory of the entries that this leader has taken, and not yet applied. */
+    default long proposedBytes() {
+        return 0;
+    }
+
     /** Leaves the group and releases log, sockets and threads. */
     @Override
     void close();

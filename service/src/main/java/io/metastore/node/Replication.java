@@ -100,6 +100,11 @@ record Replication(
 
     MemberLimits.Log forLimits(Consensus consensus) {
         return new MemberLimits.Log(
-                proposals, reads, disk, leaderDisk, () -> consensus.activity().sync().heldBytes());
+                proposals,
+                reads,
+                disk,
+                leaderDisk,
+                () -> consensus.activity().sync().heldBytes(),
+                consensus::proposedBytes);
     }
 }

@@ -152,6 +152,7 @@ final class LimitsPage {
             | With the memory engine, *earlier states*: data that has changed since, but that a snapshot still has to send | 55 %% of the heap together with the data, and at least 10 %% | `metastore_old_states_memory_bytes` | The oldest snapshot ends with `the snapshot holds too much memory` |
             | Entries on their way to followers | A sixteenth of the heap, at most 128 MiB, in equal parts. One entry always fits | `metastore_replication_memory_bytes` | The leader sends more when that follower has confirmed some |
             | Entries that a follower has not applied | Half as much, and what the leader has on its way | `etcd_server_proposals_applied_total` | The follower confirms new entries only as it applies the old ones |
+            | Entries that [no majority has stored](members.md#when-no-majority-can-write) | A sixteenth of the heap, at most 128 MiB, and 1,024 entries. One entry always fits | `metastore_memory_ledger_bytes` | Further writes wait outside the log, and time out there |
             | Entries that are applied and [wait for the disk](members.md#a-disk-that-stalls) | A sixteenth of the heap, at most 128 MiB, and 14,336 entries | `metastore_memory_ledger_bytes` | From three quarters on, the member gives up its lead and its clients. At the limit, further entries wait |
 
             One ledger adds up the data of the memory engine, indexes, users, leases, tenants, caches, snapshots, watchers, connections and entries: `metastore_memory_ledger_bytes`.

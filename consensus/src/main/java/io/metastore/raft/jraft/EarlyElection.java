@@ -5,10 +5,12 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import com.google.protobuf.Empty;
+import com.google.protobuf.Int64Value;
 import com.google.protobuf.Message;
 import io.metastore.peer.AnswerReceiver;
 import io.metastore.peer.PeerTransport;
 import io.metastore.peer.RequestFailure;
+import io.metastore.peer.RequestHandler.Answer;
 import io.metastore.raft.jraft.network.ExtraFields;
 import io.metastore.raft.jraft.network.PeerIds;
 import io.metastore.raft.jraft.network.PeerRequests;
@@ -20,8 +22,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Calls an election without waiting for the timeout, when the connection to the leader has closed
- * and a new one is refused (ADR 0098). The other voters grant their pre-votes only after refusals
- * of their own. If this leads to nothing, the usual election follows. Any thread.
+ * and a new one is refused (ADR 0098), or when the leader resigns. The other voters grant their
+ * pre-votes only after they have learned the same. If this leads to nothing, the usual election
+ * follows. Any thread.
  */
 final class EarlyElection {
     /** A process that is being killed may still accept a connection, and then reset it. */
@@ -34,17 +37,22 @@ final class EarlyElection {
 
     private static final int TURNS = 20;
 
-    /** A leader that has said that it serves no reads by lease. */
-    private record Leader(long id, long term) {}
+    /**
+     * @param readsByIndex whether it has said that it serves no reads by lease
+     */
+    private record Leader(long id, long term, boolean readsByIndex) {}
 
     private final GuardedNode node;
     private final PeerTransport transport;
     private final Executor threads;
     private final long selfId;
     private final AtomicBoolean running = new AtomicBoolean();
-    private volatile Leader leader = new Leader(PeerIds.NONE, 0);
+    private volatile Leader leader = new Leader(PeerIds.NONE, 0, false);
 
-    /** From the refusal until the last turn, or until this member has granted a pre-vote. */
+    /**
+     * From the refusal or resignation until the last turn, or until this member has granted a
+     * pre-vote.
+     */
     private volatile boolean asking;
 
     /**
@@ -59,14 +67,53 @@ final class EarlyElection {
 
     /** Notes a request of a leader. Cheap. */
     void heard(AppendEntriesRequest request) {
-        if (request.getTerm() > leader.term() && ExtraFields.readsByIndex(request)) {
-            leader = new Leader(PeerIds.idOf(request.getServerId()), request.getTerm());
+        if (request.getTerm() > leader.term()) {
+            long id = PeerIds.idOf(request.getServerId());
+            leader = new Leader(id, request.getTerm(), ExtraFields.readsByIndex(request));
         }
+    }
+
+    /** Lets the others elect at once. They ignore it unless this member has led in that term. */
+    void resign(long term, List<Long> others) {
+        node.giveUpLease(term);
+        var unheeded =
+                new AnswerReceiver<Message>() {
+                    @Override
+                    public void answered(Message answer) {
+                        // The election shows the result.
+                    }
+
+                    @Override
+                    public void failed(RequestFailure failure) {
+                        // That member waits for the timeout, or for the next resignation.
+                    }
+                };
+        for (long id : others) {
+            transport.send(
+                    id, PeerRequests.RESIGNATION, Int64Value.of(term), PROBE_MILLIS_MAX, unheeded);
+        }
+    }
+
+    void resigned(long memberId, Int64Value term, Answer answer) {
+        answer.send(Empty.getDefaultInstance());
+        Leader gone = leader;
+        if (gone.id() == memberId
+                && gone.term() == term.getValue()
+                && running.compareAndSet(false, true)) {
+            begin(gone);
+        }
+    }
+
+    private void begin(Leader gone) {
+        asking = true;
+        threads.execute(() -> turn(gone, 0));
     }
 
     void disconnected(long memberId) {
         Leader suspect = leader;
-        if (suspect.id() == memberId && running.compareAndSet(false, true)) {
+        if (suspect.id() == memberId
+                && suspect.readsByIndex()
+                && running.compareAndSet(false, true)) {
             probe(suspect, PROBES_MAX);
         }
     }
@@ -82,8 +129,7 @@ final class EarlyElection {
                     @Override
                     public void failed(RequestFailure failure) {
                         if (failure.isRefusedConnection()) {
-                            asking = true;
-                            threads.execute(() -> turn(suspect, 0));
+                            begin(suspect);
                         } else if (probesLeft > 1) {
                             probe(suspect, probesLeft - 1);
                         } else {

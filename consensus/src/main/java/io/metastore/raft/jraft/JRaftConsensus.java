@@ -163,6 +163,11 @@ public final class JRaftConsensus implements Consensus {
         if (node.unsynced().isFull()) {
             return refused("too many entries wait for the disk");
         }
+        UncommittedEntries uncommitted = node.uncommitted();
+        int bytes = entry.length;
+        if (!uncommitted.tryAdd(bytes)) {
+            return refused("too many entries wait for a majority");
+        }
         var proposal = new Proposal();
         proposals.add(proposal);
         try {
@@ -174,7 +179,12 @@ public final class JRaftConsensus implements Consensus {
         if (running == null) {
             proposal.lost("closed");
         }
-        return proposal.answer().whenComplete((ok, failure) -> proposals.remove(proposal));
+        return proposal.answer()
+                .whenComplete(
+                        (ok, failure) -> {
+                            proposals.remove(proposal);
+                            uncommitted.remove(bytes);
+                        });
     }
 
     private static <T> CompletionStage<T> refused(String reason) {
@@ -371,6 +381,20 @@ public final class JRaftConsensus implements Consensus {
         if (node != null) {
             node.standAside(aside);
         }
+    }
+
+    @Override
+    public void resign() {
+        RunningNode node = running;
+        if (node != null) {
+            node.resign();
+        }
+    }
+
+    @Override
+    public long proposedBytes() {
+        RunningNode node = running;
+        return node == null ? 0 : node.uncommitted().proposedBytes();
     }
 
     @Override

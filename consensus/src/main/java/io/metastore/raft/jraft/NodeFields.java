@@ -3,7 +3,9 @@ package io.metastore.raft.jraft;
 import com.alipay.sofa.jraft.conf.ConfigurationEntry;
 import com.alipay.sofa.jraft.core.BallotBox;
 import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.storage.LogManager;
+import com.alipay.sofa.jraft.storage.impl.LogManagerImpl;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotExecutorImpl;
 import com.alipay.sofa.jraft.util.RepeatedTimer;
 import java.lang.reflect.Field;
@@ -23,7 +25,9 @@ final class NodeFields {
     private static final Field SNAPSHOTS = field(NodeImpl.class, "snapshotExecutor");
     private static final Field CHANGE = field(NodeImpl.class, "confCtx");
     private static final Field CHANGE_STAGE = field(CHANGE.getType(), "stage");
-    private static final Method LEADER_CHECK = method("handleElectionTimeout");
+    private static final Method LEADER_CHECK = method(NodeImpl.class, "handleElectionTimeout");
+    private static final Method FORGET_ENTRIES =
+            method(LogManagerImpl.class, "clearMemoryLogs", LogId.class);
 
     private final NodeImpl node;
 
@@ -74,6 +78,15 @@ final class NodeFields {
         }
     }
 
+    /** Drops entries from memory, which must be on the disk. */
+    void forgetEntriesUpTo(LogId last) {
+        try {
+            FORGET_ENTRIES.invoke(log(), last);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
     /** The last entry in the newest snapshot; 0 if there is none. */
     long snapshotIndex() {
         return ((SnapshotExecutorImpl) read(SNAPSHOTS, node)).getLastSnapshotIndex();
@@ -99,9 +112,9 @@ final class NodeFields {
         }
     }
 
-    private static Method method(String name) {
+    private static Method method(Class<?> type, String name, Class<?>... parameters) {
         try {
-            Method method = NodeImpl.class.getDeclaredMethod(name);
+            Method method = type.getDeclaredMethod(name, parameters);
             method.setAccessible(true);
             return method;
         } catch (NoSuchMethodException e) {

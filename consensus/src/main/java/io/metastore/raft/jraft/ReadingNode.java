@@ -18,8 +18,15 @@ import com.alipay.sofa.jraft.rpc.RpcResponseClosure;
  * Any thread.
  */
 class ReadingNode extends ElectingNode {
+    private volatile long termWithoutLease;
+
     ReadingNode(String group, PeerId self) {
         super(group, self);
+    }
+
+    /** From now on, a majority confirms each read in this term. Never waits. */
+    void giveUpLease(long term) {
+        termWithoutLease = term;
     }
 
     /** The reads of this member and of all others come here. A refused one is tried again. */
@@ -42,10 +49,14 @@ class ReadingNode extends ElectingNode {
      * The library lets a follower choose a lease, although this leader has announced to use none.
      */
     private ReadIndexRequest inOwnMode(ReadIndexRequest request) {
-        return request.getReadOnlyOptions() != ReadOnlyType.READ_ONLY_SAFE
-                        && getRaftOptions().getReadOnlyOptions() == ReadOnlyOption.ReadOnlySafe
+        return request.getReadOnlyOptions() != ReadOnlyType.READ_ONLY_SAFE && !servesByLease()
                 ? request.toBuilder().setReadOnlyOptions(ReadOnlyType.READ_ONLY_SAFE).build()
                 : request;
+    }
+
+    private boolean servesByLease() {
+        return getRaftOptions().getReadOnlyOptions() != ReadOnlyOption.ReadOnlySafe
+                && fields.term() > termWithoutLease;
     }
 
     private boolean mayConfirmReads() {

@@ -34,6 +34,7 @@ import io.metastore.raft.jraft.network.PeerIds;
 import io.metastore.raft.jraft.network.PeerMetrics;
 import io.metastore.raft.jraft.network.PeerNetwork;
 import io.metastore.raft.jraft.network.PeerOptions;
+import io.metastore.raft.jraft.network.PeerRequests;
 import io.metastore.raft.jraft.network.RaftHandlers;
 import io.metastore.raft.jraft.network.RaftSnapshotStorage;
 import io.metastore.raft.jraft.network.SnapshotFileService;
@@ -71,6 +72,8 @@ final class RunningNode implements AutoCloseable {
     private final StateMachine machine;
     private final RaftLog log;
     private final UnsyncedEntries unsynced;
+    private final UncommittedEntries uncommitted;
+    private final EarlyElection election;
     private final StateMachineDriver driver;
     private final SoleVoter soleVoter;
     private final NodeStatus status;
@@ -170,22 +173,26 @@ final class RunningNode implements AutoCloseable {
                         : () -> {};
         this.readIndexes =
                 new ReadIndexes(config, node, driver, status::leaderId, network.calls(), lineage);
-        handleRequests(logBytes);
+        var backlog = new Backlog(logBytes / 2, driver.appliedIndex()::get);
+        this.uncommitted = new UncommittedEntries(logBytes, node, log, backlog);
+        this.election = new EarlyElection(node, network.transport(), network.slowThreads());
+        handleRequests(backlog);
     }
 
-    private void handleRequests(long logBytes) {
+    private void handleRequests(Backlog backlog) {
         var commits = new EarlyCommits(node, log, unsynced);
-        var election = new EarlyElection(node, network.transport(), network.slowThreads());
+        network.handlers().on(PeerRequests.RESIGNATION, election::resigned);
         network.onDisconnect(election::disconnected);
         new RaftHandlers(
                         node,
                         (request, done) -> {
                             election.heard(request);
+                            uncommitted.received(request);
                             return commits.append(request, done);
                         },
                         election::preVote,
                         driver.appliedIndex()::await,
-                        new Backlog(logBytes / 2, driver.appliedIndex()::get),
+                        backlog,
                         truncation::snapshotAfter,
                         voteFile::getTerm,
                         this::refusal,
@@ -295,6 +302,14 @@ final class RunningNode implements AutoCloseable {
 
     UnsyncedEntries unsynced() {
         return unsynced;
+    }
+
+    UncommittedEntries uncommitted() {
+        return uncommitted;
+    }
+
+    void resign() {
+        election.resign(voteFile.getTerm(), others);
     }
 
     void standAside(boolean aside) {

@@ -3,6 +3,7 @@ package io.metastore.raft.jraft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.alipay.sofa.jraft.option.ReadOnlyOption;
 import io.metastore.Eventually;
 import io.metastore.raft.GroupChange;
 import io.metastore.raft.NotLeaderException;
@@ -67,6 +68,24 @@ final class ReadingNodeTest {
 
             assertThat(leader.consensus().answersAlone()).isFalse();
             assertThat(Eventually.get(leader.consensus().readBarrier())).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void a_leader_that_resigns_serves_no_more_reads_by_lease() {
+        try (var group = new TestGroup(directory, 3).start()) {
+            TestMember leader = group.leader();
+            leader.commit("a");
+            leader.node()
+                    .orElseThrow()
+                    .getRaftOptions()
+                    .setReadOnlyOptions(ReadOnlyOption.ReadOnlyLeaseBased);
+            group.others(leader).forEach(TestMember::close);
+            assertThat(Eventually.get(leader.consensus().readBarrier())).isPositive();
+
+            leader.consensus().resign();
+
+            assertRefusesReads(leader);
         }
     }
 

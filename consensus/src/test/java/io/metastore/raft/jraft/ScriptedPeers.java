@@ -37,11 +37,15 @@ final class ScriptedPeers implements AutoCloseable {
 
     /** Appends an entry, and returns its index. */
     long write(long term) {
+        return write(term, 1);
+    }
+
+    long write(long term, int bytes) {
         return append(
                 EntryMeta.newBuilder()
                         .setTerm(term)
                         .setType(EntryType.ENTRY_TYPE_DATA)
-                        .setDataLen(1));
+                        .setDataLen(bytes));
     }
 
     /** Appends a configuration, which is joint if it has old voters, and returns its index. */

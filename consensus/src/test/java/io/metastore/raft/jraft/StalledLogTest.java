@@ -3,11 +3,15 @@ package io.metastore.raft.jraft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.LogId;
 import io.metastore.Eventually;
+import io.metastore.raft.jraft.network.PeerOptions;
+import io.metastore.sharing.HeapShares;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,6 +66,92 @@ final class StalledLogTest {
                 disk.complete(null);
             }
             group.commit("after");
+        }
+    }
+
+    @Test
+    void a_leader_takes_only_so_many_bytes_that_no_majority_has() {
+        try (TestGroup group = new TestGroup(directory, 3).start()) {
+            TestMember leader = group.leader();
+            group.others(leader).forEach(follower -> stall(leader, follower));
+            long bytesMax = HeapShares.logBytes(Runtime.getRuntime().maxMemory());
+            var entry = new byte[(8 << 20) - 1];
+            try {
+                for (long bytes = 0; bytes < bytesMax; bytes += 8 << 20) {
+                    assertThat(leader.consensus().propose(entry)).isNotDone();
+                }
+                assertThatThrownBy(() -> leader.commit("more"))
+                        .hasMessageContaining("wait for a majority");
+            } finally {
+                disk.complete(null);
+            }
+            Eventually.until("the commit", () -> leader.consensus().proposedBytes() == 0);
+            group.commit("after");
+        }
+    }
+
+    @Test
+    void entries_are_not_sent_again_to_a_follower_that_has_yet_to_sync_them() {
+        var sent = new LongAdder();
+        try (TestGroup group = new TestGroup(directory, 2).start()) {
+            TestMember leader = group.leader();
+            stall(leader, group.others(leader).get(0));
+            var options = (PeerOptions) leader.node().orElseThrow().getOptions();
+            options.setRpcDefaultTimeout(100);
+            options.replicators()
+                    .limitWindows(() -> Long.MAX_VALUE, bytes -> sent.add(Math.max(0, bytes)));
+            try {
+                var waiting = leader.propose("x".repeat(1000));
+
+                assertThat(Eventually.within(Duration.ofSeconds(1), () -> sent.sum() > 1000))
+                        .isFalse();
+                disk.complete(null);
+                Eventually.get(waiting);
+                assertThat(sent.sum()).isEqualTo(1000);
+            } finally {
+                disk.complete(null);
+            }
+        }
+    }
+
+    @Test
+    void a_follower_keeps_only_so_many_uncommitted_bytes_in_memory_and_applies_them_all() {
+        try (var peers = new ScriptedPeers(directory, 5)) {
+            long bytesMax = HeapShares.logBytes(Runtime.getRuntime().maxMemory());
+            long first = peers.write(1);
+            var log = ((ElectingNode) peers.member().node().orElseThrow()).fields.log();
+            LogEntry inMemory = log.getEntry(first);
+            long last = first;
+            for (long bytes = 0; bytes < bytesMax; bytes += 8 << 20) {
+                assertThat(log.getEntry(first)).isSameAs(inMemory);
+                last = peers.write(1, 8 << 20);
+            }
+
+            peers.write(1);
+            assertThat(log.getEntry(first)).isNotSameAs(inMemory);
+
+            peers.commit(last);
+            long entries = last - first + 1;
+            Eventually.until(
+                    "all are applied", () -> peers.member().machine().entries().size() == entries);
+        }
+    }
+
+    @Test
+    void the_others_elect_at_once_when_a_leader_resigns() {
+        try (TestGroup group = new TestGroup(directory, 3, 600_000, 100).start()) {
+            TestMember leader = group.leader();
+            leader.commit("before");
+            group.others(leader).forEach(other -> Eventually.get(other.consensus().readBarrier()));
+
+            leader.consensus().standAside(true);
+
+            Eventually.until(
+                    "another leader",
+                    () -> {
+                        leader.consensus().resign();
+                        return group.others(leader).stream().anyMatch(TestMember::leads);
+                    });
         }
     }
 

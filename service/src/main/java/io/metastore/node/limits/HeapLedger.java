@@ -20,6 +20,7 @@ final class HeapLedger {
         STATE,
         LOG,
         UNSYNCED,
+        UNCOMMITTED,
         INDEXES,
         USERS,
         LEASES,

@@ -55,7 +55,8 @@ public final class MemberLimits {
             LinearizableReads reads,
             DiskSpace disk,
             LeaderDiskStatus leaderDisk,
-            LongSupplier unsyncedBytes) {}
+            LongSupplier unsyncedBytes,
+            LongSupplier uncommittedBytes) {}
 
     final Settings settings;
     final Log log;
@@ -133,6 +134,7 @@ public final class MemberLimits {
             // It can fill between two looks, so its whole share counts.
             case LOG -> HeapShares.logBytes(heapBytes);
             case UNSYNCED -> log.unsyncedBytes().getAsLong();
+            case UNCOMMITTED -> log.uncommittedBytes().getAsLong();
             case INDEXES -> indexMemory.usedBytes();
             case USERS -> resident.usersBytes();
             case LEASES -> resident.leasesBytes();

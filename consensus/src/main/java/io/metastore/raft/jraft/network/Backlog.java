@@ -52,6 +52,13 @@ public final class Backlog {
         return isBehind && committed != null ? committed : 0;
     }
 
+    /** Whether the entries after an index take more than so many bytes. */
+    public synchronized boolean exceedsAfter(long index, long limitBytes) {
+        return bytes > limitBytes
+                && requests.tailMap(index, false).values().stream().mapToLong(size -> size).sum()
+                        > limitBytes;
+    }
+
     private void forget(Map<Long, Integer> some) {
         some.values().forEach(size -> bytes -= size);
         some.clear();

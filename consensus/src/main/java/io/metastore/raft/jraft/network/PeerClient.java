@@ -18,6 +18,13 @@ import org.jspecify.annotations.Nullable;
  * there is none in time. Any thread.
  */
 final class PeerClient implements RpcClient {
+    /**
+     * How long a follower may take to confirm entries. After the library's 5 s, it would send all
+     * that are unconfirmed again, for as long as the follower's disk stalls. Heartbeats wait behind
+     * them, and the leader loses its majority. The transport itself notices a dead connection.
+     */
+    private static final long CONFIRMATION_MILLIS_MAX = 600_000;
+
     private volatile @Nullable PeerOptions options;
     private volatile @Nullable ReplicatorGroup replicatorGroup;
 
@@ -92,6 +99,8 @@ final class PeerClient implements RpcClient {
                 && append.getEntriesList().stream().anyMatch(entry -> entry.getTerm() == 0)) {
             throw new RemotingException("the log has just been truncated");
         }
+        boolean hasEntries =
+                request instanceof AppendEntriesRequest append && append.getEntriesCount() > 0;
         var message = (Message) request;
         Message stamped = ours.stamps().stamp(member, message);
         ours.metrics().sending(member, message);
@@ -100,7 +109,7 @@ final class PeerClient implements RpcClient {
                         member,
                         PeerRequests.typeOf(message),
                         stamped,
-                        timeoutMillis,
+                        hasEntries ? CONFIRMATION_MILLIS_MAX : timeoutMillis,
                         new LibraryCallback(member, message, callback, ours));
     }
 }

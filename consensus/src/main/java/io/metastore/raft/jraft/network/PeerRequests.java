@@ -14,6 +14,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowResponse;
 import com.google.protobuf.BytesValue;
 import com.google.protobuf.Empty;
+import com.google.protobuf.Int64Value;
 import com.google.protobuf.Message;
 import io.metastore.peer.ClusterResponse;
 import io.metastore.peer.RequestType;
@@ -49,6 +50,10 @@ public final class PeerRequests {
     /** The addresses that a member knows. */
     public static final RequestType<Empty, ClusterResponse> KNOWN_MEMBERS =
             new RequestType<>(7, Empty.parser(), ClusterResponse.parser(), Lane.ORDERED);
+
+    /** The leader of this term has fallen silent, and has given up its lease. Unknown to 0.7.0. */
+    public static final RequestType<Int64Value, Empty> RESIGNATION =
+            new RequestType<>(8, Int64Value.parser(), Empty.parser(), Lane.ORDERED);
 
     /** For {@link io.metastore.raft.PeerHandler#handleAsLeader}. */
     public static final RequestType<BytesValue, BytesValue> CALL_LEADER = call(10, false);

@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
  * takes the place of its replicator's options, and lowers that number while the window is full. A
  * replicator with nothing on its way sends in any case, so an entry of any size gets through.
  */
-final class SendWindow extends RaftOptions {
+public final class SendWindow extends RaftOptions {
     /** The collector gives whole regions to an array of half a region or more; see jvm.options. */
     private static final int REGION_BYTES = 2 << 20;
 
@@ -50,7 +50,7 @@ final class SendWindow extends RaftOptions {
     }
 
     /** What a body of this size takes on the heap. */
-    static long heapBytes(int bodyBytes) {
+    public static long heapBytes(int bodyBytes) {
         return bodyBytes < REGION_BYTES / 2
                 ? bodyBytes
                 : (bodyBytes / REGION_BYTES + 1L) * REGION_BYTES;
