@@ -214,6 +214,7 @@ public final class Node implements AutoCloseable {
                 .every(
                         MemberHealth.TICK_MILLIS,
                         () -> shared.stores.engine().setDiskStalls(health().diskStalls()));
+        health().watchWrites(proposals()::awaitedCommit, proposals().applyProgress()::isAdvancing);
         shared.membership.watchDisks(shared.replication.disk());
         shared.membership.watchAddress(
                 OwnAddress.of(

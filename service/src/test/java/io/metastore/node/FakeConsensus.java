@@ -59,6 +59,7 @@ public final class FakeConsensus implements Consensus {
     public final List<Long> successors = new ArrayList<>();
 
     public boolean aside;
+    public boolean resigned;
     public Optional<Lineage> lineage = Optional.empty();
 
     private List<Peer> addresses = List.of();
@@ -76,6 +77,11 @@ public final class FakeConsensus implements Consensus {
     @Override
     public void standAside(boolean aside) {
         this.aside = aside;
+    }
+
+    @Override
+    public void resign() {
+        resigned = true;
     }
 
     /** The barrier asked for last. */

@@ -137,7 +137,7 @@ public final class SoloMember implements AutoCloseable {
     /** Runs a task while the member believes that its disk hangs and that others can go on. */
     public void whileStuck(Callable<?> task) throws Exception {
         var hanging = new Activity(true, 0, 7, 0);
-        var around = new Surroundings(false, 0, true, false, "", 0, false);
+        var around = new Surroundings(false, 0, true, false, false, "", 0, false);
         // On the watchdog thread, so that no real tick comes between.
         node.parts()
                 .environment()

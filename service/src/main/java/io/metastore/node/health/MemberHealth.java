@@ -2,13 +2,10 @@ package io.metastore.node.health;
 
 import io.metastore.api.MemberTrouble;
 import io.metastore.api.TroubleCause;
-import io.metastore.log.LogLine;
-import io.metastore.log.Occasional;
 import io.metastore.metrics.Meters;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.raft.Activity;
 import io.metastore.raft.LogSync;
-import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +14,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -68,7 +67,9 @@ public final class MemberHealth {
     /**
      * @param troubles what makes the member unfit for requests
      * @param slowness what would, if the others were better off
+     * @param inTheWay whether writes would wait for it, if it led without running ahead
      * @param heldUp whether it should not take over from a slow leader
+     * @param mayTakeOver whether it is still better than a leader that is in the way
      * @param runsAhead whether it serves in spite of a trouble with its disk
      * @param refusal why it takes no requests that need the log; empty if it does
      */
@@ -76,7 +77,9 @@ public final class MemberHealth {
             Map<TroubleCause, String> troubles,
             List<String> slowness,
             boolean stuck,
+            boolean inTheWay,
             boolean heldUp,
+            boolean mayTakeOver,
             boolean othersSuffice,
             String leaderProblem,
             boolean runsAhead,
@@ -92,9 +95,11 @@ public final class MemberHealth {
     private final Wait disk = new Wait();
     private final Wait unsynced = new Wait();
     private final Wait apply = new Wait();
+    private final Wait applyStandstill = new Wait();
     private final Wait timer = new Wait();
     private final Wait behind = new Wait();
     private final Wait uncommitted = new Wait();
+    private final Wait ownWrites = new Wait();
     private final Wait unreached = new Wait();
     private final Wait leaderless = new Wait();
     private final Wait indispensable = new Wait();
@@ -109,22 +114,23 @@ public final class MemberHealth {
     private long tickedNanos;
     private long awaitedIndex;
     private long awaitedSync;
-    private boolean toldOfTrouble;
-    private final Occasional stallWarnings;
+    private final HealthLog log;
     private final ServingThreads servingThreads = new ServingThreads();
     private volatile String shortage = "";
     private boolean othersHaveRoom;
     private String wrongAddress = "";
     private volatile Consumer<String> refusals = reason -> {};
+    private volatile LongSupplier awaitedCommit = () -> 0;
+    private volatile BooleanSupplier largeEntryAdvances = () -> false;
     private volatile long timerProbe;
     private volatile Verdict verdict =
-            new Verdict(Map.of(), List.of(), false, false, false, "", false, "");
+            new Verdict(Map.of(), List.of(), false, false, false, false, false, "", false, "");
 
     public MemberHealth(NodeEnvironment environment, Patience patience) {
         this.environment = environment;
         this.patience = patience;
         servingThreads.add(task -> environment.executors().workers().execute(task));
-        stallWarnings = new Occasional(Duration.ofSeconds(10), environment.nanoTime());
+        log = new HealthLog(environment);
         lostToDisk = new LostTime(patience);
         lostToApply = new LostTime(patience);
         lostToPauses = new LostTime(patience);
@@ -166,8 +172,7 @@ public final class MemberHealth {
         }
         Verdict before = verdict;
         verdict = judge(around, before, activity.sync());
-        reportStall(before, activity.sync());
-        report(before.troubles(), verdict.troubles(), around);
+        report(before, around, activity.sync());
         if (!verdict.refusal().equals(before.refusal())) {
             refusals.accept(verdict.refusal());
         }
@@ -204,12 +209,16 @@ public final class MemberHealth {
         }
         unsynced.look(activity.sync().heldBytes() > 0 ? awaitedSync : 0);
         apply.look(activity.applyOperation());
+        // Commits are only seen when they are applied, so none shows during a large entry either.
+        boolean advancing = largeEntryAdvances.getAsBoolean();
+        applyStandstill.look(advancing ? 0 : activity.applyOperation());
         if (activity.appliedIndex() >= awaitedIndex) {
             awaitedIndex = around.appliedIndex();
         }
         behind.look(activity.appliedIndex() < awaitedIndex ? awaitedIndex : 0);
         boolean led = around.started() && around.leaderProblem().isEmpty();
-        uncommitted.look(led ? around.uncommittedIndex() : 0);
+        uncommitted.look(led && !advancing ? around.uncommittedIndex() : 0);
+        ownWrites.look(around.started() && !advancing ? awaitedCommit.getAsLong() : 0);
         unreached.look(around.unreachable());
         leaderless.look(!around.leaderProblem().isEmpty());
         indispensable.look(!around.othersSuffice());
@@ -238,6 +247,17 @@ public final class MemberHealth {
         servingThreads.add(eventLoop);
     }
 
+    /**
+     * Adds the writes of this member, which may not get into the log at all.
+     *
+     * @param awaited the same number while they wait and none is committed; 0 while none waits
+     * @param advancing whether an entry takes long because it is large, and not because it is stuck
+     */
+    public void watchWrites(LongSupplier awaited, BooleanSupplier advancing) {
+        largeEntryAdvances = advancing;
+        awaitedCommit = awaited;
+    }
+
     private boolean isHindered() {
         return Stream.of(apply, behind, uncommitted, leaderless, diskNeeded, serving)
                 .anyMatch(wait -> hasLasted(wait, HINDERED_MILLIS));
@@ -245,8 +265,9 @@ public final class MemberHealth {
 
     private Verdict judge(Surroundings around, Verdict before, LogSync sync) {
         Map<TroubleCause, String> troubles = stuck();
-        Map<TroubleCause, String> slow = slow();
-        if (diskStalls() && sync.heldBytes() > 0 && !sync.mayRunAhead()) {
+        Map<TroubleCause, String> slow = slow(around);
+        boolean full = diskStalls() && sync.heldBytes() > 0 && !sync.mayRunAhead();
+        if (full) {
             slow.putIfAbsent(TroubleCause.DISK, "its disk stalls, and it can hold no more entries");
         }
         boolean stuck = !troubles.isEmpty();
@@ -263,10 +284,12 @@ public final class MemberHealth {
         if (othersSuffice) {
             slow.forEach(troubles::putIfAbsent);
         }
-        if (troubles.isEmpty() && hasLasted(uncommitted, STANDSTILL_MILLIS)) {
+        boolean led = around.leaderProblem().isEmpty();
+        Wait commit = led && ownWrites.millis() > uncommitted.millis() ? ownWrites : uncommitted;
+        if (troubles.isEmpty() && hasLasted(commit, STANDSTILL_MILLIS)) {
             troubles.put(
                     TroubleCause.COMMIT,
-                    "no majority has stored a write for " + time(uncommitted.millis()));
+                    "no majority has stored a write for " + time(commit.millis()));
         }
         boolean heldUp =
                 stuck
@@ -291,7 +314,10 @@ public final class MemberHealth {
                 troubles,
                 List.copyOf(slow.values()),
                 stuck,
+                stuck || full || around.cutOff(),
                 heldUp,
+                // After a huge entry, the others will soon have applied it too.
+                !stuck && !diskStalls() && !lostToApply.isNoticeable(),
                 othersSuffice,
                 hasLasted(leaderless, UNREACHED_MILLIS_MAX) ? around.leaderProblem() : "",
                 runsAhead,
@@ -302,7 +328,7 @@ public final class MemberHealth {
         if (hasLasted(disk, STANDSTILL_MILLIS)) {
             return troubles.getOrDefault(TroubleCause.DISK, "");
         }
-        return hasLasted(apply, STANDSTILL_MILLIS)
+        return hasLasted(applyStandstill, STANDSTILL_MILLIS)
                 ? troubles.getOrDefault(TroubleCause.APPLY, "")
                 : "";
     }
@@ -314,7 +340,7 @@ public final class MemberHealth {
                     TroubleCause.DISK,
                     "its disk has not finished a write for " + time(disk.millis()));
         }
-        if (hasLasted(apply, STUCK_MILLIS)) {
+        if (hasLasted(applyStandstill, STUCK_MILLIS)) {
             found.put(
                     TroubleCause.APPLY,
                     "it has been applying one entry for " + time(apply.millis()));
@@ -325,7 +351,7 @@ public final class MemberHealth {
         return found;
     }
 
-    private Map<TroubleCause, String> slow() {
+    private Map<TroubleCause, String> slow(Surroundings around) {
         Map<TroubleCause, String> found = new EnumMap<>(TroubleCause.class);
         note(found, TroubleCause.DISK, lostToDisk, "its disk is slow: a write has taken ");
         note(found, TroubleCause.APPLY, lostToApply, "it applies entries slowly: one has taken ");
@@ -335,12 +361,17 @@ public final class MemberHealth {
                 lostToPauses,
                 "its process is paused again and again, for up to ");
         note(found, TroubleCause.BEHIND, lostBehind, "it has fallen behind the others by ");
-        if (hasLasted(unreached, UNREACHED_MILLIS_MAX)) {
+        if (hasLasted(unreached, UNREACHED_MILLIS_MAX)
+                || (around.cutOff() && around.unreachable())) {
             found.put(
                     TroubleCause.UNREACHABLE,
                     wrongAddress.isEmpty()
                             ? "the others get no response at its peer URL"
                             : wrongAddress);
+        } else if (around.cutOff()) {
+            found.put(
+                    TroubleCause.UNREACHABLE,
+                    "it is not connected with enough members whose disks work");
         }
         return found;
     }
@@ -356,40 +387,13 @@ public final class MemberHealth {
         }
     }
 
-    private void reportStall(Verdict before, LogSync sync) {
-        if (!diskStalls()) {
-            return;
+    private void report(Verdict before, Surroundings around, LogSync sync) {
+        if (diskStalls() && before.runsAhead() && !verdict.runsAhead()) {
+            log.runningAheadHasEnded(sync.heldBytes());
+        } else if (diskStalls() && sync.mayRunAhead() && verdict.troubles().isEmpty()) {
+            log.diskStalls(time(longestWrite().millis()));
         }
-        if (before.runsAhead() && !verdict.runsAhead()) {
-            log(
-                    LogLine.warn("this member can no longer serve without its disk")
-                            .detail("held-bytes", sync.heldBytes()));
-        } else if (sync.mayRunAhead() && verdict.troubles().isEmpty() && stallWarnings.takeTurn()) {
-            log(
-                    LogLine.warn(
-                            "the disk of this member stalls: a write has taken "
-                                    + time(longestWrite().millis())));
-        }
-    }
-
-    private void report(
-            Map<TroubleCause, String> before, Map<TroubleCause, String> now, Surroundings around) {
-        for (var trouble : now.entrySet()) {
-            if (!before.containsKey(trouble.getKey())) {
-                LogLine line = LogLine.warn("this member is not ready: " + trouble.getValue());
-                log(line.fact("cause", trouble.getKey().label()));
-            }
-        }
-        if (!now.isEmpty()) {
-            toldOfTrouble = true;
-        } else if (toldOfTrouble && around.leaderProblem().isEmpty()) {
-            toldOfTrouble = false;
-            log(LogLine.info("this member does its work again"));
-        }
-    }
-
-    private void log(LogLine line) {
-        environment.events().happened(line.event("health"));
+        log.troubles(before.troubles(), verdict.troubles(), around.leaderProblem().isEmpty());
     }
 
     private static String time(long millis) {
@@ -454,6 +458,16 @@ public final class MemberHealth {
 
     public boolean isStuck() {
         return verdict.stuck();
+    }
+
+    /** Whether it is stuck, can hold no more entries, or is cut off from a majority that works. */
+    public boolean standsInTheWay() {
+        return verdict.inTheWay();
+    }
+
+    /** Whether it syncs and applies, so that it could replace a leader that stands in the way. */
+    public boolean mayTakeOver() {
+        return verdict.mayTakeOver();
     }
 
     /** Whether this member stands still while the cluster goes on, so that its data grows stale. */

@@ -5,8 +5,9 @@ package io.metastore.node.health;
  *
  * @param started whether this member has caught up since its start. Until then it may be slow
  * @param appliedIndex the highest that another member has reported
- * @param othersSuffice whether a healthy majority is there without this member
+ * @param othersSuffice whether a majority would be better off without this member
  * @param unreachable whether the members that can connect to this one are too few for a majority
+ * @param cutOff whether it leads, and a majority that could work lacks a connection with it
  * @param leaderProblem why this member cannot ask a leader; empty if it can
  * @param uncommittedIndex the first entry of its log that is not committed; 0 if there is none
  * @param diskNeeded whether the others cannot do without the disk of this member: they are no
@@ -17,6 +18,7 @@ public record Surroundings(
         long appliedIndex,
         boolean othersSuffice,
         boolean unreachable,
+        boolean cutOff,
         String leaderProblem,
         long uncommittedIndex,
         boolean diskNeeded) {}

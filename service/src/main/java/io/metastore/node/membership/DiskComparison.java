@@ -71,7 +71,7 @@ final class DiskComparison {
         List<Long> withRoom = votersWithRoom();
         health.setSpace(shortage, confirmed && withRoom.size() >= majority);
 
-        Optional<Member> successor = withRoom.stream().findFirst().flatMap(cluster::member);
+        Optional<Member> successor = successor(withRoom);
         boolean mayTry = attemptMillis < health.patience().millis(ATTEMPT_MILLIS);
         List<DiskRoom> rooms =
                 voters.stream().flatMap(voter -> peers.diskRoom(voter.getID()).stream()).toList();
@@ -89,6 +89,15 @@ final class DiskComparison {
                 handOver(successor.get(), shortage);
             }
         }
+    }
+
+    /** Only an heir can be elected without the vote of this member, which needs its disk. */
+    private Optional<Member> successor(List<Long> withRoom) {
+        Optional<Member> heir =
+                stepAside.heir().filter(member -> withRoom.contains(member.getID()));
+        return heir.isPresent() || health.diskStalls()
+                ? heir
+                : withRoom.stream().findFirst().flatMap(cluster::member);
     }
 
     /** The other voters whose room has lasted, the best successor first. Once for each tick. */

@@ -58,12 +58,27 @@ public final class LeadershipTransfer {
         if (cluster.soundVoters().stream().noneMatch(voter -> voter.getID() == target)) {
             throw EtcdError.BAD_LEADER_TRANSFEREE.exception();
         }
-        if (target != cluster.self() && diskStalls.test(target)) {
-            throw EtcdError.UNHEALTHY.exception();
-        }
-        return move(target, timeoutMillis)
+        CompletableFuture<Void> synced = new CompletableFuture<>();
+        awaitDisk(target, consensus.activity().appliedIndex(), timeoutMillis / POLL_MILLIS, synced);
+        return synced.thenCompose(unused -> move(target, timeoutMillis))
                 .thenCompose(moved -> hold(target))
                 .thenApplyAsync(moved -> MoveLeaderResponse.getDefaultInstance(), executor);
+    }
+
+    /**
+     * Both members must store the new term, or they lose their clients. A disk that has only begun
+     * to stall shows that when it does not sync what is applied.
+     */
+    private void awaitDisk(long target, long index, long polls, CompletableFuture<Void> synced) {
+        if (target == cluster.self()) {
+            synced.complete(null);
+        } else if (diskStalls.test(target) || diskStalls.test(cluster.self()) || polls <= 0) {
+            synced.completeExceptionally(EtcdError.UNHEALTHY.exception());
+        } else if (consensus.activity().sync().syncedIndex() >= index) {
+            synced.complete(null);
+        } else {
+            timer.after(POLL_MILLIS, () -> awaitDisk(target, index, polls - 1, synced));
+        }
     }
 
     /**

@@ -6,9 +6,12 @@ import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.node.runtime.RejectedException;
 import java.net.URI;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.LongPredicate;
+import java.util.stream.LongStream;
 
 /**
  * Rejects, by etcd's rules, changes of the member list that could cost the cluster its majority.
@@ -39,7 +42,7 @@ final class MemberChecks {
      * Rejects a new member, learner or not, unless the healthy voters would still be a majority
      * with one voter more. A cluster of one may always grow.
      */
-    void addition(boolean learner) {
+    void addition(boolean learner, RollCall present) {
         if (!rules.strict()) {
             return;
         }
@@ -47,7 +50,8 @@ final class MemberChecks {
         if (!learner && !StartedMembers.allowAddition(voters)) {
             throw EtcdError.MEMBER_NOT_ENOUGH_STARTED.exception();
         }
-        if (voters.size() > 1 && !StartedMembers.isMajority(healthy(voters), voters.size() + 1)) {
+        if (voters.size() > 1
+                && !StartedMembers.isMajority(healthy(voters, present), voters.size() + 1)) {
             throw EtcdError.UNHEALTHY.exception();
         }
     }
@@ -86,25 +90,22 @@ final class MemberChecks {
     }
 
     /**
-     * Rejects the removal of a voter without which the rest would have no healthy majority.
-     * Learners, and members that are down, may always be removed.
+     * Rejects the removal of a voter unless those that remain are a healthy majority. If it is
+     * down, they need only respond, so that a dead member can go at once. Learners may always go.
      */
-    void removal(long id) {
-        if (!rules.strict()) {
-            return;
-        }
+    void removal(long id, RollCall present) {
         Optional<Member> member = cluster.member(id);
-        if (member.isPresent() && member.get().getIsLearner()) {
+        if (!rules.strict() || (member.isPresent() && member.get().getIsLearner())) {
             return;
         }
         List<Member> voters = cluster.voters();
         if (!StartedMembers.allowRemoval(voters, id)) {
             throw EtcdError.MEMBER_NOT_ENOUGH_STARTED.exception();
         }
-        boolean down = id != cluster.self() && !health.isActive(id);
-        // A member whose disk stalls is not among the healthy ones.
-        long remaining = healthy(voters) - (diskStalls.test(id) ? 0 : 1);
-        if (!down && !StartedMembers.isMajority(remaining, voters.size() - 1)) {
+        List<Member> remaining = voters.stream().filter(voter -> voter.getID() != id).toList();
+        long enough =
+                present.has(id) ? healthy(remaining, present) : syncing(remaining, present).count();
+        if (member.isPresent() && !StartedMembers.isMajority(enough, remaining.size())) {
             throw EtcdError.UNHEALTHY.exception();
         }
     }
@@ -112,10 +113,12 @@ final class MemberChecks {
     /**
      * Rejects peer URLs that all need TLS while another member has no certificates: as the leader,
      * it could not reach this one.
+     *
+     * @param id 0 for a new member
      */
-    void update(long id, List<String> peerUrls) {
+    void scheme(long id, List<String> peerUrls) {
         if (rules.strict()
-                && cluster.member(id).isPresent()
+                && (id == 0 || cluster.member(id).isPresent())
                 && peerUrls.stream().map(PeerAddress::of).allMatch(PeerAddress::secure)
                 && cluster.members().stream()
                         .map(Member::getID)
@@ -124,10 +127,41 @@ final class MemberChecks {
         }
     }
 
-    private long healthy(List<Member> voters) {
-        return voters.stream()
-                .filter(voter -> voter.getID() == cluster.self() || health.isHealthy(voter.getID()))
-                .filter(voter -> !diskStalls.test(voter.getID()))
+    /**
+     * Rejects taking all its peer URLs from a voter that the others reach there, and cannot do
+     * without. One of two voters is always needed, so it may move.
+     */
+    void move(long id, List<String> peerUrls, RollCall present) {
+        List<Member> voters = cluster.voters();
+        List<Member> remaining = voters.stream().filter(voter -> voter.getID() != id).toList();
+        boolean leavesItsUrls =
+                voters.stream()
+                        .filter(voter -> voter.getID() == id)
+                        .anyMatch(voter -> Collections.disjoint(voter.getPeerURLsList(), peerUrls));
+        if (rules.strict()
+                && voters.size() > 2
+                && leavesItsUrls
+                && present.isReached(id)
+                && !StartedMembers.isMajority(syncing(remaining, present).count(), voters.size())) {
+            throw EtcdError.UNHEALTHY.exception();
+        }
+    }
+
+    /** Asks who is there now. Never fails. */
+    CompletionStage<RollCall> rollCall() {
+        List<Member> asked = rules.strict() ? cluster.voters() : List.of();
+        return health.rollCall(asked);
+    }
+
+    private long healthy(List<Member> voters, RollCall present) {
+        return syncing(voters, present)
+                .filter(id -> id == cluster.self() || health.isHealthy(id))
                 .count();
+    }
+
+    private LongStream syncing(List<Member> voters, RollCall present) {
+        return voters.stream()
+                .mapToLong(Member::getID)
+                .filter(id -> present.has(id) && !present.diskStalls(id) && !diskStalls.test(id));
     }
 }

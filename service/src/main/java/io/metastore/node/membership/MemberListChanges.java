@@ -14,11 +14,12 @@ import io.metastore.member.PeerUrls;
 import io.metastore.node.replication.Proposals;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
  * Checks and proposes changes of the member list. {@link Reconfiguration} makes the Raft
- * configuration follow. Any thread; a rejected change throws at once.
+ * configuration follow. Any thread; a malformed change throws at once.
  */
 final class MemberListChanges {
     private final MemberChecks checks;
@@ -50,16 +51,19 @@ final class MemberListChanges {
                         .setLearnersMax(checks.learnersMax())
                         .build();
         checks.reach(addition.getPeerUrlsList());
-        checks.addition(request.getIsLearner());
-        var command = Command.newBuilder().setMemberAddition(addition);
-        return propose(command, MemberAddResponse.class, executor);
+        checks.scheme(0, addition.getPeerUrlsList());
+        return propose(
+                present -> checks.addition(request.getIsLearner(), present),
+                Command.newBuilder().setMemberAddition(addition),
+                MemberAddResponse.class,
+                executor);
     }
 
     /** Completes, on any thread, when the member has left the Raft configuration. */
     CompletionStage<MemberRemoveResponse> remove(long id, Executor executor) {
-        checks.removal(id);
         MemberRemoval removal = MemberRemoval.newBuilder().setId(id).build();
         return propose(
+                        present -> checks.removal(id, present),
                         Command.newBuilder().setMemberRemoval(removal),
                         MemberRemoveResponse.class,
                         executor)
@@ -74,13 +78,19 @@ final class MemberListChanges {
                         .setId(request.getID())
                         .addAllPeerUrls(PeerUrls.checked(request.getPeerURLsList()))
                         .build();
-        checks.update(update.getId(), update.getPeerUrlsList());
+        checks.scheme(update.getId(), update.getPeerUrlsList());
         return propose(
-                Command.newBuilder().setMemberUpdate(update), MemberUpdateResponse.class, executor);
+                present -> checks.move(update.getId(), update.getPeerUrlsList(), present),
+                Command.newBuilder().setMemberUpdate(update),
+                MemberUpdateResponse.class,
+                executor);
     }
 
     private <T extends Message> CompletionStage<T> propose(
-            Command.Builder command, Class<T> type, Executor executor) {
-        return proposals.submit(command.build(), executor).thenApply(type::cast);
+            Consumer<RollCall> check, Command.Builder command, Class<T> type, Executor executor) {
+        return checks.rollCall()
+                .thenAcceptAsync(check, executor)
+                .thenCompose(allowed -> proposals.submit(command.build(), executor))
+                .thenApply(type::cast);
     }
 }

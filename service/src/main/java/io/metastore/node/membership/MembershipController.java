@@ -239,6 +239,7 @@ public final class MembershipController {
                 .setDiskStalls(ownHealth.diskStalls())
                 .setLacksPeerCertificates(consensus.lacksPeerCertificates())
                 .addAllUnreachedMemberIds(health.unreached())
+                .addAllReplaceableMemberIds(stepAside.replaceable())
                 .addAllTroubles(ownHealth.troubles())
                 .build();
     }

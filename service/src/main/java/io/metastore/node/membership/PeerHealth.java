@@ -43,6 +43,7 @@ public final class PeerHealth {
      * @param waits whether it does not keep up, and has applied nothing since it was asked before
      */
     private record Contact(
+            long askedNanos,
             long roundTripNanos,
             ProgressResponse progress,
             long ownIndex,
@@ -50,6 +51,7 @@ public final class PeerHealth {
             boolean waits) {
         static final Contact NONE =
                 new Contact(
+                        0,
                         0,
                         ProgressResponse.newBuilder().setAppliedIndex(-1).build(),
                         0,
@@ -117,7 +119,7 @@ public final class PeerHealth {
                             measure(id, failure == null, roundTripNanos);
                             if (failure == null) {
                                 responded(id, askedNanos);
-                                update(id, progress, roundTripNanos, ownIndex);
+                                update(id, progress, askedNanos, roundTripNanos, ownIndex);
                             } else {
                                 failed(id, askedNanos);
                             }
@@ -153,13 +155,19 @@ public final class PeerHealth {
         }
     }
 
-    private void update(long id, ProgressResponse progress, long roundTripNanos, long ownIndex) {
+    private void update(
+            long id,
+            ProgressResponse progress,
+            long askedNanos,
+            long roundTripNanos,
+            long ownIndex) {
         Contact before = contacts.get(id);
         long due = before == null ? ownIndex : before.ownIndex();
         boolean keepsUp = progress.getAppliedIndex() >= due;
         boolean waits =
                 !keepsUp && before != null && before.appliedIndex() == progress.getAppliedIndex();
-        contacts.put(id, new Contact(roundTripNanos, progress, ownIndex, keepsUp, waits));
+        contacts.put(
+                id, new Contact(askedNanos, roundTripNanos, progress, ownIndex, keepsUp, waits));
     }
 
     /** The members that have not answered the last request. */
@@ -171,6 +179,30 @@ public final class PeerHealth {
     boolean failsToReach(long id, long otherId) {
         Contact contact = contacts.get(id);
         return contact != null && contact.progress().getUnreachedMemberIdsList().contains(otherId);
+    }
+
+    /** Whether neither of two other members says that it fails to reach the other. */
+    boolean areConnected(long one, long other) {
+        return !failsToReach(one, other) && !failsToReach(other, one);
+    }
+
+    /** Whether the member has responded to a request that is no older than this. */
+    boolean hasAnsweredWithin(long id, long millis) {
+        Contact contact = contacts.get(id);
+        return contact != null && nanoTime.getAsLong() - contact.askedNanos() <= millis * 1_000_000;
+    }
+
+    /**
+     * Whether the member says that it could lead one of the {@link WorkingMajorities} without this
+     * one.
+     */
+    boolean couldReplaceThisMember(long id) {
+        ProgressResponse progress = contacts.getOrDefault(id, Contact.NONE).progress();
+        return progress.getReplaceableMemberIdsList().contains(cluster.self());
+    }
+
+    CompletionStage<RollCall> rollCall(List<Member> members) {
+        return RollCall.of(members, cluster.self(), requests);
     }
 
     /** Whether a member, which may be this one, is known to be unable to connect with TLS. */
@@ -214,11 +246,7 @@ public final class PeerHealth {
         return contacts.getOrDefault(id, Contact.NONE).progress().getDiskStalls();
     }
 
-    /** Whether the member responds, lacks entries, and applies none. */
-    boolean isWaiting(long id) {
-        return contacts.getOrDefault(id, Contact.NONE).waits();
-    }
-
+    /** Whether a member responds, lacks entries, and applies none. */
     boolean isAnyWaiting() {
         return contacts.values().stream().anyMatch(Contact::waits);
     }
@@ -293,6 +321,7 @@ public final class PeerHealth {
         Contact contact = contacts.get(id);
         return contact != null
                 && contact.keepsUp()
+                && !contact.progress().getDiskStalls()
                 && contact.progress().getTroublesCount() == 0
                 && MemberReport.roomOf(contact.progress()) == DiskRoom.SUFFICIENT;
     }

@@ -18,17 +18,22 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
- * Keeps a member that has a trouble out of the lead, as long as a healthy majority is there without
- * it. A leader hands over. If that does not succeed soon, it falls silent, and the others elect a
- * leader as if it had died. Runs on the watchdog thread.
+ * Keeps a member out of the lead while the others are better off without it. One that stands in the
+ * way of writes makes room for any of the {@link WorkingMajorities}, and one that is only slow for
+ * a healthy majority. A leader hands over. If that does not succeed soon, it falls silent, and the
+ * others elect a leader as if it had died. Runs on the watchdog thread.
  */
 public final class StepAside {
     /** How long a leader tries to hand over before it falls silent, with the default patience. */
-    static final long HANDOVER_MILLIS_MAX = 1000;
+    static final long HANDOVER_MILLIS_MAX = 500;
+
+    /**
+     * How long a leader may be without a majority that works. Two reports of the others must show
+     * it, because a single request may fail by chance.
+     */
+    static final long APART_MILLIS_MAX = PeerHealth.TICK_MILLIS + 200;
 
     /**
      * How often a member that is only slow hands over within {@link #SLOW_PERIOD_MINUTES}. If the
@@ -41,6 +46,7 @@ public final class StepAside {
     private final ClusterView cluster;
     private final PeerHealth peers;
     private final MemberHealth health;
+    private final WorkingMajorities majorities;
     private final Leadership leadership;
     private final Consensus consensus;
     private final NodeEnvironment environment;
@@ -53,6 +59,9 @@ public final class StepAside {
 
     private long leavingMillis;
 
+    /** How long this member has been connected with no majority that works. */
+    private long apartMillis;
+
     StepAside(
             ClusterView cluster,
             PeerHealth peers,
@@ -63,6 +72,7 @@ public final class StepAside {
         this.cluster = cluster;
         this.peers = peers;
         this.health = health;
+        this.majorities = new WorkingMajorities(cluster, peers, health);
         this.leadership = leadership;
         this.consensus = consensus;
         this.environment = environment;
@@ -78,37 +88,57 @@ public final class StepAside {
     void tick() {
         long nowNanos = environment.nanoTime().getAsLong();
         Activity activity = consensus.activity();
-        Optional<Member> successor = successor(activity.leads());
-        health.tick(
-                nowNanos,
-                activity,
-                new Surroundings(
-                        cluster.isCurrent(),
-                        peers.highestAppliedIndex(),
-                        successor.isPresent(),
-                        isUnreachable(),
-                        leaderProblem(),
-                        uncommittedIndex(activity),
-                        !isMajority(syncingVoters().size())
-                                || (activity.leads() && peers.isAnyWaiting())));
+        apartMillis = majorities.isConnectedWithOne() ? 0 : apartMillis + MemberHealth.TICK_MILLIS;
+        Optional<Member> heir = majorities.heir();
+        boolean cutOff = activity.leads() && heir.isPresent() && isApartFor(APART_MILLIS_MAX);
+        Optional<Member> fit = fitSuccessor();
+        Optional<Member> successor = cutOff || health.standsInTheWay() ? heir.or(() -> fit) : fit;
+        health.tick(nowNanos, activity, surroundings(activity, successor.isPresent(), cutOff));
         boolean troubled = health.isAtFault();
-        if (activity.leads() && health.runsAhead() && !leaving) {
-            // It could not store the next term, so it would lose its clients with its lead.
-            consensus.standAside(false);
-        } else if (!troubled || !activity.leads()) {
+        if (!activity.leads()) {
             leaving = false;
-            consensus.standAside(troubled && successor.isPresent());
+            // The others report a member that has just started as unreached for up to a second.
+            boolean outside = health.diskStalls() || isApartFor(2 * APART_MILLIS_MAX);
+            consensus.standAside((troubled && fit.isPresent()) || (outside && heir.isPresent()));
+        } else if (!troubled || (health.runsAhead() && !leaving)) {
+            // Without its disk, it could not store the next term, and would lose its clients too.
+            leaving = false;
+            consensus.standAside(false);
         } else if (successor.isPresent() && (leaving || beginToLeave(successor.get(), nowNanos))) {
-            askToTakeOver(successor.get());
-            leavingMillis += MemberHealth.TICK_MILLIS;
-            consensus.standAside(leavingMillis > health.patience().millis(HANDOVER_MILLIS_MAX));
+            leave(successor.get());
         } else {
             consensus.standAside(false);
         }
     }
 
+    private boolean isApartFor(long millis) {
+        return apartMillis >= health.patience().millis(millis);
+    }
+
+    private Surroundings surroundings(Activity activity, boolean othersSuffice, boolean cutOff) {
+        return new Surroundings(
+                cluster.isCurrent(),
+                peers.highestAppliedIndex(),
+                othersSuffice,
+                isUnreachable(),
+                cutOff,
+                leaderProblem(),
+                uncommittedIndex(activity),
+                !isMajority(syncingVoters().size()) || (activity.leads() && peers.isAnyWaiting()));
+    }
+
+    private void leave(Member successor) {
+        askToTakeOver(successor);
+        leavingMillis += MemberHealth.TICK_MILLIS;
+        boolean silent = leavingMillis > health.patience().millis(HANDOVER_MILLIS_MAX);
+        consensus.standAside(silent);
+        if (silent) {
+            consensus.resign();
+        }
+    }
+
     private boolean beginToLeave(Member successor, long nowNanos) {
-        if (!health.isStuck()) {
+        if (!health.standsInTheWay()) {
             long periodNanos = TimeUnit.MINUTES.toNanos(SLOW_PERIOD_MINUTES);
             slowHandoverNanos.removeIf(nanos -> nowNanos - nanos >= periodNanos);
             if (slowHandoverNanos.size() >= SLOW_HANDOVERS_MAX) {
@@ -120,6 +150,16 @@ public final class StepAside {
         leavingMillis = 0;
         announce(successor, health.troubles().get(0));
         return true;
+    }
+
+    /** See {@link WorkingMajorities#heir}. */
+    Optional<Member> heir() {
+        return majorities.heir();
+    }
+
+    /** The voters that this member could take over from. Any thread. */
+    List<Long> replaceable() {
+        return majorities.replaceable();
     }
 
     /** Logs and counts a handover. */
@@ -143,26 +183,16 @@ public final class StepAside {
     }
 
     /** The best voter that is connected with a healthy majority of which this member is no part. */
-    private Optional<Member> successor(boolean leads) {
+    private Optional<Member> fitSuccessor() {
         List<Long> fit = peers.successors().stream().filter(peers::isFit).toList();
-        // A follower that is behind may only be waiting for the disk of this leader.
-        List<Long> able =
-                leads && health.diskStalls()
-                        ? Stream.concat(
-                                        fit.stream(),
-                                        syncingVoters().stream().filter(peers::isWaiting))
-                                .toList()
-                        : fit;
-        Predicate<Long> canLead = id -> reachesMajority(able, id);
-        return fit.stream().filter(canLead).findFirst().flatMap(cluster::member);
+        return fit.stream()
+                .filter(id -> reachesMajority(fit, id))
+                .findFirst()
+                .flatMap(cluster::member);
     }
 
-    private boolean reachesMajority(List<Long> fit, Long id) {
-        return isMajority(fit.stream().filter(other -> connected(id, other)).count());
-    }
-
-    private boolean connected(long one, long other) {
-        return !peers.failsToReach(one, other) && !peers.failsToReach(other, one);
+    private boolean reachesMajority(List<Long> fit, long id) {
+        return isMajority(fit.stream().filter(other -> peers.areConnected(id, other)).count());
     }
 
     /** Clients write through connections to the leader, and a leader sends over its own. */

@@ -18,6 +18,7 @@ final class EntriesInFlight {
         private final List<PendingCommand> commands;
         private int attempts;
         private boolean onItsWay;
+        private boolean committed;
 
         ProposedEntry(long sequence, byte[] bytes, List<PendingCommand> commands) {
             this.sequence = sequence;
@@ -53,6 +54,11 @@ final class EntriesInFlight {
         void attemptFailed() {
             onItsWay = false;
         }
+
+        /** The leader has confirmed it, and this member has yet to apply it. */
+        void committed() {
+            committed = true;
+        }
     }
 
     private final long proposerId;
@@ -77,6 +83,11 @@ final class EntriesInFlight {
         return !entries.isEmpty()
                 && lastSequence - entries.keySet().iterator().next()
                         >= ProposalLimits.SEQUENCE_SPAN_MAX;
+    }
+
+    /** The number of entries that no leader has confirmed. */
+    long uncommitted() {
+        return entries.values().stream().filter(entry -> !entry.committed).count();
     }
 
     /** The number of commands in all entries. */
@@ -108,13 +119,24 @@ final class EntriesInFlight {
         return entries.remove(entry.sequence(), entry);
     }
 
+    List<ProposedEntry> all() {
+        return List.copyOf(entries.values());
+    }
+
     /**
-     * The entries to send again.
-     *
-     * @param all whether to include those that are on their way
+     * The oldest entries whose last attempt has failed, up to the one that reaches a size. A leader
+     * that can take no more would otherwise spend its time on refusing them.
      */
-    List<ProposedEntry> toRepeat(boolean all) {
-        return entries.values().stream().filter(entry -> all || !entry.isOnItsWay()).toList();
+    List<ProposedEntry> failed(long bytesMax) {
+        List<ProposedEntry> failed = new ArrayList<>();
+        long bytes = 0;
+        for (ProposedEntry entry : entries.values()) {
+            if (!entry.isOnItsWay() && bytes < bytesMax) {
+                failed.add(entry);
+                bytes += entry.bytes.length;
+            }
+        }
+        return failed;
     }
 
     /** Moves the commands of the entries that are older than {@code oldestNanos} to a list. */

@@ -50,6 +50,7 @@ public final class Proposals implements Proposer {
     private final Object lock = new Object();
     private final ProposalQueue queue;
     private final EntriesInFlight inFlight;
+    private final CommitWait commitWait = new CommitWait();
 
     /** The most commands that have waited at once for their responses in the last few entries. */
     private int crowd;
@@ -163,6 +164,13 @@ public final class Proposals implements Proposer {
         }
     }
 
+    /** A number that stays the same while writes wait and none is committed; 0 if none waits. */
+    public long awaitedCommit() {
+        synchronized (lock) {
+            return commitWait.current(inFlight.uncommitted() > 0, nanoTime.getAsLong());
+        }
+    }
+
     @Override
     public void failed(Command own, Throwable failure) {
         ownFailures.log(own, failure);
@@ -190,15 +198,20 @@ public final class Proposals implements Proposer {
 
     /** Completes the commands of an applied entry; called for every entry. Apply thread. */
     public void applied(long entryProposerId, long sequence, List<Outcome> outcomes) {
-        if (entryProposerId != proposerId || outcomes.isEmpty()) {
+        if (entryProposerId != proposerId) {
             return;
         }
         ProposedEntry entry;
         synchronized (lock) {
             entry = inFlight.remove(sequence);
+            commitWait.decided();
         }
         if (entry == null) {
             return;
+        }
+        if (outcomes.isEmpty()) {
+            // This is a repetition, and the first copy has come in a snapshot, without responses.
+            entry.commands().forEach(this::timeOut);
         }
         for (int i = 0; i < outcomes.size(); i++) {
             PendingCommand command = entry.commands().get(i);
@@ -224,17 +237,31 @@ public final class Proposals implements Proposer {
             long oldest =
                     givenUpNanos.orElse(waitClockNanos() - limits.timeoutMillis() * 1_000_000);
             givenUpNanos = OptionalLong.empty();
+            long uncommitted = inFlight.uncommitted();
             inFlight.expire(oldest, expired);
+            if (inFlight.uncommitted() < uncommitted) {
+                commitWait.timedOut(nanoTime.getAsLong());
+            }
             queue.expire(oldest, expired);
         }
-        for (PendingCommand command : expired) {
-            failed.increment();
-            command.fail(leadership.timeoutOf(command.startNanos()));
-        }
+        expired.forEach(this::timeOut);
         if (leadership.isKnown()) {
             resend(false);
         }
         sendWaiting();
+    }
+
+    private void timeOut(PendingCommand command) {
+        failed.increment();
+        command.fail(leadership.timeoutOf(command.startNanos()));
+    }
+
+    /**
+     * Sends the entries in flight again after a snapshot has replaced the state. Those that it
+     * contains would otherwise hold up all further writes until they time out. Apply thread.
+     */
+    public void stateReplaced() {
+        resend(true);
     }
 
     /** Lets the commands that wait time out at the next tick, because no response will come. */
@@ -273,7 +300,7 @@ public final class Proposals implements Proposer {
     private void resend(boolean everything) {
         List<ProposedEntry> entries;
         synchronized (lock) {
-            entries = inFlight.toRepeat(everything);
+            entries = everything ? inFlight.all() : inFlight.failed(limits.bytesPerEntryMax());
         }
         entries.forEach(this::send);
     }
@@ -313,14 +340,20 @@ public final class Proposals implements Proposer {
                 .whenComplete(
                         (done, failure) -> {
                             if (failure == null) {
-                                return;
-                            }
-                            if (Failures.cause(failure) instanceof EntryRejectedException) {
+                                committed(entry);
+                            } else if (Failures.cause(failure) instanceof EntryRejectedException) {
                                 rejected(entry);
                             } else {
                                 attemptFailed(entry);
                             }
                         });
+    }
+
+    private void committed(ProposedEntry entry) {
+        synchronized (lock) {
+            entry.committed();
+            commitWait.decided();
+        }
     }
 
     private void attemptFailed(ProposedEntry entry) {
@@ -340,6 +373,7 @@ public final class Proposals implements Proposer {
             (command.isClientWrite() ? writes : others).add(command);
         }
         synchronized (lock) {
+            commitWait.decided();
             if (entry.isRepeated() || !inFlight.remove(entry)) {
                 entry.attemptFailed();
                 return;

@@ -77,6 +77,11 @@ public final class EntryApplier {
         }
     }
 
+    /** A snapshot has taken the place of entries, whose clients may still wait. */
+    void stateReplaced() {
+        proposals.stateReplaced();
+    }
+
     /** Delivers the responses of the entries applied since the last call. */
     void deliverResponses() {
         proposals.flush();

@@ -159,6 +159,7 @@ public final class Replica implements StateMachine {
         if (snapshots.load(directory)) {
             listener.stateReplaced();
             role.applied();
+            entries.stateReplaced();
         } else {
             skipped = true;
         }

@@ -48,10 +48,10 @@ final class MemberChecksTest {
                 MemberChecks checks = checks(voters, started, answering);
                 EtcdError unhealthy = answering < needed ? EtcdError.UNHEALTHY : null;
 
-                assertThat(refusal(() -> checks.addition(true)))
+                assertThat(refusal(() -> checks.addition(true, present(checks))))
                         .as("learner: %d started, %d answer", started, answering)
                         .isEqualTo(unhealthy);
-                assertThat(refusal(() -> checks.addition(false)))
+                assertThat(refusal(() -> checks.addition(false, present(checks))))
                         .as("voter: %d started, %d answer", started, answering)
                         .isEqualTo(
                                 started < needed ? EtcdError.MEMBER_NOT_ENOUGH_STARTED : unhealthy);
@@ -61,7 +61,7 @@ final class MemberChecksTest {
 
     /**
      * @param needed members besides the one that goes that must have started, and as many that must
-     *     answer unless it is down itself
+     *     answer
      */
     @ParameterizedTest
     @CsvSource({"1, 1", "2, 1", "3, 2", "4, 2", "5, 3", "6, 3", "7, 4"})
@@ -71,15 +71,15 @@ final class MemberChecksTest {
                 MemberChecks checks = checks(voters, started, answering);
                 for (int id = 1; id <= voters; id++) {
                     int startedOthers = id <= started ? started - 1 : started;
-                    boolean down = id > answering;
+                    int answeringOthers = id <= answering ? answering - 1 : answering;
                     EtcdError expected = null;
                     if (startedOthers < needed) {
                         expected = EtcdError.MEMBER_NOT_ENOUGH_STARTED;
-                    } else if (!down && answering - 1 < needed) {
+                    } else if (answeringOthers < needed) {
                         expected = EtcdError.UNHEALTHY;
                     }
                     long going = id;
-                    assertThat(refusal(() -> checks.removal(going)))
+                    assertThat(refusal(() -> checks.removal(going, present(checks))))
                             .as("%d of %d started, %d answer", id, started, answering)
                             .isEqualTo(expected);
                 }
@@ -107,7 +107,55 @@ final class MemberChecksTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7})
     void a_learner_may_always_go(int voters) {
-        assertThat(refusal(() -> checks(voters, 1, 1).removal(LEARNER))).isNull();
+        MemberChecks checks = checks(voters, 1, 1);
+
+        assertThat(refusal(() -> checks.removal(LEARNER, present(checks)))).isNull();
+    }
+
+    @Test
+    void a_member_that_has_just_come_back_is_not_taken_for_down() {
+        MemberChecks checks = checks(3, 3, 1);
+        answer(2);
+
+        assertThat(refusal(() -> checks.removal(2, present(checks))))
+                .isEqualTo(EtcdError.UNHEALTHY);
+        assertThat(refusal(() -> checks.removal(3, present(checks)))).as("the dead one").isNull();
+
+        answer(3);
+        assertThat(refusal(() -> checks.removal(3, present(checks))))
+                .isEqualTo(EtcdError.UNHEALTHY);
+    }
+
+    @Test
+    void a_member_that_has_just_died_is_not_counted_on() {
+        MemberChecks checks = checks(3, 3, 3);
+        answer(2);
+
+        assertThat(refusal(() -> checks.removal(2, present(checks))))
+                .isEqualTo(EtcdError.UNHEALTHY);
+        assertThat(refusal(() -> checks.addition(true, present(checks))))
+                .isEqualTo(EtcdError.UNHEALTHY);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3, 3, 2, false",
+        "3, 2, 2, true",
+        "3, 2, 1, true",
+        "3, 2, 3, false",
+        "2, 2, 2, false",
+        "5, 4, 2, false"
+    })
+    void a_voter_keeps_its_address_while_the_majority_needs_it(
+            int voters, int answering, long id, boolean refused) {
+        MemberChecks checks = checks(voters, voters, answering);
+
+        assertThat(refusal(() -> checks.move(id, List.of("http://new:1"), present(checks))))
+                .isEqualTo(refused ? EtcdError.UNHEALTHY : null);
+    }
+
+    private static RollCall present(MemberChecks checks) {
+        return checks.rollCall().toCompletableFuture().join();
     }
 
     private static EtcdError refusal(ThrowingCallable check) {
@@ -131,9 +179,12 @@ final class MemberChecksTest {
         health.tick();
         var checks = new MemberChecks(cluster, health, health::diskStalls, STRICT);
 
-        checks.update(3, List.of("https://a:1"));
-        checks.update(2, List.of("http://a:2", "https://a:1"));
-        assertThatThrownBy(() -> checks.update(2, List.of("https://a:1")))
+        checks.scheme(3, List.of("https://a:1"));
+        checks.scheme(2, List.of("http://a:2", "https://a:1"));
+        assertThatThrownBy(() -> checks.scheme(2, List.of("https://a:1")))
+                .hasMessage(EtcdError.PEERS_WITHOUT_TLS.message());
+        assertThatThrownBy(() -> checks.scheme(0, List.of("https://a:1")))
+                .as("a new member")
                 .hasMessage(EtcdError.PEERS_WITHOUT_TLS.message());
     }
 
@@ -234,9 +285,11 @@ final class MemberChecksTest {
         timer.passMillis(PeerHealth.HEALTHY_MILLIS);
         var checks = new MemberChecks(cluster, health, id -> id == stalled, STRICT);
 
-        assertThat(refusal(() -> checks.removal(2))).isEqualTo(EtcdError.UNHEALTHY);
-        assertThat(refusal(() -> checks.addition(false))).isEqualTo(EtcdError.UNHEALTHY);
-        assertThat(refusal(() -> checks.removal(stalled))).isNull();
+        assertThat(refusal(() -> checks.removal(2, present(checks))))
+                .isEqualTo(EtcdError.UNHEALTHY);
+        assertThat(refusal(() -> checks.addition(false, present(checks))))
+                .isEqualTo(EtcdError.UNHEALTHY);
+        assertThat(refusal(() -> checks.removal(stalled, present(checks)))).isNull();
     }
 
     @ParameterizedTest

@@ -145,7 +145,7 @@ final class StepAsideTest {
     @Test
     void a_leader_whose_disk_hangs_hands_over_and_says_why_until_it_is_back() {
         disk = 7;
-        run(2200);
+        run(2100);
 
         assertThat(consensus.successors).containsOnly(2L);
         assertThat(consensus.aside).isFalse();
@@ -176,6 +176,7 @@ final class StepAsideTest {
 
         assertThat(health.troubles()).containsExactly("it has been applying one entry for 2 s");
         assertThat(consensus.aside).isTrue();
+        assertThat(consensus.resigned).isTrue();
     }
 
     @ParameterizedTest
@@ -357,7 +358,7 @@ final class StepAsideTest {
             blocked.tick(
                     0,
                     new Activity(true, 0, 0, 0),
-                    new Surroundings(true, 0, false, false, "", 0, false));
+                    new Surroundings(true, 0, false, false, false, "", 0, false));
         }
 
         assertThat(blocked.troubles())
@@ -462,7 +463,7 @@ final class StepAsideTest {
         }
         disk = 0;
 
-        Map.of("held up", 700, "slow", 1700, "stuck", 2000, "silent", 2700, "refuses", 3000)
+        Map.of("held up", 700, "slow", 1700, "stuck", 2000, "silent", 2200, "refuses", 3000)
                 .forEach(
                         (step, millis) ->
                                 assertThat(steps.get(step))
@@ -586,7 +587,7 @@ final class StepAsideTest {
             case "event loop" -> health.watch(task -> {});
             case "follower" -> {
                 applied = 9;
-                others.get(2L).setAppliedIndex(9);
+                others.get(2L).setAppliedIndex(9).addReplaceableMemberIds(1);
             }
             default -> fixture.leadership.set(new Leader(0, 1, false));
         }

@@ -207,6 +207,43 @@ final class ProposalsTest {
     }
 
     @Test
+    void writes_wait_for_a_commit_through_their_timeouts_but_not_after_a_refusal() {
+        assertThat(proposals.awaitedCommit()).isZero();
+        put("a");
+        long awaited = proposals.awaitedCommit();
+        attempts.get(0).result.completeExceptionally(new IllegalStateException("the log is full"));
+        nowNanos += 7_001_000_000L;
+        proposals.tick();
+        assertThat(proposals.awaitedCommit()).isEqualTo(awaited).isNotZero();
+
+        put("b");
+        assertThat(proposals.awaitedCommit()).isEqualTo(awaited);
+        attempts.get(1).result.completeExceptionally(new EntryRejectedException());
+        assertThat(proposals.awaitedCommit()).as("refused for space").isZero();
+
+        put("c");
+        attempts.get(2).result.complete(null);
+        assertThat(proposals.awaitedCommit()).as("committed, and not yet applied").isZero();
+    }
+
+    @Test
+    void an_entry_that_has_come_in_a_snapshot_holds_up_no_further_writes() {
+        CompletableFuture<Message> skipped = put("a");
+        CompletableFuture<Message> later = put("b");
+        put("c");
+
+        proposals.stateReplaced();
+        proposals.applied(PROPOSER, entry(attempts.get(2)).sequence(), List.of());
+        applied(attempts.get(3));
+        proposals.flush();
+
+        assertThat(error(skipped)).isEqualTo(EtcdError.TIMEOUT);
+        assertThat(later).isCompleted();
+        assertThat(entry(attempts.get(4)).commands().get(0).getPut().getKey().toStringUtf8())
+                .isEqualTo("c");
+    }
+
+    @Test
     void giving_up_ends_only_the_commands_that_wait() {
         CompletableFuture<Message> waiting = put("a");
         nowNanos += 1;

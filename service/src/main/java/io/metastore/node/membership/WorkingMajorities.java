@@ -1,0 +1,105 @@
+package io.metastore.node.membership;
+
+import io.metastore.api.etcdserverpb.Member;
+import io.metastore.node.health.MemberHealth;
+import io.metastore.peer.DiskRoom;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Finds the majorities that could work: voters that sync, and of which each two reach each other.
+ * They may be slow or short of space. Any thread.
+ *
+ * <p>A leader may not see all of such a majority. Say that its disk hangs, and its link to G is
+ * cut. Only F knows that F and G could go on. So each member tells the others which of them it
+ * could replace. A leader is answered by a majority, and two majorities share a member, so it
+ * always hears of one that could work (ADR 0105).
+ */
+final class WorkingMajorities {
+    /**
+     * A member offers to lead only with those that have answered it so lately. An old leader may
+     * never get its lead back, and must not give it up for a member that has just died.
+     */
+    static final long NEWS_MILLIS_MAX = PeerHealth.TICK_MILLIS + 300;
+
+    private final ClusterView cluster;
+    private final PeerHealth peers;
+    private final MemberHealth health;
+
+    WorkingMajorities(ClusterView cluster, PeerHealth peers, MemberHealth health) {
+        this.cluster = cluster;
+        this.peers = peers;
+        this.health = health;
+    }
+
+    /** Whether this member belongs to one, or is connected with all members of one. */
+    boolean isConnectedWithOne() {
+        return reachEachOther(partners(), majority() - (health.diskStalls() ? 0 : 1));
+    }
+
+    /** The voters without which this member could lead one. */
+    List<Long> replaceable() {
+        if (!health.mayTakeOver() || cluster.isLearner()) {
+            return List.of();
+        }
+        long newsMillis = health.patience().millis(NEWS_MILLIS_MAX);
+        List<Long> partners = those(partners(), id -> peers.hasAnsweredWithin(id, newsMillis));
+        return those(
+                otherVoters(),
+                spared ->
+                        reachEachOther(those(partners, id -> !id.equals(spared)), majority() - 1));
+    }
+
+    /**
+     * The best voter that could lead one without this member. A leader without room takes no data.
+     */
+    Optional<Member> heir() {
+        // What this member has heard itself is newer than what it is told.
+        if (those(otherVoters(), id -> !peers.diskStalls(id)).size() < majority()) {
+            return Optional.empty();
+        }
+        return peers.successors().stream()
+                .filter(peers::couldReplaceThisMember)
+                .min(Comparator.comparing(id -> peers.diskRoom(id).orElse(DiskRoom.BELOW_QUARTER)))
+                .flatMap(cluster::member);
+    }
+
+    /** The other voters that sync, and are connected with this one in both directions. */
+    private List<Long> partners() {
+        return those(
+                otherVoters(),
+                id ->
+                        peers.isActive(id)
+                                && !peers.diskStalls(id)
+                                && !peers.failsToReach(id, cluster.self()));
+    }
+
+    /** Whether so many of these members are all connected with each other. */
+    private boolean reachEachOther(List<Long> ids, int count) {
+        for (int first = 0; count > 0 && first + count <= ids.size(); first++) {
+            long chosen = ids.get(first);
+            List<Long> rest = ids.subList(first + 1, ids.size());
+            if (reachEachOther(those(rest, id -> peers.areConnected(chosen, id)), count - 1)) {
+                return true;
+            }
+        }
+        return count == 0;
+    }
+
+    private List<Long> otherVoters() {
+        return cluster.voters().stream()
+                .map(Member::getID)
+                .filter(id -> id != cluster.self())
+                .toList();
+    }
+
+    private int majority() {
+        return cluster.voters().size() / 2 + 1;
+    }
+
+    private static List<Long> those(List<Long> ids, Predicate<Long> condition) {
+        return ids.stream().filter(condition).toList();
+    }
+}
