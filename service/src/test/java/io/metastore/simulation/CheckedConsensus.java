@@ -158,6 +158,12 @@ record CheckedConsensus(Consensus real, long self, Promises promises) implements
     }
 
     @Override
+    public void resign() {
+        promises.count("resignations");
+        real.resign();
+    }
+
+    @Override
     public void close() {
         real.close();
     }

@@ -35,6 +35,7 @@ final class Cluster {
     private boolean autoRepair;
     private ReadMode readMode = ReadMode.INDEX;
     private long quotaBytes = -1;
+    private long reserveBytes;
     private @Nullable List<Inconsistency> findings;
 
     /**
@@ -128,6 +129,17 @@ final class Cluster {
     /** Takes effect at the next start of each member. */
     void setQuotaBytes(long bytes) {
         quotaBytes = bytes;
+    }
+
+    long reserveBytes() {
+        return reserveBytes;
+    }
+
+    /** Restarts all members with {@code --disk-reserve-bytes}. */
+    void reserve(long bytes) {
+        reserveBytes = bytes;
+        running().forEach(SimulatedMember::crash);
+        members().forEach(SimulatedMember::start);
     }
 
     ReadMode readMode() {

@@ -11,12 +11,14 @@ import io.metastore.raft.CorruptLogException;
 import io.metastore.raft.jraft.JRaftConsensus;
 import io.metastore.raft.jraft.network.PeerAccess;
 import io.metastore.simulation.jvm.Jvm;
+import io.metastore.simulation.jvm.Ports;
 import io.metastore.simulation.jvm.SimulatedFiles;
 import io.metastore.simulation.jvm.SimulatedThread;
 import io.metastore.simulation.process.Lane;
 import io.metastore.simulation.process.Process;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -36,6 +38,7 @@ final class RealHost implements Host {
     private Node node;
     private CompletableFuture<Void> started;
     private boolean damageDue;
+    private OptionalLong logBytes = OptionalLong.empty();
     private @Nullable Boolean losesPower;
     private @Nullable FlippedBit damage;
 
@@ -66,6 +69,15 @@ final class RealHost implements Host {
     /** The next run finds a wrong bit in its vote or its snapshot's position. Later ones do not. */
     void damageNextRun() {
         damageDue = true;
+    }
+
+    /** The next runs have so little memory for entries that a life can fill it. */
+    void limitLog(long bytes) {
+        logBytes = OptionalLong.of(bytes);
+    }
+
+    Ports ports() {
+        return machine.ports();
     }
 
     /** Decides whether the next end is a power failure, which is otherwise drawn. */
@@ -102,6 +114,7 @@ final class RealHost implements Host {
         damage = damageDue ? FlippedBit.in(directory, lane.random()) : null;
         damageDue = false;
         jvm = new Jvm(cluster.scheduler(), process, machine);
+        logBytes.ifPresent(jvm::setLogBytes);
         started = new CompletableFuture<>();
         jvm.within(
                 () -> {

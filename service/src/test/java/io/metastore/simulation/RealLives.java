@@ -52,7 +52,7 @@ public final class RealLives {
                     5L,
                     plan(0, 5, 150, LogDrops::new, 0));
 
-    /** From here up to the careless lives, the last digit chooses among {@link #SICK_PLANS}. */
+    /** From here up to the mixed faults, the last digit chooses among {@link #SICK_PLANS}. */
     private static final long FIRST_SICK_SEED = 1_000_000_000;
 
     private static final Plan SICK = new Plan(3, 5, 100, 14_000, SickMachines::new);
@@ -68,6 +68,13 @@ public final class RealLives {
                     SICK,
                     SICK.withFeatures(),
                     new Plan(5, 5, 150, 14_000, SickMachines::new));
+
+    /** From here up to the careless lives, several faults come at once. */
+    private static final long FIRST_MIXED_SEED = 1_900_000_000;
+
+    /** The first of these seeds have a stalled leader, and one of these faults beside it. */
+    private static final List<FaultMix.Kind> SECOND_FAULTS =
+            List.of(FaultMix.Kind.CUT, FaultMix.Kind.THROTTLED, FaultMix.Kind.FULL_DISK);
 
     /** The seeds of the gate. Those with a comment have found a fault. */
     private static final long[] FIXED = {
@@ -95,6 +102,9 @@ public final class RealLives {
         1_000_000_004,
         1_000_000_005,
         1_000_000_006,
+        1_900_000_000,
+        1_900_000_001,
+        1_900_000_002,
         2_000_000_000, // Disks are put back to two different moments.
         2_000_000_001, // Members are restored from unequal backups.
         2_000_000_002, // Lost members return after --force-new-cluster.
@@ -220,9 +230,23 @@ public final class RealLives {
                 cluster -> new UnnoticedFault(cluster, kind));
     }
 
+    private static Plan mixed(long number) {
+        FaultMix.Kind second =
+                number < SECOND_FAULTS.size() ? SECOND_FAULTS.get((int) number) : null;
+        return new Plan(
+                second != null || number % 2 == 0 ? 3 : 5,
+                3,
+                300,
+                MixedFaults.ACTIVE_MILLIS,
+                cluster -> new MixedFaults(cluster, second));
+    }
+
     private static List<String> exercisedFrom(long seed) {
         if (isCareless(seed)) {
             return CarelessLife.EXERCISED;
+        }
+        if (seed >= FIRST_MIXED_SEED) {
+            return List.of("hand-overs", "leaders kept for reads");
         }
         return seed < FIRST_SICK_SEED
                 ? EXERCISED
@@ -230,6 +254,9 @@ public final class RealLives {
     }
 
     private static Plan planOf(long seed) {
+        if (seed >= FIRST_MIXED_SEED) {
+            return mixed(seed - FIRST_MIXED_SEED);
+        }
         if (seed >= FIRST_SICK_SEED) {
             return SICK_PLANS.get((int) (seed % SICK_PLANS.size()));
         }

@@ -278,7 +278,8 @@ final class SimulatedMember {
                 new CompactionSettings(
                         7, 10, new AutoCompactionSettings(AutoCompactionSettings.Mode.REVISION, 0)),
                 new VerificationSettings(false, true, 4_000, 3_000),
-                new SpaceLimits(cluster.quotaBytes(), OptionalLong.of(0), 64 << 20),
+                new SpaceLimits(
+                        cluster.quotaBytes(), OptionalLong.of(cluster.reserveBytes()), 64 << 20),
                 CHEAP_PASSWORDS,
                 () -> values);
     }

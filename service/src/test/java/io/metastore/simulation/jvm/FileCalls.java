@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /**
  * The files of rewritten classes. They are real ones, but {@link SimulatedFiles} does the syncs,
- * and nothing depends on the order of a directory or on the free space.
+ * and nothing depends on the order of a directory or on the real free space.
  */
 public final class FileCalls {
     private static final long FREE_BYTES = 1L << 40;
@@ -106,6 +106,7 @@ public final class FileCalls {
 
     @Replaces("java/nio/file/FileStore.getUsableSpace")
     public static long usableSpace(FileStore unused) {
-        return FREE_BYTES;
+        Jvm jvm = Jvm.current();
+        return jvm == null ? FREE_BYTES : Math.min(FREE_BYTES, jvm.machine.files().freeBytes());
     }
 }

@@ -33,6 +33,8 @@ public final class Jvm {
     final Map<String, Object> statics = new HashMap<>();
     final List<SimulatedSocket> sockets = new ArrayList<>();
 
+    long logBytes = 64 << 20;
+
     private final Scheduler scheduler;
     private final Process process;
     private final Lane kernel;
@@ -50,6 +52,11 @@ public final class Jvm {
     private static void useClockOf(Scheduler scheduler) {
         JdkHooks.running = JdkHooks.running == null ? Thread.currentThread() : JdkHooks.running;
         JdkHooks.clock = scheduler::nowNanos;
+    }
+
+    /** Sets the memory for entries of the log, before the member is created. */
+    public void setLogBytes(long bytes) {
+        logBytes = bytes;
     }
 
     /** The one whose code runs; null between the steps of processes. */

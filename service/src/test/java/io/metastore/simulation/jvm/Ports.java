@@ -7,6 +7,7 @@ import io.netty.channel.ChannelId;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
@@ -22,6 +23,7 @@ public final class Ports {
     private final Map<Integer, Long> machines = new HashMap<>();
     private final Map<Long, SimulatedServerSocket> listeners = new HashMap<>();
     private final Map<Set<Long>, Long> rejectedUntilNanos = new HashMap<>();
+    private final Map<List<Long>, Long> droppedUntilNanos = new HashMap<>();
     private int sockets;
 
     public Ports(Scheduler scheduler, Network network, Lane timers) {
@@ -37,6 +39,11 @@ public final class Ports {
     /** A firewall refuses new connections between two machines for some time. */
     public void reject(long one, long other, long nanos) {
         rejectedUntilNanos.put(Set.of(one, other), scheduler.nowNanos() + nanos);
+    }
+
+    /** A firewall drops all packets of the connections that one machine opens to another. */
+    public void drop(long dialer, long listener, long nanos) {
+        droppedUntilNanos.put(List.of(dialer, listener), scheduler.nowNanos() + nanos);
     }
 
     boolean rejects(long from, long to) {
@@ -91,11 +98,16 @@ public final class Ports {
     final class Pipe {
         private final long from;
         private final long to;
+        private final List<Long> dialerAndListener;
         private final Queue<Runnable> onItsWay = new ArrayDeque<>();
         private long arrived;
         private boolean watched;
 
-        Pipe(long from, long to) {
+        /**
+         * @param outward whether it leads away from the machine that has opened the connection
+         */
+        Pipe(long from, long to, boolean outward) {
+            this.dialerAndListener = outward ? List.of(from, to) : List.of(to, from);
             this.from = from;
             this.to = to;
         }
@@ -113,7 +125,9 @@ public final class Ports {
 
         private void transmit() {
             long end = arrived + onItsWay.size();
-            network.send(from, to, "packet", () -> arrive(end));
+            if (scheduler.nowNanos() >= droppedUntilNanos.getOrDefault(dialerAndListener, 0L)) {
+                network.send(from, to, "packet", () -> arrive(end));
+            }
             if (!watched) {
                 watched = true;
                 timers.after(RETRANSMIT_NANOS, "retransmit", this::retransmit);

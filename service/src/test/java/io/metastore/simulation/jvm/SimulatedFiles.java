@@ -61,6 +61,8 @@ public final class SimulatedFiles implements AutoCloseable {
     private final Map<FileChannel, Opened> open = new HashMap<>();
     private long hangsUntilNanos;
     private boolean snapshotsHang;
+    private long slowNanos;
+    private long freeBytes = Long.MAX_VALUE;
     private int operationsToHarm;
     private Runnable harm = () -> {};
 
@@ -80,6 +82,20 @@ public final class SimulatedFiles implements AutoCloseable {
     public void hangLog(long nanos) {
         hang(nanos);
         snapshotsHang = false;
+    }
+
+    /** Each sync takes so much longer. */
+    public void slowDown(long nanos) {
+        slowNanos = nanos;
+    }
+
+    /** Sets the free space that the disk reports. Writes still succeed. */
+    public void setFreeBytes(long bytes) {
+        freeBytes = bytes;
+    }
+
+    long freeBytes() {
+        return freeBytes;
     }
 
     /** Does something before the n-th sync, rename or deletion from now on; with 0, never. */
@@ -116,7 +132,7 @@ public final class SimulatedFiles implements AutoCloseable {
         operation();
         boolean spared = !snapshotsHang && opened.path().toString().contains("/snapshot");
         long hangs = spared ? 0 : Math.max(0, hangsUntilNanos - scheduler.nowNanos());
-        SimulatedThread.sleep(hangs + lane.mostlyUpTo(SYNC_NANOS_MAX));
+        SimulatedThread.sleep(hangs + slowNanos + lane.mostlyUpTo(SYNC_NANOS_MAX));
         // Another thread may have deleted a directory meanwhile.
         if (!opened.inode().isDirectory || Files.exists(opened.path())) {
             sync(opened.path(), opened.inode());

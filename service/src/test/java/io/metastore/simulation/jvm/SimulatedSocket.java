@@ -82,7 +82,7 @@ public final class SimulatedSocket extends AbstractChannel {
             fail(promise, new ConnectException("no route to host"));
             return;
         }
-        out = ports.new Pipe(jvm.machine.id(), machine);
+        out = ports.new Pipe(jvm.machine.id(), machine, true);
         out.send(() -> knock(machine, promise));
         eventLoop()
                 .schedule(
@@ -93,7 +93,7 @@ public final class SimulatedSocket extends AbstractChannel {
 
     /** The first packet has arrived at the other machine. */
     private void knock(long machine, ChannelPromise promise) {
-        Ports.Pipe back = ports.new Pipe(machine, jvm.machine.id());
+        Ports.Pipe back = ports.new Pipe(machine, jvm.machine.id(), false);
         SimulatedServerSocket listener = ports.listener(machine);
         if (listener == null || ports.rejects(jvm.machine.id(), machine)) {
             back.send(

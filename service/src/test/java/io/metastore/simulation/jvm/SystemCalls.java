@@ -36,6 +36,11 @@ public final class SystemCalls {
         return 1 << 30;
     }
 
+    @Replaces("io/metastore/sharing/HeapShares.logBytes")
+    public static long logBytes(long heapBytes) {
+        return Jvm.current() == null ? heapBytes / 16 : Jvm.current().logBytes;
+    }
+
     @Replaces("java/util/concurrent/ThreadLocalRandom.nextInt")
     public static int nextInt(ThreadLocalRandom unused, int origin, int bound) {
         return SimulatedThread.random().nextInt(origin, bound);

@@ -43,6 +43,7 @@ public enum Workaround {
     SYNCED_CONFIRMATIONS("EarlyCommits", "isCommitted"),
     ANNOUNCED_READ_MODE("EarlyElection", "readsByIndex"),
     TIME_LEFT(Map.of("node/lease/WaitingKeepAlives", "getStandingMillis")),
+    WORKING_MAJORITIES(Map.of("node/membership/WorkingMajorities", "!mayTakeOver")),
     /** This one is a setting. */
     READ_MODE_INDEX("", "");
 
