@@ -27,7 +27,8 @@ import java.util.Objects;
  * a kubelet give the answer.
  */
 public final class TrialJobs {
-    private static final String COMPONENT = "trial";
+    /** Also the name of the container. */
+    public static final String COMPONENT = "trial";
 
     /**
      * Kubernetes then deletes the job, so an old result proves nothing, and a failure is retried.

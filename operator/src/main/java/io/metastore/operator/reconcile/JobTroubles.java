@@ -48,6 +48,18 @@ public final class JobTroubles {
         return pending.flatMap(pod -> obstacle(pod).stream()).findFirst().map(JobTroubles::start);
     }
 
+    /**
+     * Whether a container has ended with 0. A sidecar that a mesh has added may keep its job
+     * running.
+     */
+    public boolean hasSucceeded(Job job, String container) {
+        return pods(job).stream()
+                .flatMap(pod -> pod.getStatus().getContainerStatuses().stream())
+                .filter(status -> status.getName().equals(container) && status.getState() != null)
+                .map(status -> status.getState().getTerminated())
+                .anyMatch(end -> end != null && Integer.valueOf(0).equals(end.getExitCode()));
+    }
+
     /** Why a pod that is restarted after each failure does not run; empty if nothing is known. */
     public Optional<String> of(Pod pod) {
         if ("Pending".equals(pod.getStatus().getPhase())) {

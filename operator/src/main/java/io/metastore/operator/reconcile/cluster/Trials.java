@@ -93,6 +93,9 @@ final class Trials {
     }
 
     private Trial result(MetaStoreCluster cluster, Job job) {
+        if (troubles.hasSucceeded(job, TrialJobs.COMPONENT)) {
+            return Trial.PASSED;
+        }
         return switch (JobState.of(job)) {
             case COMPLETE -> Trial.PASSED;
             case FAILED ->

@@ -35,6 +35,21 @@ final class TrialsTest extends ReconcilerFixture {
     }
 
     @Test
+    void a_sidecar_that_runs_on_does_not_keep_the_trial_from_passing() {
+        loseNode(PLAIN);
+        create(
+                """
+                {apiVersion: v1, kind: Pod, metadata: {name: trial},
+                 status: {phase: Running, containerStatuses: [
+                   {name: proxy, state: {running: {}}}, {name: trial, state: {terminated: {exitCode: 0}}}]}}
+                """);
+
+        restartAndReconcile();
+
+        assertThat(members.list()).hasSize(2);
+    }
+
+    @Test
     void a_new_operator_at_each_step_ends_the_trial_after_the_member() {
         loseNode(PLAIN);
         endTrial("Complete");
