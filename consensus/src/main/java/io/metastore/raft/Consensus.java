@@ -3,6 +3,7 @@ package io.metastore.raft;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -140,6 +141,14 @@ public interface Consensus extends AutoCloseable {
     /** The snapshots that this member is sending or receiving. */
     default List<SnapshotTransfer> transfers() {
         return List.of();
+    }
+
+    /**
+     * Who votes by the last configuration in this log; empty if that is not known. A voter of the
+     * member list gets its vote only when it has caught up. Never waits.
+     */
+    default Optional<Set<Long>> voters() {
+        return Optional.empty();
     }
 
     /** What this member knows at this moment. Cheap. */

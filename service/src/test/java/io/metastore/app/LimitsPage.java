@@ -22,7 +22,7 @@ final class LimitsPage {
             - As in etcd, a client that may write can fill the quota of its tenant. In `default`, that is the quota of the cluster.
             - Many clients that do not read their responses can delay the large responses of their tenant for some seconds. From `default`, that also hits the other tenants.
             - Writes are applied one at a time. One that deletes 100,000 keys, or ends a lease with as many, can take seconds.
-              While the member [advances through it](#large-reads-and-writes), no write times out.
+              While the member [advances through it](#large-reads-and-writes), no write in the log times out.
             - A client that floods a member with large requests, and never finishes them, makes Java's collector pause the member for 100 ms or more at a time.
             - A new process is slower for its first minute or two.
             - A member that takes over four fifths of its machine's memory collects garbage more often, and is slower. With 512 MiB, a full quota can cause that.
@@ -51,7 +51,7 @@ final class LimitsPage {
             - A watcher that is behind takes memory for a page of history before it reads it. Pages shrink as the memory fills, so all watchers go on.
             - A watcher gets the previous values of a large revision, such as the deletion of a prefix, in pieces too. The other watchers of its stream wait meanwhile.
               If it does not allow fragments, the member reads the values twice, and the JSON gateway sends the one line in several chunks.
-            - The deletion of a million keys takes seconds to apply. It gets its response, and so do the writes behind it: the time in which the member
+            - The deletion of a million keys takes seconds to apply. It gets its response, and so do the writes behind it, unless their [tenant](tenants.md) has used up its own time. The time in which the member
               advances through such an entry does not count towards `request timed out`. The client's own deadline still applies, and `etcdctl` waits only 5 s
               without `--command-timeout`.
             - Leases that expire together end as fast as the cluster can apply that, 500 at a time, and other writes pass in between.

@@ -60,6 +60,7 @@ public final class FakeConsensus implements Consensus {
 
     public boolean aside;
     public boolean resigned;
+    public Optional<Set<Long>> voters = Optional.empty();
     public Optional<Lineage> lineage = Optional.empty();
 
     private List<Peer> addresses = List.of();
@@ -77,6 +78,11 @@ public final class FakeConsensus implements Consensus {
     @Override
     public void standAside(boolean aside) {
         this.aside = aside;
+    }
+
+    @Override
+    public Optional<Set<Long>> voters() {
+        return voters;
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
@@ -155,6 +156,11 @@ record CheckedConsensus(Consensus real, long self, Promises promises) implements
     @Override
     public void standAside(boolean aside) {
         real.standAside(aside);
+    }
+
+    @Override
+    public Optional<Set<Long>> voters() {
+        return real.voters();
     }
 
     @Override

@@ -363,6 +363,11 @@ public final class JRaftConsensus implements Consensus {
     }
 
     @Override
+    public Optional<Set<Long>> voters() {
+        return Optional.ofNullable(running).filter(RunningNode::isOpen).map(RunningNode::voters);
+    }
+
+    @Override
     public ConsensusStatus status() {
         RunningNode node = running;
         return node == null ? NOT_STARTED : node.status();

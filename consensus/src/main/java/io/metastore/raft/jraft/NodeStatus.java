@@ -4,11 +4,13 @@ import io.metastore.raft.ConsensusStatus;
 import io.metastore.raft.Role;
 import io.metastore.raft.jraft.network.PeerIds;
 import io.metastore.raft.jraft.storage.VoteFile;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Builds a member's {@link ConsensusStatus} from the parts of the library. While the library is
- * blocked, the leader and the indexes are the last known ones. Any thread.
+ * blocked, the leader, the voters and the indexes are the last known ones. Any thread.
  */
 final class NodeStatus {
     private final GuardedNode node;
@@ -16,6 +18,7 @@ final class NodeStatus {
     private final VoteFile voteFile;
     private volatile long lastLeaderId = PeerIds.NONE;
     private volatile long lastAppliedIndex;
+    private volatile Set<Long> lastVoters = Set.of();
 
     NodeStatus(GuardedNode node, StateMachineDriver driver, VoteFile voteFile) {
         this.node = node;
@@ -42,6 +45,18 @@ final class NodeStatus {
         long id = node.unlessBlocked(() -> PeerIds.idOf(node.getLeaderId()), lastLeaderId);
         lastLeaderId = id;
         return id;
+    }
+
+    Set<Long> voters() {
+        Set<Long> ids =
+                node.unlessBlocked(
+                        () ->
+                                node.fields.configuration().getConf().getPeers().stream()
+                                        .map(PeerIds::idOf)
+                                        .collect(Collectors.toUnmodifiableSet()),
+                        lastVoters);
+        lastVoters = ids;
+        return ids;
     }
 
     /** Includes the library's own entries, which the driver does not see. */

@@ -49,6 +49,7 @@ import io.metastore.sharing.HeapShares;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import org.jboss.logging.Logger;
@@ -279,6 +280,10 @@ final class RunningNode implements AutoCloseable {
 
     ConsensusStatus status() {
         return status.read();
+    }
+
+    Set<Long> voters() {
+        return status.voters();
     }
 
     Activity activity() {

@@ -1,5 +1,6 @@
 package io.metastore.raft.jraft;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -111,6 +112,31 @@ final class StalledLogTest {
             } finally {
                 disk.complete(null);
             }
+        }
+    }
+
+    @Test
+    void forwarded_entries_that_get_no_answer_leave_room_for_reads() {
+        try (TestGroup group = new TestGroup(directory, 2).start()) {
+            TestMember leader = group.leader();
+            TestMember follower = group.others(leader).get(0);
+            leader.commit("before");
+            Eventually.get(follower.consensus().readBarrier());
+            byte[] endless = TestMember.NEVER.getBytes(UTF_8);
+
+            for (int round = 0; round < 2; round++) {
+                IntStream.range(0, 200)
+                        .mapToObj(
+                                call ->
+                                        follower.consensus()
+                                                .callLeader(endless, 300)
+                                                .exceptionally(late -> endless))
+                        .toList()
+                        .forEach(Eventually::get);
+            }
+
+            assertThat(Eventually.get(follower.consensus().readBarrier())).isPositive();
+            assertThat(follower.callMember(leader.id(), "poll")).startsWith("member poll");
         }
     }
 

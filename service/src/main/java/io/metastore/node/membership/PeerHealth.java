@@ -246,7 +246,11 @@ public final class PeerHealth {
         return contacts.getOrDefault(id, Contact.NONE).progress().getDiskStalls();
     }
 
-    /** Whether a member responds, lacks entries, and applies none. */
+    /** Whether the member responds, lacks entries, and applies none. */
+    boolean isWaiting(long id) {
+        return contacts.getOrDefault(id, Contact.NONE).waits();
+    }
+
     boolean isAnyWaiting() {
         return contacts.values().stream().anyMatch(Contact::waits);
     }

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /**
  * Keeps a member out of the lead while the others are better off without it. One that stands in the
@@ -72,7 +73,7 @@ public final class StepAside {
         this.cluster = cluster;
         this.peers = peers;
         this.health = health;
-        this.majorities = new WorkingMajorities(cluster, peers, health);
+        this.majorities = new WorkingMajorities(cluster, peers, health, consensus);
         this.leadership = leadership;
         this.consensus = consensus;
         this.environment = environment;
@@ -91,7 +92,7 @@ public final class StepAside {
         apartMillis = majorities.isConnectedWithOne() ? 0 : apartMillis + MemberHealth.TICK_MILLIS;
         Optional<Member> heir = majorities.heir();
         boolean cutOff = activity.leads() && heir.isPresent() && isApartFor(APART_MILLIS_MAX);
-        Optional<Member> fit = fitSuccessor();
+        Optional<Member> fit = fitSuccessor(activity.leads());
         Optional<Member> successor = cutOff || health.standsInTheWay() ? heir.or(() -> fit) : fit;
         health.tick(nowNanos, activity, surroundings(activity, successor.isPresent(), cutOff));
         boolean troubled = health.isAtFault();
@@ -183,10 +184,16 @@ public final class StepAside {
     }
 
     /** The best voter that is connected with a healthy majority of which this member is no part. */
-    private Optional<Member> fitSuccessor() {
+    private Optional<Member> fitSuccessor(boolean leads) {
         List<Long> fit = peers.successors().stream().filter(peers::isFit).toList();
+        // One that is behind may only be waiting for the disk of this leader. 0.7.0 names no heirs.
+        Stream<Long> waiting =
+                leads && health.diskStalls()
+                        ? syncingVoters().stream().filter(peers::isWaiting)
+                        : Stream.empty();
+        List<Long> able = Stream.concat(fit.stream(), waiting).toList();
         return fit.stream()
-                .filter(id -> reachesMajority(fit, id))
+                .filter(id -> reachesMajority(able, id))
                 .findFirst()
                 .flatMap(cluster::member);
     }

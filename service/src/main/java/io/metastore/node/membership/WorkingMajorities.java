@@ -3,6 +3,7 @@ package io.metastore.node.membership;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.node.health.MemberHealth;
 import io.metastore.peer.DiskRoom;
+import io.metastore.raft.Consensus;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -27,37 +28,44 @@ final class WorkingMajorities {
     private final ClusterView cluster;
     private final PeerHealth peers;
     private final MemberHealth health;
+    private final Consensus consensus;
 
-    WorkingMajorities(ClusterView cluster, PeerHealth peers, MemberHealth health) {
+    WorkingMajorities(
+            ClusterView cluster, PeerHealth peers, MemberHealth health, Consensus consensus) {
         this.cluster = cluster;
         this.peers = peers;
         this.health = health;
+        this.consensus = consensus;
     }
 
     /** Whether this member belongs to one, or is connected with all members of one. */
     boolean isConnectedWithOne() {
-        return reachEachOther(partners(), majority() - (health.diskStalls() ? 0 : 1));
+        List<Long> voters = voters();
+        return reachEachOther(partners(voters), majority(voters) - (health.diskStalls() ? 0 : 1));
     }
 
     /** The voters without which this member could lead one. */
     List<Long> replaceable() {
-        if (!health.mayTakeOver() || cluster.isLearner()) {
+        List<Long> voters = voters();
+        if (!health.mayTakeOver() || !voters.contains(cluster.self())) {
             return List.of();
         }
         long newsMillis = health.patience().millis(NEWS_MILLIS_MAX);
-        List<Long> partners = those(partners(), id -> peers.hasAnsweredWithin(id, newsMillis));
+        List<Long> partners =
+                those(partners(voters), id -> peers.hasAnsweredWithin(id, newsMillis));
+        int needed = majority(voters) - 1;
         return those(
-                otherVoters(),
-                spared ->
-                        reachEachOther(those(partners, id -> !id.equals(spared)), majority() - 1));
+                others(voters),
+                spared -> reachEachOther(those(partners, id -> !id.equals(spared)), needed));
     }
 
     /**
      * The best voter that could lead one without this member. A leader without room takes no data.
      */
     Optional<Member> heir() {
+        List<Long> voters = voters();
         // What this member has heard itself is newer than what it is told.
-        if (those(otherVoters(), id -> !peers.diskStalls(id)).size() < majority()) {
+        if (those(others(voters), id -> !peers.diskStalls(id)).size() < majority(voters)) {
             return Optional.empty();
         }
         return peers.successors().stream()
@@ -67,9 +75,9 @@ final class WorkingMajorities {
     }
 
     /** The other voters that sync, and are connected with this one in both directions. */
-    private List<Long> partners() {
+    private List<Long> partners(List<Long> voters) {
         return those(
-                otherVoters(),
+                others(voters),
                 id ->
                         peers.isActive(id)
                                 && !peers.diskStalls(id)
@@ -85,18 +93,21 @@ final class WorkingMajorities {
                 return true;
             }
         }
-        return count == 0;
+        return count <= 0;
     }
 
-    private List<Long> otherVoters() {
-        return cluster.voters().stream()
-                .map(Member::getID)
-                .filter(id -> id != cluster.self())
-                .toList();
+    /** Without those of the member list that have yet to get their vote. */
+    private List<Long> voters() {
+        List<Long> listed = cluster.voters().stream().map(Member::getID).toList();
+        return consensus.voters().map(voting -> those(listed, voting::contains)).orElse(listed);
     }
 
-    private int majority() {
-        return cluster.voters().size() / 2 + 1;
+    private List<Long> others(List<Long> voters) {
+        return those(voters, id -> id != cluster.self());
+    }
+
+    private static int majority(List<Long> voters) {
+        return voters.size() / 2 + 1;
     }
 
     private static List<Long> those(List<Long> ids, Predicate<Long> condition) {

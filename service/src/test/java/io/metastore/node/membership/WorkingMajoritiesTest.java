@@ -12,6 +12,8 @@ import io.metastore.peer.LeaderFitness;
 import io.metastore.raft.Activity;
 import io.metastore.raft.LogSync;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -54,6 +56,13 @@ final class WorkingMajoritiesTest {
 
         member.others.get(2L).addUnreachedMemberIds(1);
         member.run(PeerHealth.TICK_MILLIS);
+        assertThat(replaceable()).isEmpty();
+    }
+
+    @Test
+    void a_new_member_counts_only_when_it_has_its_vote() {
+        member.consensus.voters = Optional.of(Set.of(1L, 2L));
+
         assertThat(replaceable()).isEmpty();
     }
 

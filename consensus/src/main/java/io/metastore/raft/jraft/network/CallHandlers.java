@@ -32,7 +32,10 @@ public final class CallHandlers {
     private final Supplier<CompletionStage<Void>> takeover;
     private final Function<byte[], CompletionStage<byte[]>> readIndex;
     private final BooleanSupplier leading;
-    private final Semaphore room = new Semaphore(PeerCalls.IN_FLIGHT_MAX);
+    private final Semaphore others = new Semaphore(PeerCalls.IN_FLIGHT_MAX);
+
+    /** Forwarded entries wait for as long as no majority syncs, and reads must go on meanwhile. */
+    private final Semaphore entries = new Semaphore(PeerCalls.IN_FLIGHT_MAX);
 
     /**
      * @param takeover completes when a new leader has applied the entries of earlier terms
@@ -49,20 +52,21 @@ public final class CallHandlers {
     }
 
     public void addTo(RequestHandlers handlers) {
-        handlers.on(PeerRequests.CALL_LEADER, forLeader(handler::handleAsLeader));
-        handlers.on(PeerRequests.CALL_FOR_READ_INDEX, forLeader(readIndex));
+        handlers.on(PeerRequests.CALL_LEADER, forLeader(entries, handler::handleAsLeader));
+        handlers.on(PeerRequests.CALL_FOR_READ_INDEX, forLeader(others, readIndex));
         handlers.on(
                 PeerRequests.CALL_MEMBER,
-                (sender, body, answer) -> handle(body, answer, handler::handleAsMember));
+                (sender, body, answer) -> handle(others, body, answer, handler::handleAsMember));
         handlers.on(
                 PeerRequests.CALL_SERVER,
-                (sender, body, answer) -> handle(body, answer, handler::handleStranger));
+                (sender, body, answer) -> handle(others, body, answer, handler::handleStranger));
     }
 
-    private RequestHandler<BytesValue> forLeader(Function<byte[], CompletionStage<byte[]>> call) {
+    private RequestHandler<BytesValue> forLeader(
+            Semaphore room, Function<byte[], CompletionStage<byte[]>> call) {
         return (sender, body, answer) -> {
             if (leading.getAsBoolean()) {
-                handle(body, answer, bytes -> afterTakeover(() -> call.apply(bytes)));
+                handle(room, body, answer, bytes -> afterTakeover(() -> call.apply(bytes)));
             } else {
                 answer.fail(NOT_HANDLED, "not the leader");
             }
@@ -80,7 +84,10 @@ public final class CallHandlers {
     }
 
     private void handle(
-            BytesValue body, Answer answer, Function<byte[], CompletionStage<byte[]>> call) {
+            Semaphore room,
+            BytesValue body,
+            Answer answer,
+            Function<byte[], CompletionStage<byte[]>> call) {
         if (body.getValue().size() > PeerCalls.BODY_BYTES_MAX) {
             answer.fail(NOT_HANDLED, "request too large");
         } else if (!room.tryAcquire()) {
