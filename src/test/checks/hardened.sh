@@ -11,7 +11,7 @@ ip link set lo up
 
 work=$(mktemp -d)
 member=
-trap '[[ -z $member ]] || kill -9 "$member"; wait; rm -rf "$work"' EXIT
+trap '[[ -z $member ]] || kill -9 "$member" 2>/dev/null || true; wait; rm -rf "$work"' EXIT
 fail() {
     echo "hardened.sh: $*" >&2
     tail -n 30 "$work/log" >&2 || true
