@@ -3,10 +3,9 @@ package io.metastore.node.state;
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Keyspace;
-import io.metastore.engine.Outline;
+import io.metastore.engine.ObservedCursor;
 import io.metastore.engine.WriteBatch;
 import io.metastore.node.replication.ApplyProgress;
-import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,77 +102,17 @@ final class ReportingBatch implements WriteBatch {
 
     @Override
     public Cursor scan(Keyspace keyspace, byte[] from, byte @Nullable [] to, Direction direction) {
-        return new CountedCursor(batch.scan(keyspace, from, to, direction));
+        return new ObservedCursor(batch.scan(keyspace, from, to, direction), this::countRow);
     }
 
     @Override
     public Cursor scanMetadata(
             Keyspace latest, byte[] from, byte @Nullable [] to, Direction direction) {
-        return new CountedCursor(batch.scanMetadata(latest, from, to, direction));
+        return new ObservedCursor(batch.scanMetadata(latest, from, to, direction), this::countRow);
     }
 
     @Override
     public long countUpTo(Keyspace keyspace, byte[] from, byte @Nullable [] to, long max) {
         return batch.countUpTo(keyspace, from, to, max);
-    }
-
-    private final class CountedCursor implements Cursor {
-        private final Cursor cursor;
-
-        CountedCursor(Cursor cursor) {
-            this.cursor = cursor;
-        }
-
-        @Override
-        public boolean next() {
-            countRow();
-            return cursor.next();
-        }
-
-        @Override
-        public boolean skipTo(byte[] key) {
-            countRow();
-            return cursor.skipTo(key);
-        }
-
-        @Override
-        public byte[] key() {
-            return cursor.key();
-        }
-
-        @Override
-        public byte[] value() {
-            return cursor.value();
-        }
-
-        @Override
-        public ByteBuffer borrowValue() {
-            return cursor.borrowValue();
-        }
-
-        @Override
-        public ByteBuffer peekValue() {
-            return cursor.peekValue();
-        }
-
-        @Override
-        public int valueBytes() {
-            return cursor.valueBytes();
-        }
-
-        @Override
-        public @Nullable Outline outline() {
-            return cursor.outline();
-        }
-
-        @Override
-        public boolean isWorthSharing() {
-            return cursor.isWorthSharing();
-        }
-
-        @Override
-        public void close() {
-            cursor.close();
-        }
     }
 }

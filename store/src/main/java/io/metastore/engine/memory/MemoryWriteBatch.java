@@ -3,6 +3,7 @@ package io.metastore.engine.memory;
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Keyspace;
+import io.metastore.engine.ObservedCursor;
 import io.metastore.engine.WriteBatch;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,7 @@ final class MemoryWriteBatch implements WriteBatch {
     @Override
     public Cursor scan(Keyspace keyspace, byte[] from, byte @Nullable [] to, Direction direction) {
         requireOpen();
-        return new BatchCursor(this, editor.root(keyspace).scan(from, to, direction));
+        return untilNextWrite(editor.root(keyspace).scan(from, to, direction));
     }
 
     @Override
@@ -99,10 +100,17 @@ final class MemoryWriteBatch implements WriteBatch {
         }
     }
 
-    /** The number of writes so far. Cursors use it to detect that the tree has changed. */
-    long writes() {
-        requireOpen();
-        return writes;
+    private Cursor untilNextWrite(Cursor rows) {
+        long writesAtStart = writes;
+        return new ObservedCursor(
+                rows,
+                () -> {
+                    requireOpen();
+                    if (writes != writesAtStart) {
+                        throw new IllegalStateException(
+                                "the batch has written since the cursor was opened");
+                    }
+                });
     }
 
     private void requireOpen() {

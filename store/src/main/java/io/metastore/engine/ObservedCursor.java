@@ -1,38 +1,28 @@
-package io.metastore.engine.memory;
+package io.metastore.engine;
 
-import io.metastore.engine.Cursor;
-import io.metastore.engine.Outline;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A cursor over the tree of an open batch. The next write of the batch invalidates it. */
-final class BatchCursor implements Cursor {
-    private final MemoryWriteBatch batch;
+/** A cursor that runs a task before each move, such as a check or a count. */
+public final class ObservedCursor implements Cursor {
     private final Cursor cursor;
-    private final long writes;
+    private final Runnable beforeMove;
 
-    BatchCursor(MemoryWriteBatch batch, Cursor cursor) {
-        this.batch = batch;
+    public ObservedCursor(Cursor cursor, Runnable beforeMove) {
         this.cursor = cursor;
-        this.writes = batch.writes();
+        this.beforeMove = beforeMove;
     }
 
     @Override
     public boolean next() {
-        requireUnchanged();
+        beforeMove.run();
         return cursor.next();
     }
 
     @Override
     public boolean skipTo(byte[] key) {
-        requireUnchanged();
+        beforeMove.run();
         return cursor.skipTo(key);
-    }
-
-    private void requireUnchanged() {
-        if (batch.writes() != writes) {
-            throw new IllegalStateException("the batch has written since the cursor was opened");
-        }
     }
 
     @Override
