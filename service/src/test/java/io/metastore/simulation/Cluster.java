@@ -36,6 +36,7 @@ final class Cluster {
     private ReadMode readMode = ReadMode.INDEX;
     private long quotaBytes = -1;
     private long reserveBytes;
+    private int snapshotEntries = 25;
     private @Nullable List<Inconsistency> findings;
 
     /**
@@ -129,6 +130,15 @@ final class Cluster {
     /** Takes effect at the next start of each member. */
     void setQuotaBytes(long bytes) {
         quotaBytes = bytes;
+    }
+
+    int snapshotEntries() {
+        return snapshotEntries;
+    }
+
+    /** Takes effect at the next start of each member. */
+    void setSnapshotEntries(int entries) {
+        snapshotEntries = entries;
     }
 
     long reserveBytes() {

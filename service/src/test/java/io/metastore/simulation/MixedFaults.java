@@ -45,11 +45,16 @@ final class MixedFaults implements Script {
     private static final int SYNCS_OF_AN_ELECTION = 9;
     private static final long RESERVE_BYTES = 1 << 30;
     private static final List<Long> LOG_BYTES = List.of(16L << 10, 64L << 10, 64L << 20);
+
+    /** With less on its way for each sync, a slow disk could not keep up with the writes at all. */
+    private static final long SLOW_LOG_BYTES_MIN = 256 << 10;
+
     private static final ByteString KEY = ByteString.copyFromUtf8("steady");
 
     private final Cluster cluster;
     private final Lane lane;
     private final FaultMix mix;
+    private final boolean drawn;
     private final LeaseHolders holders;
     private final long slowSyncMillis;
     private final List<Caller> callers = new ArrayList<>();
@@ -69,7 +74,7 @@ final class MixedFaults implements Script {
     private boolean stopped;
 
     /**
-     * @param second what happens beside a stall of the leader's disk; null for a random mix
+     * @param second what happens before a stall of the leader's disk; null for a random mix
      */
     MixedFaults(Cluster cluster, @Nullable Kind second) {
         this.cluster = cluster;
@@ -80,13 +85,16 @@ final class MixedFaults implements Script {
                 second == null
                         ? FaultMix.drawn(size, lane.random())
                         : FaultMix.stalledLeaderAnd(second);
+        this.drawn = second == null;
         this.writtenMillis = new long[size];
         this.slowSyncMillis = mix.hasAny(Kind.SLOW_DISK) ? 20 + lane.upTo(280) : 0;
         for (SimulatedMember member : cluster.members()) {
-            host(member)
-                    .limitLog(
-                            LOG_BYTES.get(
-                                    second == null ? lane.random().nextInt(LOG_BYTES.size()) : 0));
+            long bytes = LOG_BYTES.get(drawn ? lane.random().nextInt(LOG_BYTES.size()) : 0);
+            host(member).limitLog(slowSyncMillis > 0 ? Math.max(bytes, SLOW_LOG_BYTES_MIN) : bytes);
+        }
+        if (slowSyncMillis > 0) {
+            // With a snapshot each second, a slow disk would never catch up from the log.
+            cluster.setSnapshotEntries(10_000);
         }
         cluster.reserve(RESERVE_BYTES);
         if (lane.random().nextInt(4) == 0) {
@@ -107,7 +115,9 @@ final class MixedFaults implements Script {
         cluster.scheduler().trace(cluster.world(), "faults", mix + " among " + names());
         long lateMillis = EARLY_MILLIS + lane.upTo(500);
         for (Fault fault : mix.faults()) {
-            after(lane.random().nextInt(3) == 0 ? 0 : lateMillis, () -> inflict(fault));
+            boolean early =
+                    drawn ? lane.random().nextInt(3) == 0 : fault.kind() != Kind.STALLED_DISK;
+            after(early ? 0 : lateMillis, () -> inflict(fault));
         }
         after(lateMillis, this::completed);
         after(

@@ -50,7 +50,6 @@ final class SimulatedMember {
     static final long CLUSTER = 77;
     private static final long REQUEST_MILLIS_MAX =
             NodeSettings.requestTimeoutMillis((int) RaftCore.ELECTION_MILLIS);
-    private static final int SNAPSHOT_ENTRIES = 25;
     private static final AuthSettings CHEAP_PASSWORDS = new AuthSettings(300_000, 4, null, 100);
 
     private final Cluster cluster;
@@ -245,7 +244,7 @@ final class SimulatedMember {
                                 "force-new-cluster-bump",
                                 "false",
                                 "snapshot-count",
-                                "" + SNAPSHOT_ENTRIES,
+                                "" + cluster.snapshotEntries(),
                                 "warning-apply-duration",
                                 "PT1000H"));
         return new NodeSettings(

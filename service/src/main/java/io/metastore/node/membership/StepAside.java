@@ -63,6 +63,8 @@ public final class StepAside {
     /** How long this member has been connected with no majority that works. */
     private long apartMillis;
 
+    private boolean led;
+
     StepAside(
             ClusterView cluster,
             PeerHealth peers,
@@ -89,7 +91,7 @@ public final class StepAside {
     void tick() {
         long nowNanos = environment.nanoTime().getAsLong();
         Activity activity = consensus.activity();
-        apartMillis = majorities.isConnectedWithOne() ? 0 : apartMillis + MemberHealth.TICK_MILLIS;
+        countApart(activity.leads());
         Optional<Member> heir = majorities.heir();
         boolean cutOff = activity.leads() && heir.isPresent() && isApartFor(APART_MILLIS_MAX);
         Optional<Member> fit = fitSuccessor(activity.leads());
@@ -110,6 +112,15 @@ public final class StepAside {
         } else {
             consensus.standAside(false);
         }
+    }
+
+    /** The reports that a new leader has may be from before the members that elected it were up. */
+    private void countApart(boolean leads) {
+        if (leads && !led) {
+            apartMillis = -PeerHealth.TICK_MILLIS;
+        }
+        led = leads;
+        apartMillis = majorities.isConnectedWithOne() ? 0 : apartMillis + MemberHealth.TICK_MILLIS;
     }
 
     private boolean isApartFor(long millis) {

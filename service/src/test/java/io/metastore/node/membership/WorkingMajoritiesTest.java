@@ -117,6 +117,19 @@ final class WorkingMajoritiesTest {
     }
 
     @Test
+    void a_new_leader_waits_for_new_reports_before_it_thinks_itself_cut_off() {
+        member.leads = false;
+        member.others.values().forEach(other -> other.addUnreachedMemberIds(1));
+        member.run(1000);
+        member.leads = true;
+        member.run(MemberHealth.TICK_MILLIS);
+        member.others.values().forEach(other -> other.clearUnreachedMemberIds());
+        member.run(5000);
+
+        assertThat(member.consensus.successors).isEmpty();
+    }
+
+    @Test
     void a_member_whose_writes_do_not_get_into_the_log_is_not_ready() {
         member.leads = false;
         health.watchWrites(() -> 7, () -> false);
