@@ -338,6 +338,34 @@ final class LostClusterIT {
         awaitNumbers(CLUSTER, new TenantNumbers(20, 20, 0));
     }
 
+    @Test
+    @Order(7)
+    void an_empty_cluster_beside_the_old_backup_adds_no_tenant() throws Exception {
+        lab.kubectl("delete", "msc", "second");
+        lab.kubectl("delete", "msc", CLUSTER, "--cascade=foreground");
+        lab.create(
+                """
+                apiVersion: metastore.io/v1alpha1
+                kind: MetaStoreCluster
+                metadata: {name: empty, namespace: default}
+                spec:
+                  replicas: 1
+                  tls: {}
+                  backup: {claimName: backups, continuous: {unencrypted: true, directory: shared-continuous}}
+                """);
+        lab.create(
+                """
+                apiVersion: metastore.io/v1alpha1
+                kind: MetaStoreTenant
+                metadata: {name: again, namespace: default}
+                spec: {cluster: {name: empty}, quota: 1Mi}
+                """);
+
+        awaitReady(KubeLab.NAMESPACE, "again", "DataMissing");
+
+        assertThat(secret(KubeLab.NAMESPACE, "again.tenant.root")).isNull();
+    }
+
     private static void awaitNumbers(String cluster, TenantNumbers numbers)
             throws InterruptedException {
         lab.await(
