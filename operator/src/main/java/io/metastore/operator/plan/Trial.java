@@ -15,7 +15,7 @@ public record Trial(Stage stage, String cause) {
         Absent,
         /** There is no job, and none could pass. */
         Hindered,
-        /** A job exists for other pods, or with another template. */
+        /** A job exists for other pods or with another template, or its own pod was evicted. */
         Obsolete,
         Waiting,
         Passed

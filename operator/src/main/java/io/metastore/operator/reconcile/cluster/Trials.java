@@ -64,7 +64,7 @@ final class Trials {
                     .orElse(Trial.ABSENT);
         }
         boolean fits = jobs.stream().map(Trials::name).toList().equals(names(wanted));
-        return fits ? result(cluster, jobs.get(0)) : Trial.OBSOLETE;
+        return fits && !hasLostItsPod(jobs.get(0)) ? result(cluster, jobs.get(0)) : Trial.OBSOLETE;
     }
 
     void start(MetaStoreCluster cluster, List<Pod> pods) {
@@ -74,6 +74,12 @@ final class Trials {
     /** Kubernetes deletes the pod and its volume with the job. */
     void end(MetaStoreCluster cluster) {
         jobs(cluster).forEach(job -> client.resource(job).delete());
+    }
+
+    /** The job would wait for the end of that pod, which a dead node never confirms. */
+    private static boolean hasLostItsPod(Job job) {
+        return job.getStatus() != null
+                && Objects.requireNonNullElse(job.getStatus().getTerminating(), 0) > 0;
     }
 
     private static List<String> names(Wanted wanted) {

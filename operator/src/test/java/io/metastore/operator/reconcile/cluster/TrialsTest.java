@@ -76,6 +76,18 @@ final class TrialsTest extends ReconcilerFixture {
     }
 
     @Test
+    void a_trial_whose_pod_was_evicted_begins_again() {
+        loseNode(PLAIN);
+        client.resource(trials().get(0))
+                .patch(KubernetesSteps.MERGE, "{\"status\":{\"terminating\":1}}");
+
+        reconcile();
+        reconcile();
+
+        assertThat(trials()).singleElement().matches(job -> job.getStatus() == null);
+    }
+
+    @Test
     void the_trial_ends_when_the_member_returns() {
         loseNode(PLAIN);
         endTrial("Complete");
