@@ -36,6 +36,14 @@ public final class BackupAgents {
                 settings.directory(), cluster.getMetadata().getName() + "-continuous");
     }
 
+    /** For a job that reads the continuous backup. */
+    static BackupAccess access(MetaStoreCluster cluster) {
+        BackupSchedule backup = Objects.requireNonNull(cluster.getSpec().backup());
+        String directory = directory(cluster, Objects.requireNonNull(backup.continuous()));
+        // Some drivers cannot attach a volume read-only while the agent writes to it.
+        return BackupAccess.to(backup, directory, false).withKey(BackupKeys.ofContinuous(cluster));
+    }
+
     /** The labels of the agent's pods. */
     public static Map<String, String> selector(MetaStoreCluster cluster) {
         return ToolJobs.labels(cluster, COMPONENT);

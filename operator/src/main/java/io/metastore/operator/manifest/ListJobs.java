@@ -1,12 +1,9 @@
 package io.metastore.operator.manifest;
 
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
-import io.metastore.operator.api.BackupSchedule;
-import io.metastore.operator.api.ContinuousBackup;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.manifest.ToolJobs.Tool;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * The job that succeeds only if the location of a continuous backup has one. It changes nothing.
@@ -19,11 +16,7 @@ public final class ListJobs {
 
     /** The name depends on the pod and the owner, so no result counts for another one. */
     public static Job job(MetaStoreCluster cluster, Images images) {
-        BackupSchedule backup = Objects.requireNonNull(cluster.getSpec().backup());
-        ContinuousBackup settings = Objects.requireNonNull(backup.continuous());
-        BackupAccess access =
-                BackupAccess.to(backup, BackupAgents.directory(cluster, settings), false)
-                        .withKey(BackupKeys.ofContinuous(cluster));
+        BackupAccess access = BackupAgents.access(cluster);
         List<String> args = List.of("backup", "list", access.address());
         Tool tool = Agents.tool(cluster, "list", args, access, null);
         Names names = Names.of(cluster);

@@ -27,10 +27,7 @@ public final class VerifyJobs {
     public static Job job(MetaStoreCluster cluster, Images images) {
         BackupSchedule backup = Objects.requireNonNull(cluster.getSpec().backup());
         ContinuousBackup settings = Objects.requireNonNull(backup.continuous());
-        // Some drivers cannot attach a volume read-only while the agent writes to it.
-        BackupAccess access =
-                BackupAccess.to(backup, BackupAgents.directory(cluster, settings), false)
-                        .withKey(BackupKeys.ofContinuous(cluster));
+        BackupAccess access = BackupAgents.access(cluster);
         List<String> args = List.of("backup", "verify", access.address(), Agents.WORK_DIRECTORY);
         Tool tool = Agents.tool(cluster, "verify", args, access, resources(settings));
         Job job = ToolJobs.job(Names.of(cluster).verifyJob(), cluster, images, tool);
