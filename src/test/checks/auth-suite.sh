@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs etcd's own end-to-end tests of authentication, TLS and new members with MetaStore in the place of etcd.
+# Runs etcd's own end-to-end tests of authentication, TLS and changes of the members with MetaStore in the place of etcd.
 #
 #   auth-suite.sh [PATTERN]     the tests whose names match, such as TestAuthLease; all by default
 #
@@ -22,7 +22,7 @@ TestEtcdPeerMultiCNAuth                     the same
 TestEtcdPeerNameAuth                        the same
 '
 # Those with NoTLS in their name test something else.
-topic='Auth|TLS|Cert|CRL|CipherSuites|TestUser|TestRole|TestRootRole|TestMemberAdd'
+topic='Auth|TLS|Cert|CRL|CipherSuites|TestUser|TestRole|TestRootRole|TestMemberAdd|TestMemberRemove'
 
 suite=$("$here/etcdctl-suite.sh" --build | tail -n 1)
 tools=$("$here/../builders/build.sh" etcd)
@@ -51,6 +51,8 @@ export HOME="$HOME" JAVA_HOME="${JAVA_HOME:-}" METASTORE_JAVA_OPTS="-Xmx256m -XX
 exec "$metastore" server "\$@"
 END
 chmod +x "$scratch/etcd" "$scratch/etcdctl"
+# etcdctl-suite.sh has taught TestMemberRemove this name.
+ln -s etcdctl "$scratch/etcdctl-real"
 
 # The tests use fixed ports, which other programs may have.
 isolated=()
