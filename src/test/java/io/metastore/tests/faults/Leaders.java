@@ -20,6 +20,11 @@ final class Leaders {
                 "all are well",
                 WAIT_MAX,
                 () -> cluster.members().stream().allMatch(Leaders::isWell));
+        hand(cluster, member);
+    }
+
+    /** Waits until this member leads, however the others are. */
+    static void hand(Cluster cluster, Member member) {
         Await.until(
                 member.name() + " leads",
                 WAIT_MAX,

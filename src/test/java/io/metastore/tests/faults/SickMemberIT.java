@@ -11,6 +11,7 @@ import io.metastore.api.etcdserverpb.LeaseGrantRequest;
 import io.metastore.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.metastore.api.etcdserverpb.LeaseRevokeRequest;
 import io.metastore.api.etcdserverpb.MemberRemoveRequest;
+import io.metastore.api.etcdserverpb.MoveLeaderRequest;
 import io.metastore.api.etcdserverpb.RequestOp;
 import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.healthpb.HealthCheckRequest;
@@ -29,8 +30,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -59,12 +58,6 @@ final class SickMemberIT {
 
     private final Cluster cluster;
     private final List<LoopDisk> disks;
-
-    /** A fault that lasts until it is closed. */
-    private interface Fault extends AutoCloseable {
-        @Override
-        void close();
-    }
 
     private interface Sickness {
         Fault begin(Member member);
@@ -110,6 +103,11 @@ final class SickMemberIT {
                     if (sick != leader) {
                         assertThatThrownBy(() -> Leaders.move(leader, sick))
                                 .isInstanceOf(StatusRuntimeException.class);
+                    } else {
+                        var away =
+                                MoveLeaderRequest.newBuilder().setTargetID(removal.getID()).build();
+                        assertThatThrownBy(() -> sick.client().maintenance().moveLeader(away))
+                                .hasMessageContaining("unhealthy cluster");
                     }
                 });
     }
@@ -119,7 +117,8 @@ final class SickMemberIT {
         LoopDisk disk = disks.get(2);
         Sickness crawling =
                 member ->
-                        alternate(disk::freeze, Duration.ofMillis(900), disk::thaw, Duration.ZERO);
+                        Fault.alternate(
+                                disk::freeze, Duration.ofMillis(900), disk::thaw, Duration.ZERO);
 
         checkServesOn(cluster.member(2), cluster.member(2), crawling, () -> {});
     }
@@ -209,7 +208,7 @@ final class SickMemberIT {
         // Longer pauses would let the others elect a leader, as if this one had died.
         Sickness paused =
                 member ->
-                        alternate(
+                        Fault.alternate(
                                 member::pause,
                                 Duration.ofMillis(500),
                                 member::resume,
@@ -345,23 +344,5 @@ final class SickMemberIT {
     private static boolean isNotReady(Member member, String reason) {
         HttpResponse<String> ready = new Http(member).get("/readyz");
         return ready.statusCode() == 503 && ready.body().contains("[-]progress failed: " + reason);
-    }
-
-    private static Fault alternate(Runnable stop, Duration stopped, Runnable go, Duration going) {
-        var ended = new AtomicBoolean();
-        CompletableFuture<Void> done =
-                CompletableFuture.runAsync(
-                        () -> {
-                            while (!ended.get()) {
-                                stop.run();
-                                Await.pause(stopped);
-                                go.run();
-                                Await.pause(going);
-                            }
-                        });
-        return () -> {
-            ended.set(true);
-            done.join();
-        };
     }
 }
