@@ -64,12 +64,20 @@ final class WorkingMajorities {
      */
     Optional<Member> heir() {
         List<Long> voters = voters();
+        List<Long> syncing = those(others(voters), id -> !peers.diskStalls(id));
         // What this member has heard itself is newer than what it is told.
-        if (those(others(voters), id -> !peers.diskStalls(id)).size() < majority(voters)) {
+        if (syncing.size() < majority(voters)
+                || syncing.stream().noneMatch(peers::couldReplaceThisMember)) {
             return Optional.empty();
         }
+        // A member that wakes up from a pause makes its offer before its healthy partner does.
+        Predicate<Long> healthyPartner =
+                id ->
+                        syncing.contains(id)
+                                && peers.isFit(id)
+                                && reachEachOther(partnersOf(id, syncing), majority(voters) - 1);
         return peers.successors().stream()
-                .filter(peers::couldReplaceThisMember)
+                .filter(healthyPartner.or(peers::couldReplaceThisMember))
                 .min(Comparator.comparing(id -> peers.diskRoom(id).orElse(DiskRoom.BELOW_QUARTER)))
                 .flatMap(cluster::member);
     }
@@ -82,6 +90,12 @@ final class WorkingMajorities {
                         peers.isActive(id)
                                 && !peers.diskStalls(id)
                                 && !peers.failsToReach(id, cluster.self()));
+    }
+
+    /** Those of the others that respond to this member, and are connected with the given one. */
+    private List<Long> partnersOf(long member, List<Long> others) {
+        return those(
+                others, id -> id != member && peers.isActive(id) && peers.areConnected(member, id));
     }
 
     /** Whether so many of these members are all connected with each other. */

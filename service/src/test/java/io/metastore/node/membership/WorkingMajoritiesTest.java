@@ -108,6 +108,17 @@ final class WorkingMajoritiesTest {
     }
 
     @Test
+    void the_healthy_partner_of_a_paused_member_succeeds_before_it_has_made_its_offer() {
+        member.others.get(2L).setLeaderFitness(LeaderFitness.HELD_UP);
+        member.others.get(3L).clearReplaceableMemberIds();
+        disk = 7;
+        mayRunAhead = false;
+        member.run(1000);
+
+        assertThat(member.consensus.successors).containsOnly(3L);
+    }
+
+    @Test
     void a_leader_with_a_good_disk_stays_although_it_misses_a_follower() {
         member.others.remove(3L);
         member.run(10_000);

@@ -134,6 +134,10 @@ public final class Connection implements AutoCloseable {
         if (reason.startsWith(NOT_SERVING)) {
             return refusal(reason.substring(NOT_SERVING.length()));
         }
+        if (reason.equals(EtcdError.UNHEALTHY.message())) {
+            return "%s returned \"%s\": the change needs a member that is down, has just started, or whose disk stalls. See metastore endpoint status --cluster, and start or remove that member first."
+                    .formatted(endpoint, reason);
+        }
         // The member is running, but its cluster is unavailable.
         return reason.startsWith("etcdserver: ")
                 ? "%s returned \"%s\". Is a majority of the members running?"
