@@ -55,7 +55,7 @@ public final class JobTroubles {
     public boolean hasSucceeded(Job job, String container) {
         return pods(job).stream()
                 .flatMap(pod -> pod.getStatus().getContainerStatuses().stream())
-                .filter(status -> status.getName().equals(container) && status.getState() != null)
+                .filter(status -> container.equals(status.getName()) && status.getState() != null)
                 .map(status -> status.getState().getTerminated())
                 .anyMatch(end -> end != null && Integer.valueOf(0).equals(end.getExitCode()));
     }
