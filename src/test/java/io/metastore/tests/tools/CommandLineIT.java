@@ -90,8 +90,8 @@ final class CommandLineIT {
                             1
                             2
                           x
-                        %1$10d  %5$sversion 1  "three"
-                        %2$10d  %5$sversion 2  "four five"
+                        %1$16d  %5$sversion 1  "three"
+                        %2$16d  %5$sversion 2  "four five"
                         {"prefix":"/cli/a/"}
                         {"key":"/cli/x","modRevision":%2$d,"version":2}
                         2
