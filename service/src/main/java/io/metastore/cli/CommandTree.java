@@ -2,9 +2,9 @@ package io.metastore.cli;
 
 import io.metastore.cli.command.ToolRunner;
 import io.metastore.cli.etcdctl.Etcdctl;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.Console;
-import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.settings.SettingException;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.metastore.cli;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.jdk.Threads;
 import java.time.Duration;
 

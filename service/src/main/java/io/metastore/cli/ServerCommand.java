@@ -2,8 +2,8 @@ package io.metastore.cli;
 
 import io.metastore.api.MemberExitCodes;
 import io.metastore.app.sources.SettingsResolver;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.tool.Console;
-import io.metastore.cli.tool.ExitCode;
 import io.metastore.log.LogOutputs;
 import io.metastore.log.LogSettings;
 import io.metastore.settings.SettingException;

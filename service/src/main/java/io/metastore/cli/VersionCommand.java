@@ -2,8 +2,8 @@ package io.metastore.cli;
 
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
-import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.level.Level;
 

@@ -2,7 +2,7 @@ package io.metastore.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.flags.ExitCode;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;

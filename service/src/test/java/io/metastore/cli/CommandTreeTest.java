@@ -2,8 +2,8 @@ package io.metastore.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.tool.Console;
-import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.level.Level;
 import java.io.PrintWriter;

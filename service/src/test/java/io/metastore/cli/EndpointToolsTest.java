@@ -6,7 +6,7 @@ import io.grpc.Status;
 import io.metastore.api.admin.VersionResponse;
 import io.metastore.api.etcdserverpb.HashKVRequest;
 import io.metastore.api.etcdserverpb.Member;
-import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.grpc.SoloServer;
 import io.metastore.level.Level;
 import io.metastore.level.ThisProgram;

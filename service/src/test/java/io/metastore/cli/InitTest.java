@@ -3,7 +3,7 @@ package io.metastore.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.app.sources.SettingsResolver;
-import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.continuous.BackupKey;
 import io.metastore.tls.Identity;
 import io.metastore.tls.KeyFiles;

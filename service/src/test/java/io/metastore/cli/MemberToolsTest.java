@@ -12,7 +12,7 @@ import io.metastore.api.etcdserverpb.MemberListRequest;
 import io.metastore.api.etcdserverpb.MemberPromoteRequest;
 import io.metastore.api.etcdserverpb.MemberRemoveRequest;
 import io.metastore.api.etcdserverpb.MemberUpdateRequest;
-import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.flags.ExitCode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

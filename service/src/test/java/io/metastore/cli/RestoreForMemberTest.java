@@ -7,7 +7,7 @@ import com.google.protobuf.ByteString;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.sources.Resolving;
 import io.metastore.backup.TenantLoader;
-import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.command.TenantRecord;
 import io.metastore.datadir.ClusterFile;
 import io.metastore.datadir.Conversion;

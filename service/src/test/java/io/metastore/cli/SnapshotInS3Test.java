@@ -2,7 +2,7 @@ package io.metastore.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.flags.ExitCode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

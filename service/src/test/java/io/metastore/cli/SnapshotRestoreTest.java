@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.app.sources.Resolving;
-import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.datadir.Conversion;
 import io.metastore.datadir.StartDirectory;
 import io.metastore.disk.Modes;

@@ -15,7 +15,7 @@ import io.metastore.api.etcdserverpb.MemberListRequest;
 import io.metastore.api.etcdserverpb.MemberListResponse;
 import io.metastore.api.etcdserverpb.SnapshotRequest;
 import io.metastore.api.etcdserverpb.SnapshotResponse;
-import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.disk.Modes;
 import java.io.IOException;
 import java.net.InetSocketAddress;

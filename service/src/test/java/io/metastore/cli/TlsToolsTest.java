@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.Eventually;
 import io.metastore.cli.etcdctl.Etcdctl;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Interaction;
 import io.metastore.cli.flags.Terminal;
-import io.metastore.cli.tool.ExitCode;
 import io.metastore.tls.KeyFiles;
 import io.metastore.tls.TrustSettings;
 import io.metastore.tls.issue.CertificateAuthority;

@@ -6,7 +6,7 @@ import io.metastore.cli.command.Command;
 import io.metastore.cli.etcdctl.CannedServer;
 import io.metastore.cli.etcdctl.Etcdctl;
 import io.metastore.cli.flags.Arguments;
-import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.flags.ExitCode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.metastore.cli.cert;
 
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
-import io.metastore.cli.tool.ExitCode;
 import io.metastore.tls.issue.CertificateAuthority;
 import io.metastore.tls.issue.CertificateProfile;
 import java.time.Clock;

@@ -13,7 +13,7 @@ import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.tool.connection.ClusterConnection;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.client.MetaStore;
@@ -63,7 +63,7 @@ public final class Client implements AutoCloseable {
             var options = ConnectionOptions.ofEtcdctl(arguments);
             if (options.hasNoEndpoints()) {
                 throw new CommandFailure(
-                        ExitCodes.BAD_CONNECTION, "etcdclient: no available endpoints");
+                        ExitCode.BAD_CONNECTION, "etcdclient: no available endpoints");
             }
             if (EtcdctlTls.appliesTo(arguments)) {
                 options.chooseTlsLikeEtcdctl();
@@ -95,7 +95,7 @@ public final class Client implements AutoCloseable {
             return ClientInterceptors.intercept(channel, signIn);
         } catch (CompletionException e) {
             StatusRuntimeException cause = Status.fromThrowable(e).asRuntimeException();
-            throw new CommandFailure(ExitCodes.BAD_CONNECTION, RpcErrors.message(cause), cause);
+            throw new CommandFailure(ExitCode.BAD_CONNECTION, RpcErrors.message(cause), cause);
         }
     }
 

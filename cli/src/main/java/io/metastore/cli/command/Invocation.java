@@ -7,7 +7,7 @@ import io.metastore.api.etcdserverpb.Member;
 import io.metastore.api.etcdserverpb.MemberListRequest;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.output.Answer;
 import io.metastore.cli.output.Output;
@@ -268,7 +268,7 @@ public final class Invocation implements AutoCloseable {
             Thread.sleep(millis);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CommandFailure(ExitCodes.INTERRUPTED, "interrupted");
+            throw new CommandFailure(ExitCode.INTERRUPTED, "interrupted");
         }
     }
 

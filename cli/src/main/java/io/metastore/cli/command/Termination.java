@@ -1,6 +1,6 @@
 package io.metastore.cli.command;
 
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.ExitHook;
 
@@ -25,7 +25,7 @@ public final class Termination implements AutoCloseable {
                             if (waiting) {
                                 terminal.note("Error: context canceled");
                             }
-                            Runtime.getRuntime().halt(waiting ? ExitCodes.ERROR : ExitCodes.OK);
+                            Runtime.getRuntime().halt(waiting ? ExitCode.FAILURE : ExitCode.OK);
                         });
     }
 

@@ -2,10 +2,9 @@ package io.metastore.cli.command;
 
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Terminal;
-import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.text.ExplainedFailure;
@@ -40,7 +39,7 @@ public final class ToolRunner {
             return run(command.name(), command, rest);
         } catch (CommandFailure e) {
             return failed(
-                    e, e.exitCode() == ExitCodes.BAD_ARGUMENTS ? ExitCode.USAGE : ExitCode.FAILURE);
+                    e, e.exitCode() == ExitCode.BAD_ARGUMENTS ? ExitCode.USAGE : ExitCode.FAILURE);
         } catch (ToolUsageException e) {
             return failed(e, ExitCode.USAGE);
         } catch (ExplainedFailure e) {

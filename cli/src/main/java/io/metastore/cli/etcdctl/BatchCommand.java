@@ -4,7 +4,7 @@ import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.QuotedWords;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.disk.UserText;
 import io.metastore.text.Reasons;
@@ -35,12 +35,12 @@ final class BatchCommand {
         String name = call.word("batch needs one file");
         // Flags such as --endpoints apply to every line that does not have its own.
         List<String> global = call.connectionFlags();
-        int result = ExitCodes.OK;
+        int result = ExitCode.OK;
         for (Line line : commands(Path.of(name))) {
             List<String> command = new ArrayList<>(global);
             command.addAll(line.words());
             int code = runner.applyAsInt(command);
-            if (code != ExitCodes.OK) {
+            if (code != ExitCode.OK) {
                 call.note("%s, line %d failed: %s".formatted(name, line.number(), line.text()));
                 result = code;
                 if (!call.arguments().isOn("keep-going")) {

@@ -39,7 +39,7 @@ import io.metastore.cli.etcdctl.transfer.FileCommands;
 import io.metastore.cli.etcdctl.transfer.MirrorCommand;
 import io.metastore.cli.etcdctl.undo.Backups;
 import io.metastore.cli.etcdctl.undo.RevisionCommands;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
@@ -151,6 +151,6 @@ enum CommandTable {
                         "etcdctl version: %s\nAPI version: %s\n"
                                 .formatted(
                                         release, release.substring(0, release.lastIndexOf('.'))));
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.tool.connection.TenantCalls;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -32,7 +32,7 @@ final class ConsoleCommand {
         if (call.terminal().interaction().answers()) {
             open(call, address);
         }
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static void open(Invocation call, String address) {

@@ -7,7 +7,7 @@ import io.metastore.cli.etcdctl.production.Findings;
 import io.metastore.cli.etcdctl.production.Inspection;
 import io.metastore.cli.etcdctl.production.Safeguard;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.disk.PrivateFiles;
@@ -84,7 +84,7 @@ final class DiagnoseCommand {
         call.output().requireOneOf("simple");
         Findings findings = inspection.run();
         call.terminal().print(findings.text());
-        return findings.isEmpty() ? ExitCodes.OK : ExitCodes.ERROR;
+        return findings.isEmpty() ? ExitCode.OK : ExitCode.FAILURE;
     }
 
     private static int collect(Invocation call, String program, Inspection inspection) {
@@ -94,7 +94,7 @@ final class DiagnoseCommand {
         Duration profile = call.arguments().duration(PROFILE);
         if (!profile.isZero() && profile.toSeconds() < 1) {
             throw new CommandFailure(
-                    ExitCodes.BAD_ARGUMENTS, "--profile must be at least 1s, for example 30s");
+                    ExitCode.BAD_ARGUMENTS, "--profile must be at least 1s, for example 30s");
         }
         try (var report =
                 new DiagnoseReport(
@@ -113,6 +113,6 @@ final class DiagnoseCommand {
             throw new CommandFailure("cannot write " + Reasons.of(file, e));
         }
         call.terminal().print(file + "\n");
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 }

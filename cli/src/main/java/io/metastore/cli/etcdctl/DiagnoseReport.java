@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.collect.Iterables;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.production.Findings;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Interaction;
 import io.metastore.cli.flags.Terminal;
 import io.metastore.text.Reasons;
@@ -85,7 +85,7 @@ final class DiagnoseReport implements AutoCloseable {
             int code = new Etcdctl(program, terminal).run(words);
             String name = command.replace(" --cluster", "").replace(' ', '-') + ".json";
             add(name, output.toByteArray());
-            if (code != ExitCodes.OK) {
+            if (code != ExitCode.OK) {
                 missing(name, reason(output.toString(UTF_8)));
             }
         }

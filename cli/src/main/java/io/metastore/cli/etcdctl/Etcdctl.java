@@ -13,7 +13,7 @@ import io.metastore.cli.etcdctl.undo.Backups;
 import io.metastore.cli.etcdctl.undo.UndoCommand;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.ToolFailure;
@@ -120,10 +120,10 @@ public final class Etcdctl {
             return e.exitCode();
         } catch (StatusRuntimeException e) {
             terminal.note("Error: " + RpcErrors.message(e));
-            return ExitCodes.ERROR;
+            return ExitCode.FAILURE;
         } catch (ToolFailure | ToolUsageException e) {
             terminal.note("Error: " + e.getMessage());
-            return ExitCodes.BAD_ARGUMENTS;
+            return ExitCode.BAD_ARGUMENTS;
         }
     }
 
@@ -135,7 +135,7 @@ public final class Etcdctl {
         }
         if (first.get().equals("options")) {
             terminal.print(help.globalFlags());
-            return ExitCodes.OK;
+            return ExitCode.OK;
         }
         Command command = find(first.get()).orElseThrow(() -> unknown(first.get()));
         String path = command.name();
@@ -150,7 +150,7 @@ public final class Etcdctl {
             }
             if (below.isEmpty()) {
                 terminal.print(help.of(path, command));
-                return ExitCodes.OK;
+                return ExitCode.OK;
             }
             return run(path + " " + below.get().name(), below.get(), rest);
         }
@@ -161,7 +161,7 @@ public final class Etcdctl {
         Optional<Command> command = takeWord(rest, names()).flatMap(this::find);
         if (command.isEmpty()) {
             terminal.print(help.all(commands()));
-            return ExitCodes.OK;
+            return ExitCode.OK;
         }
         Command named = command.get();
         terminal.print(
@@ -169,7 +169,7 @@ public final class Etcdctl {
                         .flatMap(name -> below(named, name))
                         .map(below -> help.of(named.name() + " " + below.name(), below))
                         .orElseGet(() -> help.of(named.name(), named)));
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private int run(String path, Command command, List<String> rest) {
@@ -179,7 +179,7 @@ public final class Etcdctl {
         Arguments given = parse(path, rest, flags);
         if (given.isOn(Command.HELP.name())) {
             terminal.print(help.of(path, command));
-            return ExitCodes.OK;
+            return ExitCode.OK;
         }
         given.readVariables(flags, terminal.environment());
         Arguments arguments =
@@ -265,6 +265,6 @@ public final class Etcdctl {
                                     "invalid argument \"%s\" for \"%s completion\""
                                             .formatted(shell, program));
                 });
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 }

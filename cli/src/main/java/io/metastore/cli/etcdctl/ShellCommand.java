@@ -4,7 +4,7 @@ import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.QuotedWords;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Terminal;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +41,7 @@ final class ShellCommand {
                 continue;
             }
             if (END.contains(words.get(0))) {
-                return ExitCodes.OK;
+                return ExitCode.OK;
             }
             List<String> command = new ArrayList<>(connection);
             command.addAll(words);

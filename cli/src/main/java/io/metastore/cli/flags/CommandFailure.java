@@ -14,7 +14,7 @@ public final class CommandFailure extends RuntimeException {
     }
 
     public CommandFailure(String message, @Nullable Throwable cause) {
-        this(ExitCodes.ERROR, message, cause);
+        this(ExitCode.FAILURE, message, cause);
     }
 
     public CommandFailure(int exitCode, String message) {
@@ -28,7 +28,7 @@ public final class CommandFailure extends RuntimeException {
 
     /** A failure because of missing, excess or contradictory arguments. */
     public static CommandFailure arguments(String message) {
-        return new CommandFailure(ExitCodes.BAD_ARGUMENTS, message);
+        return new CommandFailure(ExitCode.BAD_ARGUMENTS, message);
     }
 
     /** The same failure with the place in the user's input that has caused it. */

@@ -124,7 +124,7 @@ public record Terminal(
 
     private static CommandFailure unreadable(IOException cause) {
         return new CommandFailure(
-                ExitCodes.INVALID_INPUT, "cannot read standard input: " + cause.getMessage());
+                ExitCode.INVALID_INPUT, "cannot read standard input: " + cause.getMessage());
     }
 
     /** Asks for a password, which a terminal does not show. */

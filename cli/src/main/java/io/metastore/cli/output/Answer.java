@@ -2,7 +2,7 @@ package io.metastore.cli.output;
 
 import com.google.protobuf.Message;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.tool.TextTable;
 import java.util.List;
 
@@ -51,7 +51,6 @@ public interface Answer {
 
     /** The failure of a response that does not have a format. */
     static CommandFailure unsupported(String format) {
-        return new CommandFailure(
-                ExitCodes.BAD_FEATURE, format + " not supported as output format");
+        return new CommandFailure(ExitCode.BAD_FEATURE, format + " not supported as output format");
     }
 }

@@ -2,7 +2,7 @@ package io.metastore.cli.output;
 
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Terminal;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class Output {
         this.format = arguments.text("write-out");
         this.hex = arguments.isOn("hex");
         if (!isFormat(format)) {
-            throw new CommandFailure(ExitCodes.BAD_FEATURE, "unsupported output format");
+            throw new CommandFailure(ExitCode.BAD_FEATURE, "unsupported output format");
         }
     }
 

@@ -12,7 +12,7 @@ import io.metastore.api.etcdserverpb.AuthStatusResponse;
 import io.metastore.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.output.PlainAnswer;
 import java.util.List;
 
@@ -57,7 +57,7 @@ public final class AuthCommands {
             var unused = auth.authEnable(AuthEnableRequest.getDefaultInstance());
         }
         call.terminal().print("Authentication Enabled\n");
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static void giveRootItsRole(AuthBlockingStub auth) {
@@ -80,7 +80,7 @@ public final class AuthCommands {
     private static int disable(Invocation call) {
         var unused = stub(call, "disable").authDisable(AuthDisableRequest.getDefaultInstance());
         call.terminal().print("Authentication Disabled\n");
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static int status(Invocation call) {
@@ -91,6 +91,6 @@ public final class AuthCommands {
                         "Authentication Status: " + response.getEnabled(),
                         "AuthRevision: " + response.getAuthRevision());
         call.print(new PlainAnswer(response, text));
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 }

@@ -8,7 +8,7 @@ import io.metastore.api.etcdserverpb.AuthUserGetRequest;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.output.LineAnswer;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +57,6 @@ final class RightsCommand {
                 words.get(2) + (range.end().isEmpty() ? "" : " and all other keys of the range");
         String text = "%s %s %s %s".formatted(user, can ? "can" : "cannot", action, keys);
         call.print(new LineAnswer("", ByteString.copyFromUtf8(text), Map.of("allowed", can)));
-        return can ? ExitCodes.OK : ExitCodes.ERROR;
+        return can ? ExitCode.OK : ExitCode.FAILURE;
     }
 }

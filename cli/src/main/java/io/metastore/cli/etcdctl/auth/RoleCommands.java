@@ -12,7 +12,7 @@ import io.metastore.api.etcdserverpb.AuthRoleRevokePermissionRequest;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.output.Confirmation;
 import java.util.List;
 import java.util.Locale;
@@ -61,7 +61,7 @@ public final class RoleCommands {
         String role = role(call, "add");
         var response = stub(call).roleAdd(AuthRoleAddRequest.newBuilder().setName(role).build());
         call.print(new Confirmation(response, response.getHeader(), "Role " + role + " created"));
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static int delete(Invocation call) {
@@ -69,21 +69,21 @@ public final class RoleCommands {
         var response =
                 stub(call).roleDelete(AuthRoleDeleteRequest.newBuilder().setRole(role).build());
         call.print(new Confirmation(response, response.getHeader(), "Role " + role + " deleted"));
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static int get(Invocation call) {
         String role = role(call, "get");
         var request = AuthRoleGetRequest.newBuilder().setRole(role).build();
         call.print(new RoleAnswer(role, stub(call).roleGet(request)));
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static int list(Invocation call) {
         call.refuseWords("role list command requires no arguments");
         call.print(
                 new RoleListAnswer(stub(call).roleList(AuthRoleListRequest.getDefaultInstance())));
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static int grant(Invocation call) {
@@ -108,7 +108,7 @@ public final class RoleCommands {
         var response = stub(call).roleGrantPermission(request);
         String text = "Role " + words.get(0) + " updated";
         call.print(new Confirmation(response, response.getHeader(), text));
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static Permission.Type type(String text) {
@@ -139,7 +139,7 @@ public final class RoleCommands {
                 "Permission of %s is revoked from role %s"
                         .formatted(shown(range, words.get(1)), words.get(0));
         call.print(new Confirmation(response, response.getHeader(), text));
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static String shown(PermissionRange range, String key) {

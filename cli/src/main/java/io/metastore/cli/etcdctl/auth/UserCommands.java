@@ -18,7 +18,7 @@ import io.metastore.api.etcdserverpb.ResponseHeader;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.output.Confirmation;
 import io.metastore.cli.output.PlainAnswer;
@@ -75,7 +75,7 @@ public final class UserCommands {
     private static int confirm(
             Invocation call, Message response, ResponseHeader header, String text) {
         call.print(new Confirmation(response, header, text));
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static int add(Invocation call) {
@@ -113,7 +113,7 @@ public final class UserCommands {
             String roles = String.join(" ", response.getRolesList());
             var text = List.of("User: " + name, roles.isEmpty() ? "Roles:" : "Roles: " + roles);
             call.print(new PlainAnswer(response, text));
-            return ExitCodes.OK;
+            return ExitCode.OK;
         }
         call.output().line("User: " + name);
         for (String role : response.getRolesList()) {
@@ -121,7 +121,7 @@ public final class UserCommands {
             var request = AuthRoleGetRequest.newBuilder().setRole(role).build();
             call.print(new RoleAnswer(role, stub(call).roleGet(request)));
         }
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static int list(Invocation call) {
@@ -129,7 +129,7 @@ public final class UserCommands {
         AuthUserListResponse response =
                 stub(call).userList(AuthUserListRequest.getDefaultInstance());
         call.print(new PlainAnswer(response, response.getUsersList()));
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static int changePassword(Invocation call) {

@@ -12,7 +12,7 @@ import io.metastore.cli.command.ChildProcess;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Numbers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -69,7 +69,7 @@ public final class EditCommand {
                         current.getValue(), ByteString.copyFrom(Files.readAllBytes(file)));
         if (edited.equals(current.getValue())) {
             call.note("nothing has changed");
-            return ExitCodes.OK;
+            return ExitCode.OK;
         }
         boolean saved = false;
         try {
@@ -83,7 +83,7 @@ public final class EditCommand {
             throw new CommandFailure("someone else has changed the key in the meantime");
         }
         call.terminal().print("OK\n");
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     /** Nobody wants to write a text again. */

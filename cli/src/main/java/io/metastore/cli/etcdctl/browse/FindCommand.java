@@ -15,7 +15,7 @@ import io.metastore.cli.etcdctl.kv.KeyRange;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Numbers;
 import io.metastore.cli.output.LineAnswer;
@@ -164,7 +164,7 @@ public final class FindCommand {
             counts.put("unknownFields", omissions.unknownFields());
             call.print(new LineAnswer("", ByteString.EMPTY, Map.of("incomplete", counts)));
         }
-        return omissions.tooLarge() > 0 ? ExitCodes.ERROR : ExitCodes.OK;
+        return omissions.tooLarge() > 0 ? ExitCode.FAILURE : ExitCode.OK;
     }
 
     private void note(String before, long values, String after) {

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.output.LineAnswer;
 import io.metastore.cli.output.RevisionColumn;
@@ -48,7 +48,7 @@ public final class FolderCommands {
                     }
                     call.print(entry.line(details ? numbers : ""));
                 });
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static int showTree(Invocation call) {
@@ -63,7 +63,7 @@ public final class FolderCommands {
                     "the keys of %d folder%s are not shown; --depth shows more than %d levels"
                             .formatted(closed.get(), closed.get() == 1 ? "" : "s", DEPTH));
         }
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static void level(Invocation call, ByteString prefix, long depth, AtomicLong closed) {

@@ -17,7 +17,7 @@ import io.metastore.cli.etcdctl.versions.KeyChoice;
 import io.metastore.cli.etcdctl.versions.VersionReader;
 import io.metastore.cli.etcdctl.versions.VersionSpan;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Numbers;
 import io.metastore.cli.output.GoQuote;
@@ -95,7 +95,7 @@ public final class HistoryCommand {
         long to = TimeFlags.revision(call, false);
         long now = history.read(0).revision();
         history.list(from, to > 0 ? Math.min(to, now) : now);
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private int listWith(BackupVersions backup) {

@@ -14,7 +14,7 @@ import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Numbers;
 import io.metastore.cli.output.Answer;
@@ -92,7 +92,7 @@ public final class IndexCommands {
         call.print(
                 new Changed(
                         added, "Added the index %s. metastore index list shows when it is ready."));
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static int remove(Invocation call) {
@@ -100,7 +100,7 @@ public final class IndexCommands {
         var request = RemoveIndexRequest.newBuilder().setName(name).build();
         IndexResponse removed = send(call, admin -> admin.removeIndex(request));
         call.print(new Changed(removed, "Removed the index %s."));
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static int list(Invocation call) {
@@ -108,7 +108,7 @@ public final class IndexCommands {
         ListIndexesResponse response =
                 send(call, admin -> admin.listIndexes(ListIndexesRequest.getDefaultInstance()));
         call.print(new Listed(response));
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static <T> T send(Invocation call, Function<AdminBlockingStub, T> request) {

@@ -8,7 +8,7 @@ import io.metastore.cli.etcdctl.browse.SizeAnswer.Size;
 import io.metastore.cli.etcdctl.kv.KeyPages;
 import io.metastore.cli.etcdctl.kv.KeyRange;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -53,7 +53,7 @@ public final class SizeCommand {
                         folders.values().stream()
                                 .sorted(Comparator.comparingLong(Size::bytes).reversed())
                                 .toList()));
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static void add(Map<ByteString, Size> folders, ByteString name, KeyValue key) {

@@ -10,7 +10,7 @@ import io.metastore.api.etcdserverpb.MaintenanceGrpc.MaintenanceBlockingStub;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.output.Answer;
 import io.metastore.cli.output.Lines;
@@ -44,7 +44,7 @@ public final class AlarmCommands {
 
     private static int list(Invocation call, String command) {
         call.print(new Alarms(stub(call, command).alarm(AlarmRequest.getDefaultInstance())));
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static int disarm(Invocation call) {
@@ -71,7 +71,7 @@ public final class AlarmCommands {
             throw new CommandFailure(
                     "the alarm CORRUPT stays, because it keeps wrong data from clients. Replace the member whose data differs; if a switch has raised it in etcd, run standby switch --abort. If all members have the right data, add --corrupt");
         }
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private record Alarms(AlarmResponse message) implements Answer {

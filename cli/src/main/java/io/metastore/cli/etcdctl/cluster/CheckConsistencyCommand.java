@@ -9,7 +9,7 @@ import io.metastore.cli.command.Invocation;
 import io.metastore.cli.command.RpcErrors;
 import io.metastore.cli.etcdctl.kv.KeyRange;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.output.LineAnswer;
 import io.metastore.cli.tool.ExitHook;
@@ -220,6 +220,6 @@ The exit code is 1 after a fault, and also if a member could not be checked. The
                                 seen.count(false),
                                 seen.failures());
         call.print(new LineAnswer(line, ByteString.EMPTY, fields));
-        return passed ? ExitCodes.OK : ExitCodes.ERROR;
+        return passed ? ExitCode.OK : ExitCode.FAILURE;
     }
 }

@@ -4,7 +4,7 @@ import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.cluster.CheckPerfCommand.Load;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import java.time.Duration;
 import java.util.Locale;
@@ -72,7 +72,7 @@ public final class CheckDatascaleCommand {
                                 Locale.ROOT,
                                 "PASS: Approximate system memory used : %.2f MB.\n",
                                 (after - before) / BYTES_PER_MB));
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static double memory(Invocation call, String endpoint, String when) {

@@ -7,7 +7,7 @@ import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.KeyRange;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Numbers;
 import java.util.Map;
@@ -24,7 +24,7 @@ record CheckKeys(Invocation call, KeyRange range) {
         String name = call.arguments().text("load");
         T load = loads.get(LONG_NAMES.getOrDefault(name, name));
         if (load == null) {
-            throw new CommandFailure(ExitCodes.BAD_FEATURE, "unknown load option " + name);
+            throw new CommandFailure(ExitCode.BAD_FEATURE, "unknown load option " + name);
         }
         return load;
     }
@@ -46,8 +46,7 @@ record CheckKeys(Invocation call, KeyRange range) {
                             ? "Delete with 'etcdctl del --prefix %s' first".formatted(prefix)
                             : "Choose a --prefix that has none, because the check deletes all keys below it";
             throw new CommandFailure(
-                    ExitCodes.INVALID_INPUT,
-                    "prefix \"%s\" has keys. %s".formatted(prefix, advice));
+                    ExitCode.INVALID_INPUT, "prefix \"%s\" has keys. %s".formatted(prefix, advice));
         }
         return new CheckKeys(call, range);
     }

@@ -3,7 +3,7 @@ package io.metastore.cli.etcdctl.cluster;
 import io.metastore.cli.bench.report.SeriesResult;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import java.time.Duration;
 import java.util.Map;
@@ -81,6 +81,6 @@ public final class CheckPerfCommand {
                 .append("%fs%n".formatted(deviationSeconds));
         boolean passed = good && fast && smooth && even;
         call.terminal().print(text.append(passed ? "PASS\n" : "FAIL\n").toString());
-        return passed ? ExitCodes.OK : ExitCodes.ERROR;
+        return passed ? ExitCode.OK : ExitCode.FAILURE;
     }
 }

@@ -7,7 +7,7 @@ import io.metastore.cli.command.Client;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.command.RpcErrors;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.output.GoTime;
 import java.util.List;
 
@@ -32,7 +32,7 @@ public final class DefragCommand {
     }
 
     static int defragment(Invocation call, List<String> endpoints) {
-        int code = ExitCodes.OK;
+        int code = ExitCode.OK;
         for (String endpoint : endpoints) {
             long start = System.nanoTime();
             try (Client member = call.connectTo(endpoint)) {
@@ -44,7 +44,7 @@ public final class DefragCommand {
                                 "Finished defragmenting etcd member[%s]. took %s\n"
                                         .formatted(endpoint, GoTime.of(System.nanoTime() - start)));
             } catch (StatusRuntimeException e) {
-                code = ExitCodes.ERROR;
+                code = ExitCode.FAILURE;
                 call.note(
                         "Failed to defragment etcd member[%s]. took %s. (%s)"
                                 .formatted(

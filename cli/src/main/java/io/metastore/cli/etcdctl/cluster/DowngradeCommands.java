@@ -6,7 +6,7 @@ import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.output.PlainAnswer;
 import java.util.List;
 import java.util.Locale;
@@ -57,6 +57,6 @@ public final class DowngradeCommands {
                 "Downgrade %s success, cluster version %s"
                         .formatted(action.name().toLowerCase(Locale.ROOT), response.getVersion());
         call.print(new PlainAnswer(response, text));
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 }

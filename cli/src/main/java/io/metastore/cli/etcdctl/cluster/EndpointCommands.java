@@ -12,7 +12,7 @@ import io.metastore.cli.command.Invocation;
 import io.metastore.cli.command.RpcErrors;
 import io.metastore.cli.etcdctl.cluster.EndpointAnswer.Layout;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -110,7 +110,7 @@ Further columns show a snapshot that is being sent, priorities for the lead othe
 
     static <T> int show(
             Invocation call, String what, Function<Client, T> request, Layout<Report<T>> layout) {
-        int code = ExitCodes.OK;
+        int code = ExitCode.OK;
         List<Report<T>> reports = new ArrayList<>();
         Members members = Members.chosen(call);
         for (String endpoint : members.endpoints()) {
@@ -118,7 +118,7 @@ Further columns show a snapshot that is being sent, priorities for the lead othe
                 T response = request.apply(member);
                 reports.add(new Report<>(endpoint, response));
             } catch (StatusRuntimeException e) {
-                code = ExitCodes.ERROR;
+                code = ExitCode.FAILURE;
                 call.note(
                         "Failed to get the %s of endpoint %s (%s)"
                                 .formatted(what, endpoint, RpcErrors.message(e)));

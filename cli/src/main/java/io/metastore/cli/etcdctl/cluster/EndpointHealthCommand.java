@@ -17,7 +17,7 @@ import io.metastore.cli.command.Invocation;
 import io.metastore.cli.command.RpcErrors;
 import io.metastore.cli.etcdctl.cluster.EndpointAnswer.Layout;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Numbers;
 import io.metastore.cli.output.GoTime;
 import java.util.LinkedHashMap;
@@ -94,7 +94,7 @@ final class EndpointHealthCommand {
         if (!members.complete() || !all.stream().allMatch(Health::isGood)) {
             throw new CommandFailure("unhealthy cluster");
         }
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static void line(Invocation call, Health health) {

@@ -8,7 +8,7 @@ import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.cluster.EndpointAnswer.Layout;
 import io.metastore.cli.etcdctl.cluster.EndpointCommands.Report;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.tool.ToolFailure;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,7 +64,7 @@ metastore check shows the history of its data directory. The command fails if th
                             LAYOUT);
             if (!members.areOneCluster()) {
                 call.note("Error: " + SPLIT);
-                return ExitCodes.ERROR;
+                return ExitCode.FAILURE;
             }
             return code;
         }

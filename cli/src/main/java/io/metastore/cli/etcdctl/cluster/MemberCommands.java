@@ -4,7 +4,7 @@ import io.metastore.api.etcdserverpb.ClusterGrpc;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Numbers;
 import io.metastore.cli.output.GoJson;
@@ -99,7 +99,7 @@ public final class MemberCommands {
             var stub = call.client().stub(ClusterGrpc::newBlockingStub);
             call.print(request.apply(new MemberRequests(stub, true)));
         }
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static void print(ToolCall call, MembersAnswer response) {
@@ -150,7 +150,7 @@ public final class MemberCommands {
                     case "s" -> false;
                     default ->
                             throw new CommandFailure(
-                                    ExitCodes.BAD_FEATURE,
+                                    ExitCode.BAD_FEATURE,
                                     "unknown consistency flag \"%s\""
                                             .formatted(call.arguments().text("consistency")));
                 };
@@ -181,7 +181,7 @@ public final class MemberCommands {
         if (tool.isSimple()) {
             EngineAdvice.print(tool.connection(), tool.context().console());
         }
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static int promote(Invocation call) {

@@ -4,7 +4,7 @@ import io.grpc.StatusRuntimeException;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.MemberWithoutUrl;
 import io.metastore.cli.tool.connection.Pool;
@@ -31,8 +31,7 @@ record Members(List<String> endpoints, boolean complete) {
                         .filter(endpoint -> !endpoint.isBlank())
                         .toList();
         if (endpoints.isEmpty()) {
-            throw new CommandFailure(
-                    ExitCodes.BAD_CONNECTION, "etcdclient: no available endpoints");
+            throw new CommandFailure(ExitCode.BAD_CONNECTION, "etcdclient: no available endpoints");
         }
         return endpoints;
     }
@@ -55,7 +54,7 @@ record Members(List<String> endpoints, boolean complete) {
 
     /** The exit code of a command whose requests have ended with this one. */
     int exitCode(int ofRequests) {
-        return complete ? ofRequests : ExitCodes.ERROR;
+        return complete ? ofRequests : ExitCode.FAILURE;
     }
 
     private static boolean isCluster(Invocation call) {

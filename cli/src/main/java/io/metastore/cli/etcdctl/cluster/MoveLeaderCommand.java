@@ -7,7 +7,7 @@ import io.metastore.cli.command.Client;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Numbers;
 import io.metastore.cli.output.PlainAnswer;
 import java.util.List;
@@ -53,6 +53,6 @@ public final class MoveLeaderCommand {
         call.print(
                 new PlainAnswer(
                         response, "Leadership transferred from %x to %x".formatted(from, target)));
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 }

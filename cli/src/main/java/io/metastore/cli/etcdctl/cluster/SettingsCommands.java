@@ -14,7 +14,7 @@ import io.metastore.cli.command.Invocation;
 import io.metastore.cli.command.Remedy;
 import io.metastore.cli.command.RpcErrors;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.text.ControlCharacters;
@@ -138,7 +138,7 @@ public final class SettingsCommands {
         }
         call.print(new SettingsAnswer(reports));
         return members.exitCode(
-                reports.size() == members.endpoints().size() ? ExitCodes.OK : ExitCodes.ERROR);
+                reports.size() == members.endpoints().size() ? ExitCode.OK : ExitCode.FAILURE);
     }
 
     private static String reason(RuntimeException failure) {

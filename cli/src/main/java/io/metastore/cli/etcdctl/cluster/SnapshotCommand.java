@@ -5,7 +5,7 @@ import io.metastore.api.etcdserverpb.SnapshotRequest;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.connection.Pool;
 import io.metastore.cli.tool.transfer.ReceivedSnapshot;
@@ -50,7 +50,7 @@ public final class SnapshotCommand {
             String version = ReceivedSnapshot.save(parts, Path.of(name)).version();
             call.terminal()
                     .print("Snapshot saved at %s\nServer version %s\n".formatted(name, version));
-            return ExitCodes.OK;
+            return ExitCode.OK;
         } catch (NoSuchFileException e) {
             throw failed(
                     "could not open %1$s (open %1$s: no such file or directory)"
@@ -61,6 +61,6 @@ public final class SnapshotCommand {
     }
 
     private static CommandFailure failed(String message) {
-        return new CommandFailure(ExitCodes.INTERRUPTED, message);
+        return new CommandFailure(ExitCode.INTERRUPTED, message);
     }
 }

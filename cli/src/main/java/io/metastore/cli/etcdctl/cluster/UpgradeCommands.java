@@ -7,7 +7,7 @@ import io.metastore.api.admin.UpgradeStatusResponse;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 
 /** Shows and finishes an upgrade of the members' programs. */
@@ -64,7 +64,7 @@ public final class UpgradeCommands {
     private static int status(Invocation call) {
         call.refuseWords("upgrade status takes no arguments");
         call.print(new UpgradeStatusAnswer(readStatus(call)));
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static int finish(Invocation call) {
@@ -72,7 +72,7 @@ public final class UpgradeCommands {
         call.output().requireOneOf("simple", "table", "json", "protobuf");
         boolean asks = !call.arguments().isOn("yes");
         call.print(new UpgradeFinishAnswer(asks ? raiseIfConfirmed(call) : raise(call)));
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     /** Does not ask if the answer would change nothing. */

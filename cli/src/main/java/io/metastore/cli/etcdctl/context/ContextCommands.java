@@ -4,7 +4,7 @@ import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -92,7 +92,7 @@ public final class ContextCommands {
         Contexts contexts = file(call).read().with(name, flags);
         file(call).write(contexts);
         report(call, contexts);
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static int use(Invocation call) {
@@ -108,7 +108,7 @@ public final class ContextCommands {
         }
         file(call).write(changed);
         report(call, changed);
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static void report(Invocation call, Contexts contexts) {
@@ -132,7 +132,7 @@ public final class ContextCommands {
             call.terminal()
                     .print("%s %s  %s  %s%n".formatted(mark, name, flags.get("endpoints"), user));
         }
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static int remove(Invocation call) {
@@ -140,6 +140,6 @@ public final class ContextCommands {
         String name = name(call);
         var unused = contexts.get(name);
         file(call).write(contexts.without(name));
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 }

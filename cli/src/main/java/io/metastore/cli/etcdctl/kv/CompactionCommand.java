@@ -8,7 +8,7 @@ import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.command.RpcErrors;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Numbers;
 import io.metastore.text.Times;
@@ -71,7 +71,7 @@ public final class CompactionCommand {
             }
         }
         call.note("nothing to compact: the history is no longer than that");
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static int compact(Invocation call, long revision) {
@@ -82,6 +82,6 @@ public final class CompactionCommand {
                         .build();
         var unused = call.kv().compact(request);
         call.terminal().print("compacted revision " + revision + "\n");
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 }

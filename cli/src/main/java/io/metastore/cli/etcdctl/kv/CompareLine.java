@@ -4,7 +4,7 @@ import io.metastore.api.etcdserverpb.Compare;
 import io.metastore.api.etcdserverpb.Compare.CompareResult;
 import io.metastore.api.etcdserverpb.Compare.CompareTarget;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Numbers;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -91,6 +91,6 @@ final class CompareLine {
     }
 
     private static CommandFailure invalid(String message) {
-        return new CommandFailure(ExitCodes.INVALID_INPUT, message);
+        return new CommandFailure(ExitCode.INVALID_INPUT, message);
     }
 }

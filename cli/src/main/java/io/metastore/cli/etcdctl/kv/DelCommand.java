@@ -5,7 +5,7 @@ import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,13 +45,13 @@ public final class DelCommand {
         DeleteRangeRequest request = request(arguments);
         if (arguments.isOn("dry-run")) {
             call.terminal().print(DeletionPreview.of(call.client(), request) + "\n");
-            return ExitCodes.OK;
+            return ExitCode.OK;
         }
         if (!arguments.isOn("yes") && !isConfirmed(call, request)) {
             throw new CommandFailure("nothing was deleted");
         }
         call.print(new DeleteAnswer(call.kv().deleteRange(request)));
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     /** On a terminal, the command asks before it deletes a range. Scripts get etcdctl's warning. */

@@ -9,7 +9,7 @@ import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.output.Answer;
 import java.util.ArrayList;
@@ -69,7 +69,7 @@ public final class GetCommand {
         call.print(new RangeAnswer(decoder.apply(response), valuesOnly, arguments.isOn("text")));
         boolean found =
                 response.getKvsCount() > 0 || (request.getCountOnly() && response.getCount() > 0);
-        return found || !arguments.isOn("fail") ? ExitCodes.OK : ExitCodes.ERROR;
+        return found || !arguments.isOn("fail") ? ExitCode.OK : ExitCode.FAILURE;
     }
 
     private static UnaryOperator<RangeResponse> decoder(Invocation call) {
@@ -79,7 +79,7 @@ public final class GetCommand {
             case "k8s" -> response -> DecodedValues.ofKubernetes(response, call.terminal()::note);
             default ->
                     throw new CommandFailure(
-                            ExitCodes.BAD_FEATURE, "--decode can only be k8s, not " + format);
+                            ExitCode.BAD_FEATURE, "--decode can only be k8s, not " + format);
         };
     }
 

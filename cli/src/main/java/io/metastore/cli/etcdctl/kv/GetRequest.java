@@ -5,7 +5,7 @@ import io.metastore.api.etcdserverpb.RangeRequest.SortOrder;
 import io.metastore.api.etcdserverpb.RangeRequest.SortTarget;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import java.util.List;
 import java.util.Locale;
@@ -103,6 +103,6 @@ final class GetRequest {
     }
 
     private static CommandFailure unsupported(String message) {
-        return new CommandFailure(ExitCodes.BAD_FEATURE, message);
+        return new CommandFailure(ExitCode.BAD_FEATURE, message);
     }
 }

@@ -6,7 +6,7 @@ import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Terminal;
 import io.metastore.jdk.Threads;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ final class InteractiveWatch {
             }
         }
         streams.forEach(WatchStream::close);
-        throw new CommandFailure(ExitCodes.INVALID_INPUT, "error reading watch request line: EOF");
+        throw new CommandFailure(ExitCode.INVALID_INPUT, "error reading watch request line: EOF");
     }
 
     private void watch(String line, List<String> words) {

@@ -6,7 +6,7 @@ import io.metastore.api.admin.RevisionAtResponse;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.command.RpcErrors;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.tool.connection.TenantCalls;
 import io.metastore.text.Reasons;
 import java.io.IOException;
@@ -30,7 +30,7 @@ final class PastRevision {
         RevisionAtResponse found = ask(call, time);
         if (found.getCompacted()) {
             // The exit code of every watch that a compaction ends.
-            throw new CommandFailure(ExitCodes.INTERRUPTED, TimeFlags.unknown(time, found));
+            throw new CommandFailure(ExitCode.INTERRUPTED, TimeFlags.unknown(time, found));
         }
         if (found.getRevision() == 0) {
             found =

@@ -6,7 +6,7 @@ import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Numbers;
 import io.metastore.text.Reasons;
@@ -53,7 +53,7 @@ public final class PutCommand {
     private static int run(Invocation call) {
         PutRequest request = request(call.arguments(), () -> value(call));
         call.print(new PutAnswer(new PutConditions(call).send(request)));
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     /** The value if it is not an argument. */

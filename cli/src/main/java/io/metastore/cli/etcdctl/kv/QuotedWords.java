@@ -2,7 +2,7 @@ package io.metastore.cli.etcdctl.kv;
 
 import com.google.protobuf.ByteString;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Numbers;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -113,6 +113,6 @@ public final class QuotedWords {
 
     private static CommandFailure invalid(String format, Object detail) {
         return new CommandFailure(
-                ExitCodes.INVALID_INPUT, "invalid syntax: " + format.formatted(detail));
+                ExitCode.INVALID_INPUT, "invalid syntax: " + format.formatted(detail));
     }
 }

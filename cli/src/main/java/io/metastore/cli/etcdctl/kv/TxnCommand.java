@@ -7,7 +7,7 @@ import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Terminal;
 import io.metastore.disk.UserText;
@@ -57,7 +57,7 @@ public final class TxnCommand {
         String file = call.arguments().text(FILE);
         TxnRequest txn = file.isEmpty() ? read(call) : read(Path.of(file), call.terminal());
         call.print(new TxnAnswer(call.kv().txn(txn)));
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static TxnRequest read(Path file, Terminal terminal) {
@@ -71,7 +71,7 @@ public final class TxnCommand {
         } catch (IOException e) {
             throw new CommandFailure("cannot read " + Reasons.of(file, e));
         } catch (InvalidInputException invalid) {
-            throw new CommandFailure(ExitCodes.INVALID_INPUT, file + ": " + invalid.reason());
+            throw new CommandFailure(ExitCode.INVALID_INPUT, file + ": " + invalid.reason());
         }
     }
 
@@ -132,11 +132,11 @@ public final class TxnCommand {
 
     private static CommandFailure incomplete(Invocation call) {
         if (call.isEtcdctl()) {
-            return new CommandFailure(ExitCodes.INVALID_INPUT, "EOF");
+            return new CommandFailure(ExitCode.INVALID_INPUT, "EOF");
         }
         call.note("A transaction has three parts, each followed by an empty line.");
         return new CommandFailure(
-                ExitCodes.INVALID_INPUT,
+                ExitCode.INVALID_INPUT,
                 call.terminal().in().line() == 0
                         ? EMPTY
                         : "the input ends before the transaction does");
@@ -146,7 +146,7 @@ public final class TxnCommand {
         List<String> words = QuotedWords.split(line);
         if (words.size() < 2) {
             throw new CommandFailure(
-                    ExitCodes.INVALID_INPUT, "invalid txn compare request: " + line);
+                    ExitCode.INVALID_INPUT, "invalid txn compare request: " + line);
         }
         List<String> rest = words.subList(1, words.size());
         RequestOp.Builder operation = RequestOp.newBuilder();
@@ -171,6 +171,6 @@ public final class TxnCommand {
     }
 
     private static CommandFailure invalid(String line) {
-        return new CommandFailure(ExitCodes.INVALID_INPUT, "invalid txn request: " + line);
+        return new CommandFailure(ExitCode.INVALID_INPUT, "invalid txn request: " + line);
     }
 }

@@ -6,7 +6,7 @@ import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +63,7 @@ public final class WatchCommand {
                     call.reconnectAfter(lost);
                     return true;
                 });
-        throw new CommandFailure(ExitCodes.INTERRUPTED, "watch is canceled by the server");
+        throw new CommandFailure(ExitCode.INTERRUPTED, "watch is canceled by the server");
     }
 
     /** Prints a response that is not only the confirmation of a request. */

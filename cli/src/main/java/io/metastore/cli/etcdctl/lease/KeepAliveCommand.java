@@ -5,7 +5,7 @@ import io.metastore.api.EtcdError;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Numbers;
 import java.util.concurrent.TimeUnit;
@@ -44,7 +44,7 @@ final class KeepAliveCommand {
                         response = stream.renew(patience)) {
                     call.print(new LeaseAnswers.Renewed(response));
                     if (once) {
-                        return ExitCodes.OK;
+                        return ExitCode.OK;
                     }
                     endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(response.getTTL());
                     long turn = response.getTTL() * 1000 / RENEWALS_PER_TTL;
@@ -66,11 +66,11 @@ final class KeepAliveCommand {
 
     private static int ended(Invocation call, long lease, boolean once) {
         if (once) {
-            throw new CommandFailure(ExitCodes.BAD_CONNECTION, EtcdError.LEASE_NOT_FOUND.message());
+            throw new CommandFailure(ExitCode.BAD_CONNECTION, EtcdError.LEASE_NOT_FOUND.message());
         }
         if (call.output().isSimple()) {
             call.terminal().print("lease %016x expired or revoked.%n".formatted(lease));
         }
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 }

@@ -9,7 +9,7 @@ import io.metastore.api.etcdserverpb.LeaseStatus;
 import io.metastore.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.metastore.api.etcdserverpb.ResponseHeader;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.output.Answer;
 import io.metastore.cli.output.GoJson;
 import io.metastore.cli.output.Lines;
@@ -173,7 +173,7 @@ final class LeaseAnswers {
         @Override
         public byte[] protobuf() {
             throw new CommandFailure(
-                    ExitCodes.BAD_FEATURE,
+                    ExitCode.BAD_FEATURE,
                     "marshal unsupported for type *clientv3.LeaseRevokeResponse");
         }
 

@@ -10,7 +10,7 @@ import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.command.RpcErrors;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Numbers;
 import java.util.List;
@@ -53,7 +53,7 @@ public final class LeaseCommands {
         try {
             var response = call.client().stub(LeaseGrpc::newBlockingStub).leaseGrant(request);
             call.print(new LeaseAnswers.Granted(response));
-            return ExitCodes.OK;
+            return ExitCode.OK;
         } catch (StatusRuntimeException e) {
             throw failed("failed to grant lease", e);
         }
@@ -66,7 +66,7 @@ public final class LeaseCommands {
                         count -> count == 1 || (count > 1 && !call.isEtcdctl()),
                         "lease revoke command needs 1 argument");
         List<Long> ids = words.stream().map(Numbers::lease).toList();
-        int code = ExitCodes.OK;
+        int code = ExitCode.OK;
         for (long id : ids) {
             try {
                 revoke(call, id);
@@ -102,6 +102,6 @@ public final class LeaseCommands {
         var request = LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(keys).build();
         var response = call.client().stub(LeaseGrpc::newBlockingStub).leaseTimeToLive(request);
         call.print(new LeaseAnswers.TimeToLive(response, keys));
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 }

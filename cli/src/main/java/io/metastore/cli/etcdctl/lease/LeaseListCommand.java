@@ -7,7 +7,7 @@ import io.metastore.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.metastore.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.output.GoQuote;
 import java.util.stream.Collectors;
@@ -34,7 +34,7 @@ final class LeaseListCommand {
         boolean reads = simple && call.terminal().interaction().reads();
         if (!call.arguments().isOn("long") && !reads) {
             call.print(new LeaseAnswers.Listed(response));
-            return ExitCodes.OK;
+            return ExitCode.OK;
         }
         for (LeaseStatus lease : response.getLeasesList()) {
             var request =
@@ -49,7 +49,7 @@ final class LeaseListCommand {
         }
         int count = response.getLeasesCount();
         call.note(count + (count == 1 ? " lease" : " leases"));
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static String line(LeaseTimeToLiveResponse lease) {

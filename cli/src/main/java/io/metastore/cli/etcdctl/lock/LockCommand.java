@@ -4,7 +4,7 @@ import io.metastore.cli.command.ChildProcess;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.client.Held;
 import io.metastore.client.Mutex;
@@ -102,7 +102,7 @@ public final class LockCommand {
             stopped.join();
             throw new CommandFailure("the lock was lost, and the command was stopped");
         }
-        if (code != ExitCodes.OK) {
+        if (code != ExitCode.OK) {
             throw new CommandFailure(code, "exit status " + code);
         }
         return code;

@@ -13,7 +13,7 @@ import io.metastore.cli.etcdctl.versions.KeyChoice;
 import io.metastore.cli.etcdctl.versions.VersionReader;
 import io.metastore.cli.etcdctl.versions.VersionSpan;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.kubernetes.KubernetesValues;
 import java.util.List;
@@ -143,7 +143,7 @@ public final class ObjectHistory {
         }
         call.note("This is the version of revision %d.".formatted(version.getModRevision()));
         call.terminal().print(ObjectYaml.of(content.manifest()));
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     /**
@@ -161,7 +161,7 @@ public final class ObjectHistory {
                         new VersionSpan(newest ? 0 : to, 0, to),
                         last::set);
         reader.read(backup);
-        if (reader.reportGaps() != ExitCodes.OK || (!newest && reader.reached() < to)) {
+        if (reader.reportGaps() != ExitCode.OK || (!newest && reader.reached() < to)) {
             throw new CommandFailure(
                     "that version cannot be read; without -o yaml, history lists the known ones");
         }

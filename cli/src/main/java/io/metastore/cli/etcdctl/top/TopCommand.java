@@ -13,7 +13,7 @@ import io.metastore.cli.command.RpcErrors;
 import io.metastore.cli.etcdctl.cluster.AdminRequest;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.text.ByteSize;
 import java.time.Duration;
@@ -91,7 +91,7 @@ public final class TopCommand {
         }
         if (given.isOn("space")) {
             space(call, SpaceRequest.newBuilder().setPrefix(prefix).setLimit((int) limit).build());
-            return ExitCodes.OK;
+            return ExitCode.OK;
         }
         TopRequest request = request(given).setPrefix(prefix).setLimit((int) limit).build();
         if (given.isOn("once")) {
@@ -103,7 +103,7 @@ public final class TopCommand {
                 follow(call, request, quit);
             }
         }
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static TopRequest.Builder request(Arguments given) {

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.protobuf.ByteString;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.disk.UserText;
 import io.metastore.input.InvalidInputException;
 import io.metastore.input.JsonInput;
@@ -66,7 +66,7 @@ final class ExportedKeys {
         try (JsonParser json = JSON.createParser(text)) {
             if (json.nextToken() == null && !allowsEmpty) {
                 throw new CommandFailure(
-                        ExitCodes.INVALID_INPUT,
+                        ExitCode.INVALID_INPUT,
                         "standard input is empty, as after an export that has failed; if the export may have no keys, add --allow-empty");
             }
             for (JsonToken token = json.currentToken(); token != null; token = json.nextToken()) {
@@ -84,8 +84,7 @@ final class ExportedKeys {
             throw invalid(e.reason());
         } catch (IOException e) {
             throw new CommandFailure(
-                    ExitCodes.INVALID_INPUT,
-                    "cannot read %s: %s".formatted(SOURCE, e.getMessage()));
+                    ExitCode.INVALID_INPUT, "cannot read %s: %s".formatted(SOURCE, e.getMessage()));
         }
     }
 
@@ -141,7 +140,7 @@ final class ExportedKeys {
     }
 
     private CommandFailure invalid(String reason) {
-        return new CommandFailure(ExitCodes.INVALID_INPUT, reason)
+        return new CommandFailure(ExitCode.INVALID_INPUT, reason)
                 .at(SOURCE, line > 0 ? line : text.line());
     }
 }

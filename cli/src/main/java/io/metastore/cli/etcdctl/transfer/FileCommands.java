@@ -9,7 +9,7 @@ import io.metastore.cli.etcdctl.kv.KeyRange;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
 import io.metastore.cli.etcdctl.undo.ObjectImport;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.output.GoJson;
 import java.util.LinkedHashMap;
@@ -80,7 +80,7 @@ public final class FileCommands {
             count++;
         }
         call.note("%d keys of revision %d".formatted(count, keys.revision()));
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     /** Texts are readable; other bytes are in {@code key64} and {@code value64} in base64. */

@@ -14,7 +14,7 @@ import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.transfer.ExportedKeys.Entry;
 import io.metastore.cli.etcdctl.undo.ObjectImport;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.output.GoQuote;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -76,7 +76,7 @@ final class KeyImport implements ObjectImport.Writer {
             throw e;
         }
         report("");
-        return objects.isComplete() ? ExitCodes.OK : ExitCodes.ERROR;
+        return objects.isComplete() ? ExitCode.OK : ExitCode.FAILURE;
     }
 
     @Override
@@ -117,7 +117,7 @@ final class KeyImport implements ObjectImport.Writer {
         Entry earlier = ahead.remove(entry.key());
         if (earlier != null && !overwrite && !earlier.value().equals(entry.value())) {
             throw new CommandFailure(
-                            ExitCodes.INVALID_INPUT,
+                            ExitCode.INVALID_INPUT,
                             "the key %s has another value in line %d; --overwrite takes the last one"
                                     .formatted(shown(entry), earlier.line()))
                     .at(ExportedKeys.SOURCE, entry.line());

@@ -8,7 +8,7 @@ import io.metastore.cli.command.Invocation;
 import io.metastore.cli.command.RpcErrors;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.connection.TenantCalls;
 import java.util.Set;
@@ -108,7 +108,7 @@ public final class MirrorCommand {
             return RpcErrors.message(lost);
         } catch (CommandFailure failed) {
             // While members restart, signing in can fail too.
-            if (failed.exitCode() != ExitCodes.BAD_CONNECTION || !mirror.hasBegun()) {
+            if (failed.exitCode() != ExitCode.BAD_CONNECTION || !mirror.hasBegun()) {
                 throw failed;
             }
             return String.valueOf(failed.getMessage());

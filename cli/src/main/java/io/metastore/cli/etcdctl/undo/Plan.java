@@ -9,7 +9,7 @@ import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.command.RpcErrors;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.output.GoQuote;
 import io.metastore.cli.output.LineAnswer;
@@ -84,7 +84,7 @@ final class Plan {
             if (dry || count.equals(RestoreCount.NONE)) {
                 call.note(count.summary(dry) + conflicts.summary());
                 selection.remindOfRestart();
-                return dry || conflicts.isEmpty() ? ExitCodes.OK : ExitCodes.ERROR;
+                return dry || conflicts.isEmpty() ? ExitCode.OK : ExitCode.FAILURE;
             }
             if (!call.arguments().isOn("yes") && asks.test(count)) {
                 requireConsent();
@@ -251,7 +251,7 @@ final class Plan {
             selection.remindOfRestart();
         }
         return writer.skipped.isEmpty() && links.isComplete() && lost == 0 && conflicts.isEmpty()
-                ? ExitCodes.OK
-                : ExitCodes.ERROR;
+                ? ExitCode.OK
+                : ExitCode.FAILURE;
     }
 }

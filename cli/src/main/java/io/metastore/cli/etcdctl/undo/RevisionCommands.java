@@ -5,7 +5,7 @@ import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import java.util.List;
 
@@ -66,7 +66,7 @@ public final class RevisionCommands {
                 call.print(pair.line(false));
             }
         }
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 
     private static int restore(Invocation call) {

@@ -11,7 +11,7 @@ import io.metastore.cli.etcdctl.kv.Point;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
 import io.metastore.cli.etcdctl.objects.ObjectArguments;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.output.GoQuote;
 import io.metastore.cli.tool.BackupFlags;
@@ -277,6 +277,6 @@ Neither does a deleted object, such as deployment/web. It comes back with what i
                             .formatted(compacted, history.backupAdvice()));
         }
         list.print(call, compacted == 0 || backups != null);
-        return ExitCodes.OK;
+        return ExitCode.OK;
     }
 }

@@ -11,7 +11,7 @@ import io.metastore.cli.etcdctl.kv.KeyPages;
 import io.metastore.cli.etcdctl.kv.KeyRange;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
 import io.metastore.cli.etcdctl.kv.WatchStream;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.output.LineAnswer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -100,7 +100,7 @@ public final class VersionReader {
         if (!gaps.isEmpty()) {
             ForcedStart.advice(call).ifPresent(call::note);
         }
-        return damaged ? ExitCodes.ERROR : ExitCodes.OK;
+        return damaged ? ExitCode.FAILURE : ExitCode.OK;
     }
 
     /** The last revision whose keys are known. */

@@ -2,8 +2,8 @@ package io.metastore.cli.tool.pool;
 
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.tool.Endpoint;
-import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.connection.ConnectionFlags;
 import io.metastore.cli.tool.connection.Pool;

@@ -2,9 +2,9 @@ package io.metastore.cli.tool.backup;
 
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.BackupFlags;
-import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.snapshot.LocationOptions;
 import io.metastore.continuous.Catalog;

@@ -12,7 +12,7 @@ import io.metastore.cli.etcdctl.undo.LatestChanges;
 import io.metastore.cli.etcdctl.undo.Past;
 import io.metastore.cli.etcdctl.versions.VersionReader;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
@@ -51,7 +51,7 @@ public final class UndoBackups implements Backups {
             }
             return options.read(place, use);
         } catch (ToolFailure | ToolUsageException e) {
-            throw new CommandFailure(ExitCodes.ERROR, String.valueOf(e.getMessage()));
+            throw new CommandFailure(ExitCode.FAILURE, String.valueOf(e.getMessage()));
         }
     }
 

@@ -7,7 +7,7 @@ import io.metastore.api.tenant.ListTenantsResponse;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
-import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.connection.ConnectionFlags;
 import io.metastore.cli.tool.connection.Pool;

@@ -9,7 +9,7 @@ import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
-import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.TextTable;
 import io.metastore.cli.tool.ToolFailure;

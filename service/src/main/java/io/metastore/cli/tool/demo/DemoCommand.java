@@ -2,8 +2,8 @@ package io.metastore.cli.tool.demo;
 
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.tool.Console;
-import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ExitHook;
 import io.metastore.cli.tool.FreePorts;
 import io.metastore.cli.tool.ToolFailure;

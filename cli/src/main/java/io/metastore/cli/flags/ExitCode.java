@@ -1,9 +1,17 @@
 package io.metastore.cli.flags;
 
-/** The exit codes of etcdctl. Scripts depend on them. */
-public final class ExitCodes {
+/** The exit codes of the commands. Scripts depend on them. */
+public final class ExitCode {
     public static final int OK = 0;
-    public static final int ERROR = 1;
+    public static final int FAILURE = 1;
+
+    /**
+     * Of a tool: the command line, an environment variable or the configuration file is invalid.
+     */
+    public static final int USAGE = 2;
+
+    // The others are those of etcdctl.
+
     public static final int BAD_CONNECTION = 2;
 
     /** The standard input of {@code txn} or {@code watch} is invalid. */
@@ -15,5 +23,5 @@ public final class ExitCodes {
     public static final int INTERRUPTED = 5;
     public static final int BAD_ARGUMENTS = 128;
 
-    private ExitCodes() {}
+    private ExitCode() {}
 }
