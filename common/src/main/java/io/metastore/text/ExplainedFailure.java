@@ -1,5 +1,7 @@
 package io.metastore.text;
 
+import org.jspecify.annotations.Nullable;
+
 /** A failure whose message is for users, and should say what to do. */
 public class ExplainedFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -8,7 +10,7 @@ public class ExplainedFailure extends RuntimeException {
         super(message);
     }
 
-    public ExplainedFailure(String message, Throwable cause) {
+    public ExplainedFailure(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 }

@@ -2,13 +2,13 @@ package io.metastore.cli;
 
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.JsonText;
 import io.metastore.cli.tool.TextTable;
 import io.metastore.cli.tool.ToolContext;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.datadir.CheckReport;
 import io.metastore.datadir.CheckReport.Part;
 import io.metastore.datadir.DataDirectoryCheck;
@@ -59,10 +59,10 @@ For a running cluster, there are check consistency, check perf and check datasca
 
     private int run() {
         if (!Files.isDirectory(directory)) {
-            throw new ToolFailure("there is no directory " + directory);
+            throw new CommandFailure("there is no directory " + directory);
         }
         if (!DataDirectoryCheck.isDataDirectory(directory)) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     directory
                             + " is not a member's data directory: it has neither a log nor a"
                             + " vote file");
@@ -77,9 +77,9 @@ For a running cluster, there are check consistency, check perf and check datasca
             UnpackedLibrary.loadRocksDb();
             return new DataDirectoryCheck(directory, temporary, shown::at).run();
         } catch (DataDirectoryException | NativeLibraryException e) {
-            throw new ToolFailure(String.valueOf(e.getMessage()), e);
+            throw new CommandFailure(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
-            throw new ToolFailure("cannot check " + directory + ": " + Reasons.of(e), e);
+            throw new CommandFailure("cannot check " + directory + ": " + Reasons.of(e), e);
         }
     }
 

@@ -2,9 +2,9 @@ package io.metastore.cli;
 
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.level.Level;
 
 /** Prints the versions of MetaStore and of the corresponding etcd release. */
@@ -28,7 +28,7 @@ final class VersionCommand {
         long requiredLevel = call.arguments().number("require-level");
 
         if (requiredLevel > Level.HIGHEST.number()) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "this program cannot run at level %d; its highest level is %d (since release %s)"
                             .formatted(
                                     requiredLevel,

@@ -1,8 +1,8 @@
 package io.metastore.cli.cert;
 
 import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.Flag;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.text.Reasons;
 import io.metastore.text.ShellWord;
@@ -58,14 +58,14 @@ final class CertFiles {
     CertificateAuthority authority(Clock clock) {
         KeyFiles files = files(AUTHORITY);
         if (!Files.exists(files.key())) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "there is no authority in %1$s. For a cluster that has one, name the directory of its ca.key with --dir, because it refuses the certificates of any other. For a new cluster, run: metastore cert ca --dir %1$s"
                             .formatted(ShellWord.quote(directory.toString())));
         }
         try {
             return new CertificateAuthority(Identity.read(files), clock);
         } catch (UnusableCertificateException e) {
-            throw new ToolFailure(String.valueOf(e.getMessage()), e);
+            throw new CommandFailure(String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -79,9 +79,9 @@ final class CertFiles {
                     name.equals(AUTHORITY)
                             ? "keep it if a cluster uses it, and choose another --dir. --replace destroys its key, and no certificate of that cluster can be renewed then"
                             : "use --replace to replace it, for a member with all its --hosts";
-            throw new ToolFailure("%s exists already; %s".formatted(e.getFile(), advice), e);
+            throw new CommandFailure("%s exists already; %s".formatted(e.getFile(), advice), e);
         } catch (IOException e) {
-            throw new ToolFailure("cannot write to " + Reasons.of(directory, e), e);
+            throw new CommandFailure("cannot write to " + Reasons.of(directory, e), e);
         }
         var lastDay =
                 identity.certificate()

@@ -16,8 +16,8 @@ import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Terminal;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.text.ExplainedFailure;
 import io.metastore.text.NearestName;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,7 +121,8 @@ public final class Etcdctl {
         } catch (StatusRuntimeException e) {
             terminal.note("Error: " + RpcErrors.message(e));
             return ExitCode.FAILURE;
-        } catch (ToolFailure | ToolUsageException e) {
+        } catch (ExplainedFailure | ToolUsageException e) {
+            // Such as a file that a flag names, and that cannot be used.
             terminal.note("Error: " + e.getMessage());
             return ExitCode.BAD_ARGUMENTS;
         }

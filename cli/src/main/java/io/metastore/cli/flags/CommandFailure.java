@@ -1,9 +1,13 @@
 package io.metastore.cli.flags;
 
+import io.metastore.text.ExplainedFailure;
 import org.jspecify.annotations.Nullable;
 
-/** A command failed. The message is printed after {@code Error: }. */
-public final class CommandFailure extends RuntimeException {
+/**
+ * A command failed. The message is shown to the user and should say what to do. The exit code is
+ * that of etcdctl; a tool only tells wrong arguments from other failures.
+ */
+public final class CommandFailure extends ExplainedFailure {
     private static final long serialVersionUID = 1L;
 
     private final int exitCode;
@@ -22,7 +26,7 @@ public final class CommandFailure extends RuntimeException {
     }
 
     public CommandFailure(int exitCode, String message, @Nullable Throwable cause) {
-        super(message, cause, false, false);
+        super(message, cause);
         this.exitCode = exitCode;
     }
 

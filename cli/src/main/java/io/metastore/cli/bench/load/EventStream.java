@@ -7,7 +7,7 @@ import io.metastore.api.etcdserverpb.WatchGrpc;
 import io.metastore.api.etcdserverpb.WatchRequest;
 import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.api.mvccpb.Event;
-import io.metastore.cli.tool.ToolFailure;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.tool.connection.Connection;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
@@ -49,7 +49,7 @@ final class EventStream implements StreamObserver<WatchResponse> {
     /**
      * Waits until all watchers have been created.
      *
-     * @throws ToolFailure if they are not created in time
+     * @throws CommandFailure if they are not created in time
      */
     void awaitCreated(Duration timeMax) {
         try {
@@ -59,14 +59,14 @@ final class EventStream implements StreamObserver<WatchResponse> {
                 throw connection.failure(Status.fromThrowable(reason).asRuntimeException());
             }
             if (!all) {
-                throw new ToolFailure(
+                throw new CommandFailure(
                         ("%s did not create %,d watchers in %d s; use --command-timeout to"
                                         + " wait longer")
                                 .formatted(connection.endpoint(), asked, timeMax.toSeconds()));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ToolFailure("interrupted while creating watchers", e);
+            throw new CommandFailure("interrupted while creating watchers", e);
         }
     }
 

@@ -9,8 +9,8 @@ import io.metastore.cli.bench.run.LoadLimit;
 import io.metastore.cli.bench.run.Operation;
 import io.metastore.cli.bench.run.Pacing;
 import io.metastore.cli.bench.run.Phase;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.tool.Progress;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.connection.Connection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -37,7 +37,7 @@ public final class KeyPreloader {
     /**
      * Returns when all keys exist.
      *
-     * @throws ToolFailure if a key cannot be written
+     * @throws CommandFailure if a key cannot be written
      */
     void run() {
         Connection first = loadContext.connection(0);
@@ -76,7 +76,7 @@ public final class KeyPreloader {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ToolFailure("interrupted while writing the keys", e);
+            throw new CommandFailure("interrupted while writing the keys", e);
         } finally {
             pacing.stop();
         }
@@ -91,7 +91,7 @@ public final class KeyPreloader {
                     .failure(Status.fromThrowable(failure).asRuntimeException());
         }
         if (loadContext.nanoTime().getAsLong() - phase.pacing().startNanos() > WAIT_NANOS_MAX) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "could not write %,d keys in 10 minutes; use a smaller --key-space"
                             .formatted(keys.count()));
         }

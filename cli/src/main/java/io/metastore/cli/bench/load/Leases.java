@@ -8,7 +8,7 @@ import io.metastore.api.etcdserverpb.LeaseGrpc;
 import io.metastore.api.etcdserverpb.LeaseRevokeRequest;
 import io.metastore.api.etcdserverpb.LeaseRevokeResponse;
 import io.metastore.cli.bench.run.LoadContext;
-import io.metastore.cli.tool.ToolFailure;
+import io.metastore.cli.flags.CommandFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -34,7 +34,7 @@ final class Leases {
      * Grants a lease for each client.
      *
      * @return their IDs, by client
-     * @throws ToolFailure if a lease cannot be granted
+     * @throws CommandFailure if a lease cannot be granted
      */
     List<Long> grant() {
         while (ids.size() < context.clients()) {
@@ -63,7 +63,7 @@ final class Leases {
                     .failure(Status.fromThrowable(e).asRuntimeException());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ToolFailure("interrupted while granting leases", e);
+            throw new CommandFailure("interrupted while granting leases", e);
         }
     }
 

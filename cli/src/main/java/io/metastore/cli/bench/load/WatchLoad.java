@@ -9,7 +9,7 @@ import io.metastore.cli.bench.report.Series;
 import io.metastore.cli.bench.run.LoadContext;
 import io.metastore.cli.bench.run.Operation;
 import io.metastore.cli.bench.run.Workload;
-import io.metastore.cli.tool.ToolFailure;
+import io.metastore.cli.flags.CommandFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -146,7 +146,7 @@ public final class WatchLoad implements Workload {
             TimeUnit.MILLISECONDS.sleep(SETTLE_PAUSE_MILLIS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ToolFailure("interrupted while waiting for events", e);
+            throw new CommandFailure("interrupted while waiting for events", e);
         }
     }
 

@@ -4,10 +4,10 @@ import io.metastore.cli.bench.report.LoadSetup;
 import io.metastore.cli.bench.report.PhaseResult;
 import io.metastore.cli.bench.report.Report;
 import io.metastore.cli.bench.report.ReportText;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.ToolContext;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.connection.Connection;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ public final class LoadRun {
      *
      * @param name of the command
      * @return the exit code
-     * @throws ToolFailure if the cluster is unavailable; results so far are printed
+     * @throws CommandFailure if the cluster is unavailable; results so far are printed
      */
     public int run(String name, Function<LoadContext, Workload> workload) {
         options.check();
@@ -74,7 +74,7 @@ public final class LoadRun {
         context.console().print(ReportText.of(report, options.form()));
         String failure = report.outcome().failure();
         if (failure != null) {
-            throw new ToolFailure(failure);
+            throw new CommandFailure(failure);
         }
         return report.hasSuccess() ? ExitCode.OK : ExitCode.FAILURE;
     }

@@ -7,8 +7,8 @@ import io.metastore.api.etcdserverpb.Member;
 import io.metastore.api.etcdserverpb.MemberListRequest;
 import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.api.etcdserverpb.StatusResponse;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.tool.Endpoint;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.connection.ClusterConnection;
 import io.metastore.cli.tool.connection.Connection;
 import io.metastore.cli.tool.connection.ConnectionOptions;
@@ -28,7 +28,7 @@ final class Targets {
      * Finds the members.
      *
      * @param target null for the given endpoints
-     * @throws ToolFailure if there are none or one does not respond
+     * @throws CommandFailure if there are none or one does not respond
      */
     List<Endpoint> find(@Nullable Target target) {
         List<Endpoint> found = target == null ? options.endpoints() : chosen(target);
@@ -45,7 +45,7 @@ final class Targets {
             try {
                 long leader = status(cluster.channel()).getLeader();
                 if (leader == 0) {
-                    throw new ToolFailure(
+                    throw new CommandFailure(
                             asked + " has no leader; is a majority of the members running?");
                 }
                 var members =
@@ -69,7 +69,7 @@ final class Targets {
                         .map(member -> endpoint(member, members))
                         .toList();
         if (chosen.isEmpty()) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "the cluster at %s has no members that match --target %s"
                             .formatted(asked, target));
         }
@@ -88,7 +88,7 @@ final class Targets {
         try {
             return Endpoint.reachable(member, all);
         } catch (IllegalArgumentException unusable) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "a member advertises the client URL %s: %s"
                             .formatted(
                                     String.join(",", member.getClientURLsList()),

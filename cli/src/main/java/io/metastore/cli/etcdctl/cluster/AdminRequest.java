@@ -9,7 +9,7 @@ import io.metastore.cli.command.Client;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.command.RpcErrors;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.tool.ToolFailure;
+import io.metastore.text.ExplainedFailure;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,7 +105,7 @@ public final class AdminRequest<T> {
             reasons.add(endpoint + " belongs to another cluster");
         } catch (StatusRuntimeException e) {
             reasons.add("%s does not respond (%s)".formatted(endpoint, RpcErrors.message(e)));
-        } catch (CommandFailure | ToolFailure e) {
+        } catch (ExplainedFailure e) {
             reasons.add("%s cannot be used (%s)".formatted(endpoint, e.getMessage()));
         }
         if (member != null) {

@@ -8,8 +8,8 @@ import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.cluster.EndpointAnswer.Layout;
 import io.metastore.cli.etcdctl.cluster.EndpointCommands.Report;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
-import io.metastore.cli.tool.ToolFailure;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -81,7 +81,7 @@ metastore check shows the history of its data directory. The command fails if th
                     var unused = ask.apply(channel);
                 });
         if (!members.areOneCluster()) {
-            throw new ToolFailure(SPLIT);
+            throw new CommandFailure(SPLIT);
         }
         return code;
     }

@@ -19,10 +19,10 @@ import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.cli.etcdctl.cluster.EndpointAnswer.Layout;
 import io.metastore.cli.etcdctl.cluster.EndpointCommands.Report;
 import io.metastore.cli.etcdctl.cluster.EndpointHealthCommand.Health;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.output.GoJson;
 import io.metastore.cli.tool.Console;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.text.ByteSize;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -131,7 +131,7 @@ final class EndpointTool {
             print(call, all, EndpointHealthCommand.LAYOUT);
         }
         if (!all.stream().allMatch(Health::isGood)) {
-            throw new ToolFailure("unhealthy cluster");
+            throw new CommandFailure("unhealthy cluster");
         }
         return ExitCode.OK;
     }

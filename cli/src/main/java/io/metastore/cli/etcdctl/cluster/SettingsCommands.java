@@ -16,8 +16,8 @@ import io.metastore.cli.command.RpcErrors;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.text.ControlCharacters;
+import io.metastore.text.ExplainedFailure;
 import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -84,7 +84,7 @@ public final class SettingsCommands {
             String page = call.page(endpoint, "/api/v1/settings");
             return SettingsAnswer.report(endpoint, new ObjectMapper().readTree(page).path("data"));
         } catch (IOException e) {
-            throw new ToolFailure(Reasons.of(e), e);
+            throw new ExplainedFailure(Reasons.of(e), e);
         }
     }
 
@@ -128,7 +128,7 @@ public final class SettingsCommands {
             } catch (StatusRuntimeException | CommandFailure e) {
                 call.note(ControlCharacters.escaped(endpoint + ": " + reason(e)));
                 last = e;
-            } catch (ToolFailure e) {
+            } catch (ExplainedFailure e) {
                 // It names the page or the file.
                 call.note(ControlCharacters.escaped(reason(e)));
             }

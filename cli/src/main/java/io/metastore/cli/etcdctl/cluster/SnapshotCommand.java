@@ -6,7 +6,6 @@ import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.connection.Pool;
 import io.metastore.cli.tool.transfer.ReceivedSnapshot;
 import java.io.IOException;
@@ -55,7 +54,7 @@ public final class SnapshotCommand {
             throw failed(
                     "could not open %1$s (open %1$s: no such file or directory)"
                             .formatted(e.getFile()));
-        } catch (IOException | ToolFailure e) {
+        } catch (IOException | CommandFailure e) {
             throw failed("could not save %s (%s)".formatted(name, e.getMessage()));
         }
     }

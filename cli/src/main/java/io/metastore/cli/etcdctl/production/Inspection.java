@@ -13,6 +13,7 @@ import io.metastore.cli.command.Invocation;
 import io.metastore.cli.command.Remedy;
 import io.metastore.cli.command.RpcErrors;
 import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.text.ExplainedFailure;
@@ -68,7 +69,7 @@ public final class Inspection {
             check(call.members(false));
         } catch (StatusRuntimeException e) {
             failed(RpcErrors.message(e), e);
-        } catch (CommandFailure | ExplainedFailure e) {
+        } catch (ExplainedFailure e) {
             failed(String.valueOf(e.getMessage()), e);
         }
         return findings;
@@ -181,6 +182,9 @@ public final class Inspection {
             BackupFacts backup = backups.read(location, call.arguments());
             rules.check(backup, listed, call.kv().range(ANY_KEY).getHeader());
         } catch (ExplainedFailure | ToolUsageException e) {
+            if (e instanceof CommandFailure wrong && wrong.exitCode() == ExitCode.BAD_ARGUMENTS) {
+                throw e;
+            }
             rules.unreadable(String.valueOf(e.getMessage()));
         }
     }

@@ -13,7 +13,7 @@ import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.api.healthpb.HealthCheckRequest;
 import io.metastore.api.healthpb.HealthCheckResponse.ServingStatus;
 import io.metastore.api.healthpb.HealthGrpc;
-import io.metastore.cli.tool.ToolFailure;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.client.grpc.Failover;
 import io.metastore.client.grpc.Failover.Fitness;
 import io.metastore.client.grpc.FailoverChannel;
@@ -42,7 +42,7 @@ public final class ClusterConnection implements AutoCloseable {
      * that responds but is not ready, or else the last. Each time, another one may be the first, so
      * that the members share the work of many short commands.
      *
-     * @throws ToolFailure if the last endpoint cannot be used
+     * @throws io.metastore.text.ExplainedFailure if the last endpoint cannot be used
      */
     public static ClusterConnection open(ConnectionOptions options) {
         int first = ThreadLocalRandom.current().nextInt(options.endpoints().size());
@@ -98,7 +98,7 @@ public final class ClusterConnection implements AutoCloseable {
     /**
      * Sends a request.
      *
-     * @throws ToolFailure with the reason if it fails
+     * @throws CommandFailure with the reason if it fails
      */
     public <T> T call(Function<ClusterBlockingStub, T> request) {
         try {
@@ -109,8 +109,8 @@ public final class ClusterConnection implements AutoCloseable {
     }
 
     /** Explains the failure of a request. */
-    public ToolFailure failure(StatusRuntimeException cause) {
-        return new ToolFailure(channel.explain(cause), cause);
+    public CommandFailure failure(StatusRuntimeException cause) {
+        return new CommandFailure(channel.explain(cause), cause);
     }
 
     @Override

@@ -12,8 +12,8 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.etcdserverpb.StatusRequest;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.tool.Endpoint;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.client.grpc.SignIn;
 import io.netty.channel.EventLoopGroup;
 import java.time.Duration;
@@ -107,12 +107,12 @@ public final class Connection implements AutoCloseable {
     }
 
     /** Explains the failure of a request. */
-    public ToolFailure failure(StatusRuntimeException failure) {
+    public CommandFailure failure(StatusRuntimeException failure) {
         String message =
                 ProtocolFailure.explain(endpoint, hasCertificate, failure)
                         .map(reason -> "cannot reach %s: %s".formatted(endpoint, reason))
                         .orElseGet(() -> explanation(failure));
-        return new ToolFailure(message, failure);
+        return new CommandFailure(message, failure);
     }
 
     private String explanation(StatusRuntimeException failure) {

@@ -3,8 +3,8 @@ package io.metastore.cli.tool.connection;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.AbstractStub;
 import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.tool.Endpoint;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.client.grpc.ConnectionOptions.User;
 import io.metastore.client.grpc.SignIn;
@@ -214,7 +214,7 @@ public final class ConnectionOptions {
                     .orElse(endpoints().get(0));
         }
         if (endpoints.size() != 1) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "%s one member, but --endpoints lists %d; choose one of %s"
                             .formatted(what, endpoints.size(), endpoints()));
         }

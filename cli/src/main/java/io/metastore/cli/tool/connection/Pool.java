@@ -8,7 +8,6 @@ import io.metastore.api.tenant.TenantsGrpc;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.Endpoint;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.pool.Survey;
 import io.metastore.text.ExplainedFailure;
@@ -73,7 +72,7 @@ public record Pool(PoolFile file, ConnectionOptions credentials) {
         try {
             return pool.options(pool.survey(true).owner(given.tenant()).cluster()).endpoints();
         } catch (ExplainedFailure e) {
-            throw new ToolFailure(String.valueOf(e.getMessage()), e);
+            throw new ExplainedFailure(String.valueOf(e.getMessage()), e);
         }
     }
 

@@ -4,8 +4,8 @@ import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.metastore.api.tls.ResumedSessionCheck;
 import io.metastore.cli.flags.GoBoolean;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.text.ExplainedFailure;
 import io.metastore.tls.AllowedNames;
 import io.metastore.tls.ClientContext;
 import io.metastore.tls.Expiry;
@@ -68,7 +68,7 @@ final class TlsOptions {
      * The context for all connections of the command. It is made again when a file has changed,
      * because a command can run longer than its certificate is valid.
      *
-     * @throws ToolFailure if a file cannot be used
+     * @throws ExplainedFailure if a file cannot be used
      */
     synchronized SslContext context() {
         // A pipe can be read only once.
@@ -85,7 +85,7 @@ final class TlsOptions {
                 loaded = files;
                 changed = times;
             } catch (UnusableCertificateException | SSLException e) {
-                throw new ToolFailure(String.valueOf(e.getMessage()), e);
+                throw new ExplainedFailure(String.valueOf(e.getMessage()), e);
             }
         }
         return context;
@@ -105,7 +105,7 @@ final class TlsOptions {
         }
         try {
             context();
-        } catch (ToolFailure unusable) {
+        } catch (ExplainedFailure unusable) {
             // The next connection reports it. The dates are those of the last files that could be
             // used.
         }

@@ -1,9 +1,9 @@
 package io.metastore.cli.tool.connection;
 
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.client.grpc.ConnectionOptions.User;
 import io.metastore.disk.UserText;
+import io.metastore.text.ExplainedFailure;
 import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,11 +75,11 @@ final class UserOptions {
                 }
                 lastRead = line;
             } catch (IOException e) {
-                throw new ToolFailure("cannot read the password: " + Reasons.of(file, e), e);
+                throw new ExplainedFailure("cannot read the password: " + Reasons.of(file, e), e);
             }
         }
         if (lastRead.isEmpty()) {
-            throw new ToolFailure("the first line of %s has no password".formatted(file));
+            throw new ExplainedFailure("the first line of %s has no password".formatted(file));
         }
         return lastRead;
     }

@@ -2,9 +2,9 @@ package io.metastore.cli.tool.pool;
 
 import com.google.common.base.Joiner;
 import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.Console;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.connection.Pool;
 import io.metastore.cli.tool.connection.PoolFile;
 import io.metastore.text.Reasons;
@@ -70,8 +70,8 @@ public record Addresses(PoolFile pool, String command, Duration patience, Consol
                         "warning: HAProxy is not running; it reads the address of %s when it starts"
                                 .formatted(tenant));
             }
-        } catch (ToolFailure e) {
-            throw new ToolFailure(
+        } catch (CommandFailure e) {
+            throw new CommandFailure(
                     "the tenant %s has been changed, but its address has not: %s. Run metastore pool sync %s"
                             .formatted(tenant, e.getMessage(), pool.path()),
                     e);
@@ -95,19 +95,19 @@ public record Addresses(PoolFile pool, String command, Duration patience, Consol
             if (!process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.descendants().forEach(ProcessHandle::destroyForcibly);
                 process.destroyForcibly();
-                throw new ToolFailure(
+                throw new CommandFailure(
                         "the address command has not ended within %d s"
                                 .formatted(patience.toSeconds()));
             }
             if (process.exitValue() != 0) {
-                throw new ToolFailure(
+                throw new CommandFailure(
                         "the address command has failed with exit code " + process.exitValue());
             }
         } catch (IOException e) {
-            throw new ToolFailure("cannot run the address command: " + Reasons.of(e), e);
+            throw new CommandFailure("cannot run the address command: " + Reasons.of(e), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ToolFailure("the address command was interrupted", e);
+            throw new CommandFailure("the address command was interrupted", e);
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.metastore.cli.tool.pool;
 
-import io.metastore.cli.tool.ToolFailure;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.tool.connection.PoolFile;
 import io.metastore.disk.UserText;
 import io.metastore.text.Reasons;
@@ -52,7 +52,7 @@ record HaproxyMap(PoolFile.Proxy proxy) {
             }
             return entries;
         } catch (IOException e) {
-            throw new ToolFailure("cannot read HAProxy's map " + Reasons.of(proxy.map(), e), e);
+            throw new CommandFailure("cannot read HAProxy's map " + Reasons.of(proxy.map(), e), e);
         }
     }
 
@@ -75,7 +75,7 @@ record HaproxyMap(PoolFile.Proxy proxy) {
             write(entries);
             return tell(hosts, cluster);
         } catch (IOException e) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "cannot change HAProxy's map %s: %s".formatted(proxy.map(), Reasons.of(e)), e);
         }
     }

@@ -15,12 +15,12 @@ import io.metastore.api.tenant.TenantsGrpc.TenantsBlockingStub;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.JsonText;
 import io.metastore.cli.tool.TextTable;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.connection.ClusterConnection;
 import io.metastore.cli.tool.connection.ConnectionOptions;
@@ -214,7 +214,7 @@ final class ApplyCommand implements StepOrder.Sender {
                 options.limited(AdminGrpc.newBlockingStub(cluster.channel()))
                         .version(VersionRequest.getDefaultInstance());
         if (version.getLevel() < AWAITING_LEVEL) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "nothing was changed. A tenant can wait for its data only from level 8 on; run metastore upgrade finish, or give --empty");
         }
     }
@@ -271,7 +271,7 @@ final class ApplyCommand implements StepOrder.Sender {
             return true;
         } catch (StatusRuntimeException e) {
             if (!TenantCommands.isRejection(e)) {
-                throw new ToolFailure(
+                throw new CommandFailure(
                         "stopped at the tenant %s; run the command again: %s"
                                 .formatted(step.tenant(), cluster.failure(e).getMessage()),
                         e);

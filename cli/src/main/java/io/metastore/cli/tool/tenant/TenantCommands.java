@@ -22,11 +22,11 @@ import io.metastore.api.tenant.TenantsGrpc.TenantsBlockingStub;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.JsonText;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.connection.ClusterConnection;
 import io.metastore.cli.tool.connection.ConnectionFlags;
@@ -211,7 +211,7 @@ public final class TenantCommands {
         for (String host : settings.getHosts().getValuesList()) {
             String cluster = addresses.clusterOf(host);
             if (survey.failures().containsKey(cluster)) {
-                throw new ToolFailure(
+                throw new CommandFailure(
                         "--host: %s leads to the cluster %s, which does not respond"
                                 .formatted(host, cluster));
             }
@@ -220,7 +220,7 @@ public final class TenantCommands {
                 if (claim.hasTheData()
                         && !other.equals(name)
                         && hosts(claim.tenant()).contains(host)) {
-                    throw new ToolFailure(
+                    throw new CommandFailure(
                             "--host: %s belongs to the tenant %s in the cluster %s"
                                     .formatted(host, other, claim.cluster()));
                 }
@@ -241,7 +241,7 @@ public final class TenantCommands {
             if (claim.hasTheData()
                     || survey.failures().containsKey(claim.tenant().getOtherCluster())) {
                 var where = claim.hasTheData() ? claim.cluster() : claim.tenant().getOtherCluster();
-                throw new ToolFailure(
+                throw new CommandFailure(
                         "name: the tenant %s exists already, in the cluster %s"
                                 .formatted(request.getName(), where));
             }
@@ -275,17 +275,17 @@ public final class TenantCommands {
         String reason = String.valueOf(failure.getStatus().getDescription());
         if (reason.equals(EtcdError.PERMISSION_DENIED.message())
                 || reason.equals(EtcdError.USER_EMPTY.message())) {
-            return new ToolFailure(
+            return new CommandFailure(
                     reason
                             + "; this command needs the root of the tenant default, with --user or with its certificate",
                     failure);
         }
         if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED
                 && reason.startsWith("unknown service")) {
-            return new ToolFailure(TenantCalls.NO_TENANTS, failure);
+            return new CommandFailure(TenantCalls.NO_TENANTS, failure);
         }
         return isRejection(failure)
-                ? new ToolFailure(inFlags(reason), failure)
+                ? new CommandFailure(inFlags(reason), failure)
                 : cluster.failure(failure);
     }
 
@@ -431,7 +431,7 @@ public final class TenantCommands {
         var home = home(call, survey -> named.isEmpty() ? survey.removable(name).cluster() : named);
         TenantInfo tenant = get(call, home).getTenant();
         if (!TenantPhase.of(tenant).isRemovable()) {
-            throw new ToolFailure(TenantNames.moving(tenant.getName()));
+            throw new CommandFailure(TenantNames.moving(tenant.getName()));
         }
         String size = TenantText.size(tenant);
         confirm(
@@ -481,12 +481,12 @@ public final class TenantCommands {
             return;
         }
         if (!call.terminal().interaction().answers()) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "nothing was changed. %s There is no terminal to ask on; confirm with --yes"
                             .formatted(consequence));
         }
         if (!call.terminal().confirm(consequence + "\nGo on?")) {
-            throw new ToolFailure("nothing was changed");
+            throw new CommandFailure("nothing was changed");
         }
     }
 

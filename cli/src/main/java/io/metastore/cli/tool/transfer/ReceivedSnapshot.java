@@ -1,7 +1,7 @@
 package io.metastore.cli.tool.transfer;
 
 import io.metastore.api.etcdserverpb.SnapshotResponse;
-import io.metastore.cli.tool.ToolFailure;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.disk.BackupDigest;
 import io.metastore.disk.PartialFile;
 import java.io.IOException;
@@ -16,7 +16,7 @@ public final class ReceivedSnapshot {
     /**
      * Saves a snapshot to a file, which gets its name only after the data is verified.
      *
-     * @throws ToolFailure if the snapshot is incomplete or corrupted
+     * @throws CommandFailure if the snapshot is incomplete or corrupted
      */
     public static ReceivedSnapshot save(Iterator<SnapshotResponse> parts, Path file)
             throws IOException {
@@ -52,12 +52,12 @@ public final class ReceivedSnapshot {
     /** Checks the digest at the end of the data. */
     public void verify() {
         if (!BackupDigest.isBehind(bytes())) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "the snapshot is incomplete: it ends after %d bytes, without a checksum"
                             .formatted(bytes()));
         }
         if (digest.mismatch().isPresent()) {
-            throw new ToolFailure("the snapshot was corrupted in transit; try again");
+            throw new CommandFailure("the snapshot was corrupted in transit; try again");
         }
     }
 }

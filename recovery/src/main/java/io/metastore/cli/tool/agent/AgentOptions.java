@@ -1,10 +1,10 @@
 package io.metastore.cli.tool.agent;
 
 import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.Console;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.copy.AgentLog;
@@ -72,7 +72,7 @@ public final class AgentOptions {
             log.log("serving /metrics and /readyz on port " + server.port());
             return server;
         } catch (IOException e) {
-            throw new ToolFailure("cannot listen on %s: %s".formatted(listen, Reasons.of(e)), e);
+            throw new CommandFailure("cannot listen on %s: %s".formatted(listen, Reasons.of(e)), e);
         }
     }
 }

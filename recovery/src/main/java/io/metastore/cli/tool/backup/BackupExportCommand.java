@@ -6,13 +6,13 @@ import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.transfer.FileCommands;
 import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Numbers;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolContext;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.snapshot.LocationOptions;
 import io.metastore.continuous.Catalog;
@@ -83,7 +83,7 @@ public final class BackupExportCommand {
             console.out().print(FileCommands.line(keys.next()));
         }
         if (console.out().checkError()) {
-            throw new ToolFailure("cannot write to standard output");
+            throw new CommandFailure("cannot write to standard output");
         }
         return count;
     }

@@ -2,10 +2,10 @@ package io.metastore.cli.tool.backup;
 
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.BackupFlags;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.snapshot.LocationOptions;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.Location;
@@ -55,7 +55,7 @@ public final class BackupPruneCommand {
         Optional<String> undecided =
                 Objects.requireNonNullElse(opened.cluster(), catalog).undecided();
         if (undecided.isPresent()) {
-            throw new ToolFailure("nothing was deleted, because " + undecided.get());
+            throw new CommandFailure("nothing was deleted, because " + undecided.get());
         }
         call.console().print(prune(catalog, millis, dryRun));
         int exitCode = ExitCode.OK;

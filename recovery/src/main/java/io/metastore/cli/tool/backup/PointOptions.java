@@ -7,7 +7,6 @@ import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.Console;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.Decisions;
@@ -141,7 +140,7 @@ public final class PointOptions {
                 && point.revision() == 1
                 && point.chapter().getPosition().getRevision() > 1
                 && (given != null || TenantLocations.in(catalog.location().shelf()).isEmpty())) {
-            throw new ToolFailure("that time is before the first write; see backup list");
+            throw new CommandFailure("that time is before the first write; see backup list");
         }
         Instant shown =
                 instant == null

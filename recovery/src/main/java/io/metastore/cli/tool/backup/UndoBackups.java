@@ -12,9 +12,7 @@ import io.metastore.cli.etcdctl.undo.LatestChanges;
 import io.metastore.cli.etcdctl.undo.Past;
 import io.metastore.cli.etcdctl.versions.VersionReader;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Terminal;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.snapshot.LocationOptions;
 import io.metastore.cli.tool.snapshot.WorkOption;
@@ -50,8 +48,8 @@ public final class UndoBackups implements Backups {
                 noted = true;
             }
             return options.read(place, use);
-        } catch (ToolFailure | ToolUsageException e) {
-            throw new CommandFailure(ExitCode.FAILURE, String.valueOf(e.getMessage()));
+        } catch (ToolUsageException e) {
+            throw new CommandFailure(String.valueOf(e.getMessage()));
         }
     }
 

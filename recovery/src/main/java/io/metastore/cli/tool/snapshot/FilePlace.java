@@ -1,8 +1,8 @@
 package io.metastore.cli.tool.snapshot;
 
 import io.metastore.backup.BackupReader;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.tool.Progress;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.continuous.EncryptedSnapshot;
 import io.metastore.disk.PartialFile;
 import io.metastore.disk.SnapshotTarget;
@@ -43,12 +43,12 @@ public record FilePlace(Path file) implements SnapshotPlace {
     public BackupReader open(Path room, LocationOptions options, Progress progress)
             throws IOException {
         if (MistakenFile.isLocation(file)) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "%s is a continuous backup, not a snapshot; %s"
                             .formatted(file, MistakenFile.commands(file.toString())));
         }
         if (!Files.isRegularFile(file)) {
-            throw new ToolFailure("there is no snapshot file " + file);
+            throw new CommandFailure("there is no snapshot file " + file);
         }
         MistakenFile.refuseAsSnapshot(file, file.toString());
         return BackupReader.open(

@@ -4,10 +4,10 @@ import io.metastore.api.TenantNames;
 import io.metastore.backup.BackupReader;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.GoBoolean;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.Console;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.connection.TenantCalls;
 import io.metastore.continuous.BackupKey;
@@ -119,9 +119,9 @@ public final class LocationOptions {
         try (Shelf shelf = shelf(location)) {
             return use.of(shelf, key());
         } catch (IOException e) {
-            throw new ToolFailure(location + ": " + Reasons.of(e), e);
+            throw new CommandFailure(location + ": " + Reasons.of(e), e);
         } catch (UncheckedIOException e) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     e.getMessage() + ": " + Reasons.of(Objects.requireNonNull(e.getCause())), e);
         } catch (RuntimeException e) {
             throw e instanceof ToolUsageException
@@ -149,7 +149,7 @@ public final class LocationOptions {
         Location whole = Location.open(shelf, key);
         Set<String> known = other ? TenantLocations.in(Catalog.read(whole)).keySet() : Set.of();
         if (!known.isEmpty() && !known.contains(tenant)) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "%s has no tenant %s, but default, %s"
                             .formatted(shelf.show(""), tenant, TenantNames.some(known)));
         }
@@ -193,7 +193,7 @@ public final class LocationOptions {
             return snapshot;
         }
         snapshot.close();
-        throw new ToolFailure(
+        throw new CommandFailure(
                 "the snapshot has no tenant %s, but default, %s"
                         .formatted(tenant, TenantNames.some(names)));
     }
@@ -209,7 +209,7 @@ public final class LocationOptions {
             return keyFile == null ? null : BackupKey.read(keyFile);
         } catch (IOException e) {
             String source = hasKey() ? "--key-file" : BackupFlags.KEY_VARIABLE;
-            throw new ToolFailure("cannot read %s: %s".formatted(source, Reasons.of(e)), e);
+            throw new CommandFailure("cannot read %s: %s".formatted(source, Reasons.of(e)), e);
         }
     }
 

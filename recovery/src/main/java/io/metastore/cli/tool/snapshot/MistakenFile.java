@@ -1,6 +1,6 @@
 package io.metastore.cli.tool.snapshot;
 
-import io.metastore.cli.tool.ToolFailure;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.continuous.Location;
 import io.metastore.s3.ObjectLocation;
 import io.metastore.text.ShellWord;
@@ -81,13 +81,13 @@ public final class MistakenFile {
                 String local = remote ? name.substring(name.lastIndexOf('/') + 1) : name;
                 String command = packing.command().formatted(ShellWord.quote(local));
                 String verb = remote ? "download and unpack" : "unpack";
-                throw new ToolFailure(
+                throw new CommandFailure(
                         "%s is %s; %s it, and name the snapshot that it contains: %s"
                                 .formatted(name, packing.what(), verb, command));
             }
         }
         if (head.startsWith(FORMAT) || COPY.matcher(full).matches()) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     name
                             + " is no snapshot, but seems to be a file of a continuous backup;"
                             + " name the whole location, which has the folders bases and segments");
@@ -102,8 +102,8 @@ public final class MistakenFile {
         }
     }
 
-    private static ToolFailure partOf(String location, String name) {
-        return new ToolFailure(
+    private static CommandFailure partOf(String location, String name) {
+        return new CommandFailure(
                 "%s belongs to the continuous backup at %s; %s"
                         .formatted(name, location, commands(location)));
     }

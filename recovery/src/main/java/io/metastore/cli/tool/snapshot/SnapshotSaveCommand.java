@@ -18,6 +18,7 @@ import io.metastore.api.tenant.TenantsGrpc;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.BackupFlags;
@@ -25,7 +26,6 @@ import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.JsonText;
 import io.metastore.cli.tool.ToolContext;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.connection.Connection;
 import io.metastore.cli.tool.connection.ConnectionFlags;
 import io.metastore.cli.tool.connection.ConnectionOptions;
@@ -90,7 +90,7 @@ public final class SnapshotSaveCommand {
         try (SnapshotPlace target = SnapshotPlace.of(place, location);
                 Connection member = connection.connect(endpoint)) {
             if (target.isTaken(flags.isOn("force"))) {
-                throw new ToolFailure(
+                throw new CommandFailure(
                         place
                                 + " already exists; choose another name or use --force to overwrite"
                                 + " it");
@@ -102,9 +102,9 @@ public final class SnapshotSaveCommand {
             boolean stale = !flags.isOn("allow-stale") && !catchesUp(connection, member);
             return save(member, target, stale);
         } catch (ObjectStoreException e) {
-            throw new ToolFailure("cannot write " + e.getMessage(), e);
+            throw new CommandFailure("cannot write " + e.getMessage(), e);
         } catch (IOException e) {
-            throw new ToolFailure("cannot write " + place + ": " + Reasons.of(e), e);
+            throw new CommandFailure("cannot write " + place + ": " + Reasons.of(e), e);
         }
     }
 
@@ -181,7 +181,7 @@ public final class SnapshotSaveCommand {
         SnapshotResponse part = next(parts, member);
         // Only now, because a member that cannot be reached at all needs other advice.
         if (stale) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "this member cannot confirm with a majority that its data is current. Save from another member, or add --allow-stale to save what it has");
         }
         long totalBytes = part.getBlob().size() + part.getRemainingBytes();

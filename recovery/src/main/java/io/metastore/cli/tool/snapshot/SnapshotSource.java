@@ -1,7 +1,6 @@
 package io.metastore.cli.tool.snapshot;
 
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.s3.ObjectStoreException;
 import io.metastore.text.Reasons;
 import java.io.IOException;
@@ -30,11 +29,11 @@ public final class SnapshotSource {
             try {
                 return use.of(place);
             } catch (ObjectStoreException e) {
-                throw new ToolFailure("cannot read " + e.getMessage(), e);
+                throw new CommandFailure("cannot read " + e.getMessage(), e);
             } catch (IOException e) {
-                throw new ToolFailure(doing + ": " + place.named(Reasons.of(e)), e);
+                throw new CommandFailure(doing + ": " + place.named(Reasons.of(e)), e);
             } catch (UncheckedIOException e) {
-                throw new ToolFailure(
+                throw new CommandFailure(
                         place.named(e.getMessage() + ": " + Reasons.of(e.getCause())), e);
             } catch (RuntimeException e) {
                 throw explained(place::named, e);
@@ -44,14 +43,14 @@ public final class SnapshotSource {
 
     /** Our own exceptions explain the problem. All others are bugs. */
     static RuntimeException explained(UnaryOperator<String> named, RuntimeException failure) {
-        if (failure instanceof ToolFailure || failure instanceof CommandFailure) {
+        if (failure instanceof CommandFailure) {
             return failure;
         }
         boolean telling =
                 failure.getClass().getName().startsWith(OURS)
                         || failure instanceof IllegalArgumentException;
         return telling
-                ? new ToolFailure(named.apply(String.valueOf(failure.getMessage())), failure)
+                ? new CommandFailure(named.apply(String.valueOf(failure.getMessage())), failure)
                 : failure;
     }
 }

@@ -12,9 +12,9 @@ import io.metastore.api.etcdserverpb.AuthStatusResponse;
 import io.metastore.api.etcdserverpb.ClusterGrpc;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.api.etcdserverpb.MemberListRequest;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.Endpoint;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.agent.Members;
 import io.metastore.copy.ClusterClient;
 import io.metastore.copy.feed.FeedBreak;
@@ -329,7 +329,7 @@ final class AlarmFence implements Fence {
             }
         }
         if (!corrupt(etcd).isEmpty()) {
-            throw new ToolFailure("a member of etcd has an alarm CORRUPT of its own");
+            throw new CommandFailure("a member of etcd has an alarm CORRUPT of its own");
         }
     }
 

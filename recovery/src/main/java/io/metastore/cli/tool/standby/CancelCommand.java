@@ -5,9 +5,9 @@ import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.tool.BackupFlags;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.agent.Members;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.cli.tool.snapshot.WorkOption;
@@ -38,10 +38,10 @@ final class CancelCommand {
                 WorkDirectory directory = WorkOption.open(flags)) {
             StandbyStatusResponse seen = site.status();
             if (seen.getState().getMode() == Mode.PRIMARY) {
-                throw new ToolFailure(site + " is a primary, and loads nothing");
+                throw new CommandFailure(site + " is a primary, and loads nothing");
             }
             if (seen.getRevision() > 1) {
-                throw new ToolFailure(
+                throw new CommandFailure(
                         site
                                 + " has finished its first copy. To make it a primary, use standby switch or standby promote");
             }
@@ -49,9 +49,9 @@ final class CancelCommand {
             call.console().print("%s is an empty primary, with its own users.\n".formatted(site));
             return ExitCode.OK;
         } catch (ImportSender.Displaced e) {
-            throw new ToolFailure("a follower has taken over; stop it, and try again", e);
+            throw new CommandFailure("a follower has taken over; stop it, and try again", e);
         } catch (IOException e) {
-            throw new ToolFailure("cannot use --work-dir: " + Reasons.of(e), e);
+            throw new CommandFailure("cannot use --work-dir: " + Reasons.of(e), e);
         }
     }
 }

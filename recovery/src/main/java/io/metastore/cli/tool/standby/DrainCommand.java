@@ -7,8 +7,8 @@ import io.metastore.api.tenant.ListTenantsResponse;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.connection.ConnectionFlags;
 import io.metastore.cli.tool.connection.Pool;
 import io.metastore.cli.tool.pool.Addresses;
@@ -47,7 +47,7 @@ public final class DrainCommand {
         List<String> names = residents(moves.survey(), cluster);
         if (pool.file().clusters().keySet().stream()
                 .noneMatch(other -> isOpen(pool, other, cluster))) {
-            throw new ToolFailure("the pool has no other cluster without the mark drain");
+            throw new CommandFailure("the pool has no other cluster without the mark drain");
         }
         if (!pool.file().markDrained(cluster)) {
             call.console()
@@ -68,7 +68,7 @@ public final class DrainCommand {
         }
         List<String> left = residents(moves.survey(), cluster);
         if (!left.isEmpty()) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "the cluster %s still has %s. Repeat the command"
                             .formatted(cluster, TenantNames.some(left)));
         }
@@ -84,7 +84,7 @@ public final class DrainCommand {
     private static List<String> residents(Survey survey, String cluster) {
         ListTenantsResponse listing = survey.listings().get(cluster);
         if (listing == null) {
-            throw new ToolFailure(String.join("; ", survey.silences()));
+            throw new CommandFailure(String.join("; ", survey.silences()));
         }
         return TenantFacts.residents(listing).stream().map(TenantInfo::getName).toList();
     }

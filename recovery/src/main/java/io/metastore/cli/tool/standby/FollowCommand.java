@@ -3,11 +3,11 @@ package io.metastore.cli.tool.standby;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.ExitHook;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.agent.AgentOptions;
 import io.metastore.cli.tool.snapshot.LocationOptions;
 import io.metastore.cli.tool.snapshot.WorkOption;
@@ -115,7 +115,7 @@ Exits with 0 after a promotion, and with 3 if revisions are missing for good."""
                 return ExitCode.OK;
             }
         } catch (IOException e) {
-            throw new ToolFailure("cannot use --work-dir: " + Reasons.of(e), e);
+            throw new CommandFailure("cannot use --work-dir: " + Reasons.of(e), e);
         } catch (CancellationException interrupted) {
             return ExitCode.OK;
         }

@@ -15,11 +15,11 @@ import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.transfer.FileCommands;
 import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.output.GoJson;
 import io.metastore.cli.tool.ToolContext;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.copy.ClusterClient;
 import io.metastore.copy.feed.PastEvents;
@@ -122,7 +122,7 @@ final class LostCommand {
         ResponseHeader now = old.memberStatus().getHeader();
         long common = after > 0 ? after : promotedAt(sites, now.getClusterId());
         if (after > 0 && isSuccessor(old)) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "%s is the cluster that was promoted at revision %d; --from names the old primary"
                             .formatted(old, after));
         }
@@ -138,7 +138,7 @@ final class LostCommand {
         }
         boolean history = PastEvents.read(old, common + 1, last, this::event);
         if (events && !history) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "%s has compacted these revisions; leave out --events to get the keys"
                             .formatted(old));
         }
@@ -146,7 +146,7 @@ final class LostCommand {
             printKeys(old, common, last);
         }
         if (context.console().out().checkError()) {
-            throw new ToolFailure("cannot write to standard output");
+            throw new CommandFailure("cannot write to standard output");
         }
         String hint = events || deletions == 0 ? "" : ", which --events shows";
         String deleted =
@@ -173,12 +173,12 @@ final class LostCommand {
         StandbyStatusResponse target = sites.target().status();
         StandbyState state = target.getState();
         if (Promotions.succeeds(sites.source().state(), target.getClusterId(), state)) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "%s is the cluster that was promoted, so the flags are swapped. Run metastore standby lost --from %s --endpoints %s"
                             .formatted(sites.source(), sites.target(), sites.source()));
         }
         if (!state.hasPromotion() || state.getPrimaryClusterId() != oldId) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "%s was not promoted from %s; name the last common revision with --after-revision"
                             .formatted(sites.target(), sites.source()));
         }

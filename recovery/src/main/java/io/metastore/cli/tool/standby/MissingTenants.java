@@ -8,8 +8,8 @@ import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.tool.Console;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.copy.ClusterClient;
 import io.metastore.text.ExplainedFailure;
 import java.util.Set;
@@ -41,7 +41,7 @@ record MissingTenants(Set<String> names, Set<String> wanted) {
 
     void requireGivenUp() {
         if (!wanted.isEmpty()) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "nothing was promoted, because these tenants have no data here: %s. Fill them with metastore tenant restore and repeat this command, or go on without them: add --lost-tenants %s"
                             .formatted(TenantNames.some(wanted), String.join(",", names)));
         }

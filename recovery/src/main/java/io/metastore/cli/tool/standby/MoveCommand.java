@@ -6,11 +6,11 @@ import io.metastore.api.tenant.TenantResponse;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ExitHook;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.agent.Members;
 import io.metastore.cli.tool.connection.Pool;
@@ -151,11 +151,11 @@ public final class MoveCommand implements Clusters {
             return new Move(this, name, settings, log, this::warn)
                     .to(to, work.path(), owner -> announce(owner, to, work.path()));
         } catch (IOException e) {
-            throw new ToolFailure("cannot use --work-dir: " + Reasons.of(e), e);
+            throw new CommandFailure("cannot use --work-dir: " + Reasons.of(e), e);
         } catch (ExplainedFailure e) {
             throw e instanceof Blocked
                     ? e
-                    : new ToolFailure(TenantCommands.inFlags(String.valueOf(e.getMessage())), e);
+                    : new CommandFailure(TenantCommands.inFlags(String.valueOf(e.getMessage())), e);
         }
     }
 
@@ -171,12 +171,12 @@ public final class MoveCommand implements Clusters {
         long free = work.toFile().getUsableSpace();
         long needed = TenantFacts.moveBytes(TenantFacts.expandedBytes(owner.tenant()));
         if (free < needed) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "--work-dir has room for %s, but the copy may need %s; free that disk, or name another one"
                             .formatted(ByteSize.text(free), ByteSize.text(needed)));
         }
         if (!hasLevelOfTokens(to) && hasLevelOfTokens(owner.cluster())) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "%s is below level 8, so clients would see a lower term there; run metastore upgrade finish first"
                             .formatted(to));
         } else if (owner.tenant().getAuthEnabled() && !hasLevelOfTokens(owner.cluster())) {
@@ -202,7 +202,7 @@ public final class MoveCommand implements Clusters {
         if (obstacle.isPresent()) {
             try (ClusterClient site = site(to)) {
                 if (!site.status().getKeepsDeltas()) {
-                    throw new ToolFailure(obstacle.get() + " --tenant " + tenant.getName());
+                    throw new CommandFailure(obstacle.get() + " --tenant " + tenant.getName());
                 }
             }
         }

@@ -10,12 +10,12 @@ import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.ToolContext;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.agent.Members;
 import io.metastore.cli.tool.connection.ConnectionOptions;
@@ -95,7 +95,7 @@ final class PromoteCommand {
             // First, so that nothing is promoted while the primary responds.
             StandbyStatusResponse before = silent(site);
             if (cluster.tenant().isEmpty() && isBlank(site, before)) {
-                throw new ToolFailure(
+                throw new CommandFailure(
                         site
                                 + " is an empty cluster, and no standby. If it was one, it has lost its data: restore a backup (docs/running/lost.md)");
             }
@@ -188,7 +188,7 @@ final class PromoteCommand {
             return ExitCode.OK;
         }
         if (before.getState().getMode() == Mode.LOADING) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     cluster.tenant().isEmpty()
                             ? "the cluster has not finished its first copy; restore a backup instead, or empty it with metastore standby cancel"
                             : "the tenant has not finished its first copy; fill it from a backup with metastore tenant restore");
@@ -287,8 +287,8 @@ final class PromoteCommand {
         }
     }
 
-    private static ToolFailure stillResponds(String primary) {
-        return new ToolFailure(
+    private static CommandFailure stillResponds(String primary) {
+        return new CommandFailure(
                 "the primary %s still responds. Use standby switch, which loses nothing, or add --allow-two-primaries. If it has lost its data, stop it, and repeat this command"
                         .formatted(primary));
     }

@@ -9,10 +9,10 @@ import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.TextTable;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.agent.Members;
 import io.metastore.cli.tool.connection.ConnectionFlags;
 import io.metastore.cli.tool.connection.ConnectionOptions;
@@ -63,7 +63,7 @@ public final class StandbyCommands {
                 return action.run(call);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new ToolFailure("interrupted", e);
+                throw new CommandFailure("interrupted", e);
             }
         };
     }

@@ -8,13 +8,13 @@ import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ExitHook;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.snapshot.WorkOption;
 import io.metastore.continuous.WorkDirectory;
@@ -161,7 +161,7 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
             List<String> added = new ArrayList<>(AllTenants.of(shared.source(), console));
             added.removeAll(names);
             if (exitCode == ExitCode.OK && !added.isEmpty()) {
-                throw new ToolFailure(
+                throw new CommandFailure(
                         "the source has new tenants: %s. Repeat the command"
                                 .formatted(TenantNames.some(added)));
             }
@@ -234,7 +234,7 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
     private int run(Sites sites, StandbyStatusResponse standby) throws InterruptedException {
         StandbyState state = standby.getState();
         if (state.getMode() == Mode.LOADING || state.getYielded()) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "%s does not follow yet. Run metastore standby follow until it has caught up, or standby cancel to give up its first copy"
                             .formatted(sites.target()));
         }
@@ -287,7 +287,7 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
             console.error("the switch has failed: " + e.getMessage());
             return undo(change, sites, ExitCode.FAILURE);
         } catch (IOException e) {
-            throw new ToolFailure("cannot use --work-dir: " + Reasons.of(e), e);
+            throw new CommandFailure("cannot use --work-dir: " + Reasons.of(e), e);
         }
         if (fence instanceof ModeFence) {
             console.print(
@@ -323,10 +323,11 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
      */
     private String check(Sites sites, StandbyStatusResponse target) {
         if (!target.getState().getObstacle().isEmpty()) {
-            throw new ToolFailure("the standby cannot follow: " + target.getState().getObstacle());
+            throw new CommandFailure(
+                    "the standby cannot follow: " + target.getState().getObstacle());
         }
         if (target.getLagMillis() > FollowerStatus.LAG_MILLIS_MAX) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "the standby is %s behind. Run metastore standby follow until it has caught up"
                             .formatted(StandbyText.lag(target)));
         }
@@ -350,7 +351,7 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
                                         ? state.getPrimaryClusterId()
                                         : sites.source().memberStatus().getHeader().getClusterId());
         if (!switched || abort) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     sites.target()
                             + (switched
                                     ? " has been promoted, so the switch cannot be undone. Follow it, and switch back"
@@ -364,20 +365,20 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
     private static boolean isEtcd(Sites sites, StandbyState standby) {
         if (sites.source().memberStatus().getHeader().getClusterId()
                 != standby.getPrimaryClusterId()) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "%s is the standby of another cluster, %s"
                             .formatted(sites.target(), standby.getPrimary()));
         }
         StandbyStatusResponse status = sites.source().statusUnlessEtcd();
         if (status != null && status.getImportBytesMax() == 0) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "%s is a MetaStore that cannot be a standby yet. Upgrade it first, and run metastore upgrade finish"
                             .formatted(sites.source()));
         }
         if (status != null
                 && status.getState().getMode() != Mode.PRIMARY
                 && !status.getState().getYielded()) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "%s is a standby; the primary is %s"
                             .formatted(sites.source(), status.getState().getPrimary()));
         }
@@ -422,10 +423,10 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
         }
 
         if (!terminal.interaction().answers()) {
-            throw new ToolFailure("nothing was changed; add --yes to switch");
+            throw new CommandFailure("nothing was changed; add --yes to switch");
         }
         if (!terminal.confirm("Switch now?")) {
-            throw new ToolFailure("nothing was changed");
+            throw new CommandFailure("nothing was changed");
         }
     }
 }

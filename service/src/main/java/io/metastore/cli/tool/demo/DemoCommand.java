@@ -2,11 +2,11 @@ package io.metastore.cli.tool.demo;
 
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ExitHook;
 import io.metastore.cli.tool.FreePorts;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -92,7 +92,7 @@ public final class DemoCommand {
                 var unused = new ExitHook(processes::close)) {
             new DemoCommand(call.console(), processes).serve();
         } catch (IOException e) {
-            throw new ToolFailure("the demo has failed: " + Reasons.of(e), e);
+            throw new CommandFailure("the demo has failed: " + Reasons.of(e), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -2,9 +2,9 @@ package io.metastore.cli.tool.init;
 
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.disk.DirectoryTree;
 import io.metastore.text.Reasons;
 import io.metastore.text.ShellWord;
@@ -54,12 +54,12 @@ public final class InitCommand {
         try {
             write(plan, directory);
         } catch (FileAlreadyExistsException e) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "%s exists already, and init overwrites nothing; choose another --dir"
                             .formatted(e.getFile()),
                     e);
         } catch (IOException e) {
-            throw new ToolFailure("cannot create " + Reasons.of(directory, e), e);
+            throw new CommandFailure("cannot create " + Reasons.of(directory, e), e);
         }
         call.console().print(remainingSteps(plan, directory));
         return ExitCode.OK;

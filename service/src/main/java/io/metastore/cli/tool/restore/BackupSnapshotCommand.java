@@ -7,6 +7,7 @@ import io.metastore.backup.RestoreStamp;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.BackupFlags;
@@ -14,7 +15,6 @@ import io.metastore.cli.tool.ExitHook;
 import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.JsonText;
 import io.metastore.cli.tool.ToolContext;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.backup.PointOptions;
 import io.metastore.cli.tool.backup.ReplayProgress;
@@ -100,10 +100,10 @@ public final class BackupSnapshotCommand {
                             .formatted(name));
         }
         if (!Files.isDirectory(Objects.requireNonNull(file.getParent()))) {
-            throw new ToolFailure("there is no directory " + file.getParent());
+            throw new CommandFailure("there is no directory " + file.getParent());
         }
         if (Files.exists(file) && !flags.isOn("force")) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     name + " already exists; choose another name or use --force to overwrite it");
         }
         String location =
@@ -154,7 +154,7 @@ public final class BackupSnapshotCommand {
                     new EtcdutlAdvice(name, members, "restored-" + Instant.now().getEpochSecond());
             return new Written(point, stamp.revision(), keys, Files.size(file), advice);
         } catch (IOException e) {
-            throw new ToolFailure("cannot write %s: %s".formatted(name, Reasons.of(e)), e);
+            throw new CommandFailure("cannot write %s: %s".formatted(name, Reasons.of(e)), e);
         }
     }
 

@@ -6,6 +6,7 @@ import io.metastore.backup.RestoreOptions;
 import io.metastore.backup.StateSource;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.ExitHook;
@@ -13,7 +14,6 @@ import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.JsonText;
 import io.metastore.cli.tool.Progress;
 import io.metastore.cli.tool.ToolContext;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.backup.PointOptions;
 import io.metastore.cli.tool.snapshot.FilePlace;
@@ -112,7 +112,7 @@ public final class SnapshotRestoreCommand {
                     .forEach(warning -> context.console().error("warning: " + warning));
             return ExitCode.OK;
         } catch (IOException e) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "cannot give %s to the user of the member: %s".formatted(target, Reasons.of(e)),
                     e);
         }
@@ -172,7 +172,7 @@ public final class SnapshotRestoreCommand {
                             || MistakenFile.isLocation(Path.of(place))
                     ? fromLocation(created, target)
                     : fromSnapshot(created, target, options);
-        } catch (ToolFailure | ToolUsageException e) {
+        } catch (CommandFailure | ToolUsageException e) {
             if (continuous != null || !location.explains(place, e)) {
                 throw e;
             }

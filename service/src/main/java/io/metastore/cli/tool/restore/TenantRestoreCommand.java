@@ -24,12 +24,12 @@ import io.metastore.backup.FullTenant;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.ExitHook;
 import io.metastore.cli.tool.Progress;
 import io.metastore.cli.tool.ToolContext;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.agent.Members;
 import io.metastore.cli.tool.backup.PointOptions;
@@ -143,7 +143,7 @@ public final class TenantRestoreCommand {
         Predicate<TenantInfo> named = tenant -> tenant.getName().equals(name);
         existing = listing.getTenantsList().stream().filter(named).findFirst().orElse(null);
         if (existing != null && TenantPhase.of(existing) == TenantPhase.STANDBY) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "%s is a standby; %s it first"
                             .formatted(name, existing.getEnded() ? "remove" : "promote"));
         }
@@ -155,7 +155,7 @@ public final class TenantRestoreCommand {
             // The last step removes the history anyway.
             base.dropHistoryAbove(quota);
             if (base.bytes() >= quota) {
-                throw new ToolFailure(
+                throw new CommandFailure(
                         "the backup has %s, and the quota is %s; raise it with metastore tenant set"
                                 .formatted(ByteSize.text(base.bytes()), ByteSize.text(quota)));
             }
@@ -183,7 +183,7 @@ public final class TenantRestoreCommand {
                     "Restored %d keys of revision %d to the tenant %s. It goes on at revision %d, so that watchers start over.\n"
                             .formatted(now.getKeys(), base.revision(), name, now.getRevision()));
         } catch (IOException e) {
-            throw new ToolFailure("cannot use --work-dir: " + Reasons.of(e), e);
+            throw new CommandFailure("cannot use --work-dir: " + Reasons.of(e), e);
         }
     }
 
@@ -194,7 +194,7 @@ public final class TenantRestoreCommand {
             var version =
                     cluster.call(AdminGrpc.getVersionMethod(), VersionRequest.newBuilder().build());
             if (version.getLevel() < Level.LEDGER.number()) {
-                throw new ToolFailure(
+                throw new CommandFailure(
                         "the tenant is missing, and can wait for its data only from level 8 on; run metastore upgrade finish, or add it first and keep its clients away");
             }
         }
@@ -219,11 +219,11 @@ public final class TenantRestoreCommand {
     private TenantResponse add(AddTenantRequest request) {
         try {
             return TenantCommands.add(call, request);
-        } catch (ToolFailure e) {
+        } catch (CommandFailure e) {
             if (!REJECTED_ACCESS.matcher(String.valueOf(e.getMessage())).find()) {
                 throw e;
             }
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "nothing was restored, because %1$s cannot have the settings of the backup: %2$s. To get its data without host names and authorities, restore it under another name, with --from-tenant %1$s"
                             .formatted(name, e.getMessage()),
                     e);
@@ -249,7 +249,7 @@ public final class TenantRestoreCommand {
                             return reader.steps();
                         }
                     });
-        } catch (ToolFailure | ToolUsageException e) {
+        } catch (CommandFailure | ToolUsageException e) {
             if (!location.explains(place, e)) {
                 throw e;
             }
@@ -292,7 +292,7 @@ public final class TenantRestoreCommand {
                         && existing.getClusterId() == found.chapter().getPosition().getClusterId()
                         && found.revision() < RevisionJump.SIZE;
         if (!point.areGiven() && (found.revision() == 1 || added) && timeline > 1) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "the newest point is that of a tenant that was added empty. For the data from before that, give --timeline %d, and otherwise --timeline %d; see metastore backup list"
                             .formatted(timeline - 1, timeline));
         }
@@ -303,7 +303,7 @@ public final class TenantRestoreCommand {
         try (ClusterClient cluster = Members.site(TenantCommands.optionsOrNew(call))) {
             if (!sourceTenant.equals(TenantNames.DEFAULT)
                     && isOfThisCluster.test(cluster.memberStatus().getHeader())) {
-                throw new ToolFailure(
+                throw new CommandFailure(
                         "%s has only the tenant default, and nothing of %s. If you want that data in %s, give --from-tenant default"
                                 .formatted(place, sourceTenant, name));
             }
@@ -379,14 +379,14 @@ public final class TenantRestoreCommand {
         try {
             now = TenantCommands.get(call);
         } catch (ExplainedFailure unknown) {
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "%s. Run the command again; if metastore tenant list shows %s, nothing was replaced"
                             .formatted(failure.getMessage(), copy.getName()),
                     failure);
         }
         if (now.getTenant().getClusterId() != copy.getClusterId()) {
             var state = now.getTenant().getAwaitsData() ? "still awaits its data" : "is unchanged";
-            throw new ToolFailure(
+            throw new CommandFailure(
                     "%s. The tenant %s %s".formatted(failure.getMessage(), name, state), failure);
         }
         return now;
@@ -397,7 +397,7 @@ public final class TenantRestoreCommand {
             var unused = afterFailure(copy, new ExplainedFailure("interrupted"));
             call.console()
                     .error("interrupted, but the tenant %s has been restored".formatted(name));
-        } catch (ToolFailure e) {
+        } catch (CommandFailure e) {
             call.console().error(String.valueOf(e.getMessage()));
         }
     }
