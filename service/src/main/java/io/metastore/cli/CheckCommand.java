@@ -5,7 +5,8 @@ import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
-import io.metastore.cli.tool.Form;
+import io.metastore.cli.output.Output;
+import io.metastore.cli.output.TextAnswer;
 import io.metastore.cli.tool.JsonText;
 import io.metastore.cli.tool.TextTable;
 import io.metastore.cli.tool.ToolContext;
@@ -26,13 +27,13 @@ import java.util.Map;
 /** Checks the data directory of a stopped member for corruption. */
 final class CheckCommand {
     private final ToolContext context;
-    private final Form form;
+    private final Output output;
     private final Path directory;
     private final Path temporary;
 
     private CheckCommand(Invocation call) {
         context = call.context();
-        form = Form.of(call.arguments());
+        output = call.output();
         directory = Path.of(call.arguments().word(0));
         temporary = Path.of(call.arguments().text("temp-dir"));
     }
@@ -54,7 +55,7 @@ For a running cluster, there are check consistency, check perf and check datasca
                                 System.getProperty("java.io.tmpdir"),
                                 "Directory for temporary files. Checking a member with --storage memory needs about as much space there as its state."),
                         ToolContext.PROGRESS,
-                        Form.FLAG);
+                        Output.OF_TOOLS);
     }
 
     private int run() {
@@ -84,11 +85,11 @@ For a running cluster, there are check consistency, check perf and check datasca
     }
 
     private void print(CheckReport report) {
-        switch (form) {
-            case json -> context.console().print(JsonText.line(json(report)));
-            case table -> context.console().print(table(report));
-            case simple -> context.console().print(lines(report));
-        }
+        output.print(
+                new TextAnswer(
+                        () -> lines(report),
+                        () -> table(report),
+                        () -> JsonText.line(json(report))));
     }
 
     private static Map<String, Object> json(CheckReport report) {

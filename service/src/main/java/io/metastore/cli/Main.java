@@ -6,15 +6,13 @@ import io.metastore.cli.etcdctl.Etcdctl;
 import io.metastore.cli.etcdctl.LeadingFlags;
 import io.metastore.cli.etcdctl.context.Contexts;
 import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.Dialect;
 import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.BackupFlags;
-import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.backup.BackupListing;
 import io.metastore.cli.tool.backup.UndoBackups;
 import io.quarkus.runtime.annotations.QuarkusMain;
-import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -66,17 +64,14 @@ public final class Main {
             // Without the other commands, a short request takes much less time.
             return etcdctl(program, environment, given);
         }
-        var console =
-                new Console(
-                        new PrintWriter(System.out, true, StandardCharsets.UTF_8),
-                        new PrintWriter(System.err, true, StandardCharsets.UTF_8));
         // Quarkus' development mode passes no arguments and expects a server.
         boolean serve = given.isEmpty() && DEVELOPMENT;
         List<String> asked =
                 serve ? List.of("server") : Contexts.withSource(command, System.getenv());
         // Other commands do not have the libraries of a member.
         NodeRunner runner = settings -> new QuarkusNode().run(settings);
-        return new CommandTree(console, runner, ToolContext.of(console), environment).run(asked);
+        Terminal terminal = Terminal.ofProcess(environment).as(Dialect.TOOL);
+        return new CommandTree(runner, ToolContext.of(terminal)).run(asked);
     }
 
     private static int etcdctl(

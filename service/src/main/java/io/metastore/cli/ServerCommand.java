@@ -3,7 +3,7 @@ package io.metastore.cli;
 import io.metastore.api.MemberExitCodes;
 import io.metastore.app.sources.SettingsResolver;
 import io.metastore.cli.flags.ExitCode;
-import io.metastore.cli.tool.Console;
+import io.metastore.cli.flags.Terminal;
 import io.metastore.log.LogOutputs;
 import io.metastore.log.LogSettings;
 import io.metastore.settings.SettingException;
@@ -25,11 +25,11 @@ final class ServerCommand {
     private static final Logger LOG = Logger.getLogger(ServerCommand.class);
     private static final Pattern JSON = Pattern.compile("-log-format[= ]json|-logger[= ]zap");
 
-    private final Console console;
+    private final Terminal terminal;
     private final NodeRunner runner;
 
-    ServerCommand(Console console, NodeRunner runner) {
-        this.console = console;
+    ServerCommand(Terminal terminal, NodeRunner runner) {
+        this.terminal = terminal;
         this.runner = runner;
     }
 
@@ -41,11 +41,11 @@ final class ServerCommand {
      */
     int run(List<String> arguments) throws IOException {
         if (arguments.stream().anyMatch(HELP::contains)) {
-            console.print(ServerHelp.text());
+            terminal.print(ServerHelp.text());
             return ExitCode.OK;
         }
         if (arguments.stream().anyMatch(VERSION::contains)) {
-            console.print(Version.text());
+            terminal.print(Version.text());
             return ExitCode.OK;
         }
         Map<String, String> properties = new LinkedHashMap<>();

@@ -5,7 +5,7 @@ import io.metastore.cli.cert.CertCommand;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.etcdctl.cluster.EndpointCommands;
 import io.metastore.cli.etcdctl.cluster.MemberCommands;
-import io.metastore.cli.tool.Form;
+import io.metastore.cli.output.Output;
 import io.metastore.cli.tool.backup.BackupAcceptCommand;
 import io.metastore.cli.tool.backup.BackupExportCommand;
 import io.metastore.cli.tool.backup.BackupListCommand;
@@ -71,10 +71,14 @@ enum ToolTable {
     }
 
     Command command() {
+        return create().asTool();
+    }
+
+    private Command create() {
         return switch (this) {
             case VERSION -> VersionCommand.command();
-            case ENDPOINT -> asTool(EndpointCommands.command());
-            case MEMBER -> asTool(MemberCommands.command());
+            case ENDPOINT -> withFlagsOfTools(EndpointCommands.command());
+            case MEMBER -> withFlagsOfTools(MemberCommands.command());
             case SNAPSHOT -> snapshot();
             case BACKUP -> backup();
             case STANDBY -> StandbyCommands.command();
@@ -108,8 +112,8 @@ enum ToolTable {
     }
 
     /** A tool does not have the flags of all commands of etcdctl. */
-    private static Command asTool(Command ofEtcdctl) {
-        return ofEtcdctl.with(Form.FLAG).with(ConnectionFlags.OF_TOOLS);
+    private static Command withFlagsOfTools(Command ofEtcdctl) {
+        return ofEtcdctl.with(Output.OF_TOOLS).with(ConnectionFlags.OF_TOOLS);
     }
 
     private static Command snapshot() {

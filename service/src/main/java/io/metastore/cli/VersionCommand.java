@@ -35,7 +35,7 @@ final class VersionCommand {
                                     Level.HIGHEST.number(),
                                     Level.HIGHEST.release()));
         }
-        call.console().print(Version.text());
+        call.terminal().print(Version.text());
         return ExitCode.OK;
     }
 }

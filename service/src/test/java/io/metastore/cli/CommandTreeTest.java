@@ -1,13 +1,14 @@
 package io.metastore.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.cli.flags.Dialect;
 import io.metastore.cli.flags.ExitCode;
-import io.metastore.cli.tool.Console;
+import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.level.Level;
-import java.io.PrintWriter;
-import java.io.StringWriter;
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,19 +18,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CommandTreeTest {
-    private final StringWriter out = new StringWriter();
-    private final StringWriter err = new StringWriter();
+    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
     private final List<String> started = new ArrayList<>();
 
     private int run(String... arguments) {
-        var console = new Console(new PrintWriter(out), new PrintWriter(err));
+        var terminal = Terminal.ofProcess(Map.of()).as(Dialect.TOOL).writingTo(out, err);
         NodeRunner runner =
                 settings -> {
                     started.add(settings.node().member().name());
                     return ExitCode.OK;
                 };
-        var tools = new ToolContext(console, false, () -> 0);
-        return new CommandTree(console, runner, tools, Map.of()).run(List.of(arguments));
+        var tools = new ToolContext(terminal, false, () -> 0);
+        return new CommandTree(runner, tools).run(List.of(arguments));
     }
 
     @ParameterizedTest
@@ -43,7 +44,7 @@ class CommandTreeTest {
     @ValueSource(strings = {"version", "--version", "server --version", "--name x --version"})
     void the_version_names_metastore_and_etcd_and_starts_nothing(String arguments) {
         assertThat(run(arguments.split(" ", -1))).isZero();
-        assertThat(out.toString())
+        assertThat(out.toString(UTF_8))
                 .startsWith("metastore Version: ")
                 .contains("\netcd Version: 3.7.3\n", "\nJava Version: ", "\nOS/Arch: ")
                 .doesNotContain("$");
@@ -54,7 +55,7 @@ class CommandTreeTest {
     @ValueSource(strings = {"", "--help", "-h", "help"})
     void help_shows_the_commands_and_how_to_start(String argument) {
         assertThat(argument.isEmpty() ? run() : run(argument)).isZero();
-        assertThat(out.toString())
+        assertThat(out.toString(UTF_8))
                 .containsSubsequence(
                         "Get started:",
                         "  server ",
@@ -71,37 +72,37 @@ class CommandTreeTest {
 
         assertThat(run("version", "--require-level=" + highest)).isZero();
         assertThat(run("version", "--require-level=" + (highest + 1))).isEqualTo(1);
-        assertThat(err.toString()).contains("its highest level is " + highest);
+        assertThat(err.toString(UTF_8)).contains("its highest level is " + highest);
     }
 
     @Test
     void the_version_has_a_help() {
         assertThat(run("version", "--help")).isZero();
-        assertThat(out.toString()).contains("\nUsage: metastore version ");
+        assertThat(out.toString(UTF_8)).contains("\nUsage: metastore version ");
     }
 
     @Test
     void help_before_a_command_shows_the_help_of_that_command() {
         assertThat(run("help", "snapshot", "save")).isZero();
-        assertThat(out.toString()).contains("\nUsage: metastore snapshot save ");
+        assertThat(out.toString(UTF_8)).contains("\nUsage: metastore snapshot save ");
     }
 
     @Test
     void the_help_of_the_server_groups_what_works_and_names_the_rest() {
         assertThat(run("server", "--help")).isZero();
-        assertThat(out.toString())
+        assertThat(out.toString(UTF_8))
                 .contains("\nMember:\n  --name 'default'\n      Name of this member, ")
                 .contains("\nMetaStore's own settings:\n  --storage 'memory'\n")
                 .contains(
                         "\nNot available in this version; the server refuses to start with them:\n")
                 .contains("--cert-file");
-        assertThat(out.toString().lines()).allMatch(line -> line.length() <= 100);
+        assertThat(out.toString(UTF_8).lines()).allMatch(line -> line.length() <= 100);
     }
 
     @Test
     void an_unknown_command_is_a_usage_error_with_the_nearest_one() {
         assertThat(run("servr")).isEqualTo(ExitCode.USAGE);
-        assertThat(err.toString())
+        assertThat(err.toString(UTF_8))
                 .startsWith("metastore: unknown command \"servr\"; did you mean server?");
     }
 
@@ -116,13 +117,13 @@ class CommandTreeTest {
     })
     void all_commands_are_suggested(String written, String meant) {
         assertThat(run(written)).isEqualTo(ExitCode.USAGE);
-        assertThat(err.toString()).contains("did you mean " + meant + "?");
+        assertThat(err.toString(UTF_8)).contains("did you mean " + meant + "?");
     }
 
     @Test
     void a_wrong_setting_is_a_usage_error_in_one_line() {
         assertThat(run("server", "--max-txn-ops", "0")).isEqualTo(ExitCode.USAGE);
-        assertThat(err.toString().lines()).hasSize(1);
+        assertThat(err.toString(UTF_8).lines()).hasSize(1);
         assertThat(started).isEmpty();
     }
 }

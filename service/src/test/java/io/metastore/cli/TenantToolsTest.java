@@ -17,9 +17,9 @@ import io.metastore.api.tenant.AddTenantRequest;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.backup.TenantLoader;
 import io.metastore.cli.command.ToolRunner;
+import io.metastore.cli.flags.Dialect;
 import io.metastore.cli.flags.Interaction;
 import io.metastore.cli.flags.Terminal;
-import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.engine.Engine;
 import io.metastore.engine.memory.MemoryEngine;
@@ -43,8 +43,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -112,25 +110,25 @@ class TenantToolsTest {
      * @param typed null without a terminal
      */
     private static Run run(String line, @Nullable String typed) {
-        var out = new StringWriter();
+        var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
-        var errors = new PrintStream(err, true, UTF_8);
+
         var terminal =
                 new Terminal(
                         new ByteArrayInputStream(
                                 Objects.requireNonNullElse(typed, "").getBytes(UTF_8)),
-                        errors,
-                        errors,
+                        new PrintStream(out, true, UTF_8),
+                        new PrintStream(err, true, UTF_8),
                         Map.of("ETCDCTL_DIAL_TIMEOUT", "120s", "ETCDCTL_COMMAND_TIMEOUT", "120s"),
                         new Interaction(false, typed != null));
-        var console = new Console(new PrintWriter(out), new PrintWriter(errors, true, UTF_8));
+
         List<String> words = new ArrayList<>();
         Stream.of(line.split(" ")).forEach(word -> words.add(word.replace("@", files + "/")));
         words.add("--endpoints=" + server.endpoint());
         int exitCode =
-                new ToolRunner(new ToolContext(console, false, System::nanoTime), terminal)
+                new ToolRunner(new ToolContext(terminal.as(Dialect.TOOL), false, System::nanoTime))
                         .run(ToolTable.named("tenant").command(), words);
-        return new Run(exitCode, out.toString(), err.toString(UTF_8));
+        return new Run(exitCode, out.toString(UTF_8), err.toString(UTF_8));
     }
 
     private static @Nullable Tenant tenant(String name) {

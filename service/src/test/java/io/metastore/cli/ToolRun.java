@@ -1,20 +1,20 @@
 package io.metastore.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.metastore.backup.BackupWriter;
-import io.metastore.cli.tool.Console;
+import io.metastore.cli.flags.Dialect;
+import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Snapshot;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,31 +34,32 @@ public final class ToolRun {
     private static final Map<String, String> PATIENCE =
             Map.of("ETCDCTL_DIAL_TIMEOUT", "120s", "ETCDCTL_COMMAND_TIMEOUT", "120s");
 
-    private final StringWriter out = new StringWriter();
+    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final Map<String, Executable> reactions = new HashMap<>();
-    private final StringWriter err =
-            new StringWriter() {
+    private final ByteArrayOutputStream err =
+            new ByteArrayOutputStream() {
                 @Override
-                public void write(String text, int offset, int length) {
+                public synchronized void write(byte[] text, int offset, int length) {
                     super.write(text, offset, length);
-                    Executable reaction = reactions.remove(text);
+                    Executable reaction =
+                            reactions.remove(new String(text, offset, length, UTF_8).strip());
                     if (reaction != null) {
                         assertDoesNotThrow(reaction);
                     }
                 }
             };
     private final Map<String, String> environment;
-    private final boolean terminal;
+    private final boolean redraws;
     private long tickNanos = TICK_NANOS;
 
     ToolRun() {
         this(Map.of(), false);
     }
 
-    ToolRun(Map<String, String> environment, boolean terminal) {
+    ToolRun(Map<String, String> environment, boolean redraws) {
         this.environment = new HashMap<>(PATIENCE);
         this.environment.putAll(environment);
-        this.terminal = terminal;
+        this.redraws = redraws;
     }
 
     /** Stops the clock, for commands that look at it as often as the machine lets them. */
@@ -73,16 +74,16 @@ public final class ToolRun {
     }
 
     int run(String... arguments) {
-        out.getBuffer().setLength(0);
-        err.getBuffer().setLength(0);
-        var console = new Console(new PrintWriter(out), new PrintWriter(err));
+        out.reset();
+        err.reset();
+        var terminal = Terminal.ofProcess(environment).as(Dialect.TOOL).writingTo(out, err);
         var nanos = new AtomicLong();
-        var tools = new ToolContext(console, terminal, () -> nanos.addAndGet(tickNanos));
+        var tools = new ToolContext(terminal, redraws, () -> nanos.addAndGet(tickNanos));
         NodeRunner runner =
                 settings -> {
                     throw new AssertionError("a tool starts no server");
                 };
-        return new CommandTree(console, runner, tools, environment).run(List.of(arguments));
+        return new CommandTree(runner, tools).run(List.of(arguments));
     }
 
     /** Runs one of a group of commands at a member. */
@@ -94,11 +95,11 @@ public final class ToolRun {
     }
 
     String out() {
-        return out.toString();
+        return out.toString(UTF_8);
     }
 
     String err() {
-        return err.toString();
+        return err.toString(UTF_8);
     }
 
     /** A snapshot that etcd made, in a file of that directory. */
@@ -122,8 +123,7 @@ public final class ToolRun {
 
     /** What etcdutl says of it. */
     static String etcdStatus(String release) throws IOException {
-        String notes =
-                new String(unzipped("etcd-" + release + ".notes.gz"), StandardCharsets.UTF_8);
+        String notes = new String(unzipped("etcd-" + release + ".notes.gz"), UTF_8);
         return notes.lines()
                 .filter(line -> line.startsWith("status "))
                 .findFirst()

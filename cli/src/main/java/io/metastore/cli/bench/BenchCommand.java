@@ -206,7 +206,7 @@ public final class BenchCommand {
                 call -> {
                     Loads.Plan plan = kind.apply(new Loads(call.arguments(), call.context()));
                     var options = new LoadOptions(call.arguments(), defaultRate);
-                    return new LoadRun(call.context(), options).run(name, plan::on);
+                    return new LoadRun(call.context(), call.output(), options).run(name, plan::on);
                 };
         return Command.of(name, "", summary, run);
     }

@@ -81,7 +81,7 @@ public final class CertCommand {
     }
 
     private static int created(Invocation call, String what) {
-        call.console().print("created " + what + "\n");
+        call.terminal().print("created " + what + "\n");
         return ExitCode.OK;
     }
 }

@@ -1,5 +1,6 @@
 package io.metastore.cli.command;
 
+import io.metastore.cli.flags.Dialect;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.output.Output;
 import io.metastore.cli.tool.connection.ConnectionFlags;
@@ -9,15 +10,20 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A command, or a group of commands. Those of etcdctl follow its rules for errors and exit codes;
- * the others are tools.
+ * A command, or a group of commands.
  *
  * @param flags the flags of this command only
  * @param action what it does; nothing for a group
  * @param subcommands the commands of a group
+ * @param dialect how it words its errors, and which exit codes it has
  */
 public record Command(
-        String name, Usage usage, List<Flag> flags, Action action, List<Command> subcommands) {
+        String name,
+        Usage usage,
+        List<Flag> flags,
+        Action action,
+        List<Command> subcommands,
+        Dialect dialect) {
     public static final Flag HELP = Flag.bool("help", "Show the help.").or('h');
 
     /**
@@ -51,7 +57,12 @@ public record Command(
     /** A command without flags and examples. */
     public static Command of(String name, String arguments, String summary, Action action) {
         return new Command(
-                name, new Usage(arguments, summary, "", List.of()), List.of(), action, List.of());
+                name,
+                new Usage(arguments, summary, "", List.of()),
+                List.of(),
+                action,
+                List.of(),
+                Dialect.ETCDCTL);
     }
 
     /** A command that only has subcommands. */
@@ -63,7 +74,8 @@ public record Command(
                 call -> {
                     throw new IllegalStateException(name + " is a group");
                 },
-                Arrays.asList(subcommands));
+                Arrays.asList(subcommands),
+                Dialect.ETCDCTL);
     }
 
     /** The same command with further flags. In a group, each command gets them. */
@@ -78,14 +90,16 @@ public record Command(
                     usage,
                     flags,
                     action,
-                    subcommands.stream().map(below -> below.with(more)).toList());
+                    subcommands.stream().map(below -> below.with(more)).toList(),
+                    dialect);
         }
         return new Command(
                 name,
                 usage,
                 Stream.concat(flags.stream(), more.stream()).toList(),
                 action,
-                subcommands);
+                subcommands,
+                dialect);
     }
 
     /** The same command with examples for its help. */
@@ -93,13 +107,19 @@ public record Command(
         var shown =
                 new Usage(
                         usage.arguments(), usage.summary(), usage.details(), Arrays.asList(lines));
-        return new Command(name, shown, flags, action, subcommands);
+        return new Command(name, shown, flags, action, subcommands, dialect);
     }
 
     /** The same command with more than the summary in its help. */
     public Command explained(String details) {
         var shown = new Usage(usage.arguments(), usage.summary(), details, usage.examples());
-        return new Command(name, shown, flags, action, subcommands);
+        return new Command(name, shown, flags, action, subcommands, dialect);
+    }
+
+    /** The same command, and all below it, as a tool. */
+    public Command asTool() {
+        List<Command> below = subcommands.stream().map(Command::asTool).toList();
+        return new Command(name, usage, flags, action, below, Dialect.TOOL);
     }
 
     public boolean isGroup() {

@@ -7,22 +7,19 @@ import io.metastore.api.etcdserverpb.Member;
 import io.metastore.api.etcdserverpb.MemberListRequest;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.Dialect;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.output.Answer;
 import io.metastore.cli.output.Output;
-import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.client.grpc.Failover;
 import io.metastore.jdk.Threads;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.Predicate;
@@ -39,7 +36,7 @@ public final class Invocation implements AutoCloseable {
     private final String program;
     private final Arguments arguments;
     private final Terminal terminal;
-    private final @Nullable Output output;
+    private @Nullable Output output;
     private @Nullable ToolContext context;
     private @Nullable Credentials credentials;
     private @Nullable Client client;
@@ -55,31 +52,28 @@ public final class Invocation implements AutoCloseable {
         this.output = new Output(arguments, terminal);
     }
 
-    /** One call of a tool. */
-    Invocation(Arguments arguments, Terminal terminal, ToolContext context) {
+    /** One call of a tool, whose terminal is that of the context. */
+    Invocation(Arguments arguments, ToolContext context) {
         this.program = "metastore";
         this.arguments = arguments;
-        this.terminal = terminal;
-        this.output = null;
+        this.terminal = context.terminal();
         this.context = context;
     }
 
     /** Whether the command has the flags, the wording and the exit codes of a tool. */
     public boolean isTool() {
-        return output == null;
+        return terminal.dialect() == Dialect.TOOL;
     }
 
-    /** For a command of etcdctl, everything in it goes to the error stream. */
+    /**
+     * A command of etcdctl has one for the work that it shares with tools, such as reading a
+     * backup.
+     */
     public ToolContext context() {
         if (context == null) {
-            var err = new PrintWriter(terminal.err(), true, StandardCharsets.UTF_8);
-            context = ToolContext.of(new Console(err, err));
+            context = ToolContext.of(terminal.as(Dialect.TOOL));
         }
         return context;
-    }
-
-    public Console console() {
-        return context().console();
     }
 
     /** Whether the command must behave like etcdctl even where something else would be better. */
@@ -116,7 +110,11 @@ public final class Invocation implements AutoCloseable {
     }
 
     public Output output() {
-        return Objects.requireNonNull(output, "a tool prints to its console");
+        // Not every tool has formats.
+        if (output == null) {
+            output = new Output(arguments, terminal);
+        }
+        return output;
     }
 
     public void print(Answer answer) {

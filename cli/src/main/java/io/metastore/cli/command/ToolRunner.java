@@ -14,19 +14,16 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Runs a tool. Errors begin with the name of the program, and a wrong command line has the exit
- * code 2.
- */
+/** Runs a tool. Unlike a command of etcdctl, it has only the flags that it declares. */
 public final class ToolRunner {
     private static final String PROGRAM = "metastore";
 
     private final ToolContext context;
     private final Terminal terminal;
 
-    public ToolRunner(ToolContext context, Terminal terminal) {
+    public ToolRunner(ToolContext context) {
         this.context = context;
-        this.terminal = terminal;
+        this.terminal = context.terminal();
     }
 
     /**
@@ -38,8 +35,7 @@ public final class ToolRunner {
         try {
             return run(command.name(), command, rest);
         } catch (CommandFailure e) {
-            return failed(
-                    e, e.exitCode() == ExitCode.BAD_ARGUMENTS ? ExitCode.USAGE : ExitCode.FAILURE);
+            return failed(e, command.dialect().exitCode(e));
         } catch (ToolUsageException e) {
             return failed(e, ExitCode.USAGE);
         } catch (ExplainedFailure e) {
@@ -48,7 +44,7 @@ public final class ToolRunner {
     }
 
     private int failed(RuntimeException failure, int code) {
-        context.console().error(String.valueOf(failure.getMessage()));
+        terminal.error(String.valueOf(failure.getMessage()));
         return code;
     }
 
@@ -70,10 +66,10 @@ public final class ToolRunner {
         }
         boolean asked = arguments.isOn(Command.HELP.name());
         if (asked || command.isGroup()) {
-            context.console().print(new HelpText(PROGRAM).ofTool(path, command));
+            terminal.print(new HelpText(PROGRAM).ofTool(path, command));
             return asked ? ExitCode.OK : ExitCode.USAGE;
         }
-        try (var call = new Invocation(arguments, terminal, context.with(arguments))) {
+        try (var call = new Invocation(arguments, context.with(arguments))) {
             return command.action().run(call);
         }
     }

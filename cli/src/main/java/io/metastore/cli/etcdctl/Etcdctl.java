@@ -116,14 +116,14 @@ public final class Etcdctl {
         try {
             return start(arguments);
         } catch (CommandFailure e) {
-            terminal.note("Error: " + e.getMessage());
+            terminal.error(e.getMessage());
             return e.exitCode();
         } catch (StatusRuntimeException e) {
-            terminal.note("Error: " + RpcErrors.message(e));
+            terminal.error(RpcErrors.message(e));
             return ExitCode.FAILURE;
         } catch (ExplainedFailure | ToolUsageException e) {
             // Such as a file that a flag names, and that cannot be used.
-            terminal.note("Error: " + e.getMessage());
+            terminal.error(e.getMessage());
             return ExitCode.BAD_ARGUMENTS;
         }
     }
@@ -186,7 +186,7 @@ public final class Etcdctl {
         Arguments arguments =
                 Discovery.resolved(
                         program.equals(Invocation.ETCDCTL) ? EtcdctlTls.of(given) : given);
-        try (Invocation call = new Invocation(program, arguments, terminal)) {
+        try (Invocation call = new Invocation(program, arguments, terminal.as(command.dialect()))) {
             return command.action().run(call);
         } catch (CommandFailure | StatusRuntimeException e) {
             Remedy.of(e, arguments).ifPresent(terminal::note);

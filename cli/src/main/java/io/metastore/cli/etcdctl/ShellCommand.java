@@ -58,7 +58,7 @@ final class ShellCommand {
             if (!terminal.interaction().answers()) {
                 throw terminal.inLastLine(invalid);
             }
-            terminal.note("Error: " + invalid.getMessage());
+            terminal.error(invalid.getMessage());
             return List.of();
         }
     }

@@ -70,7 +70,14 @@ public record Flag(
     /** A flag whose values are the constants of an enum. */
     public static Flag choice(
             String name, String defaultValue, Class<? extends Enum<?>> type, String help) {
-        List<String> choices = Stream.of(type.getEnumConstants()).map(Object::toString).toList();
+        return choice(
+                name,
+                defaultValue,
+                Stream.of(type.getEnumConstants()).map(Object::toString).toList(),
+                help);
+    }
+
+    public static Flag choice(String name, String defaultValue, List<String> choices, String help) {
         return new Flag(name, ' ', Kind.TEXT, defaultValue, help, choices, List.of(), false);
     }
 

@@ -4,6 +4,7 @@ import io.metastore.disk.UserText;
 import io.metastore.text.ControlCharacters;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
@@ -23,7 +24,8 @@ public record Terminal(
         PrintStream out,
         PrintStream err,
         Map<String, String> environment,
-        Interaction interaction) {
+        Interaction interaction,
+        Dialect dialect) {
     private static final UserText STANDARD_INPUT = new UserText(System.in);
 
     public Terminal {
@@ -36,18 +38,38 @@ public record Terminal(
             PrintStream err,
             Map<String, String> environment,
             Interaction interaction) {
-        this(new UserText(in), out, err, environment, interaction);
+        this(new UserText(in), out, err, environment, interaction, Dialect.ETCDCTL);
     }
 
     /** The streams of this process, for people. */
     public static Terminal ofProcess(Map<String, String> environment) {
         return new Terminal(
-                STANDARD_INPUT, System.out, System.err, environment, Interaction.ofProcess());
+                STANDARD_INPUT,
+                System.out,
+                System.err,
+                environment,
+                Interaction.ofProcess(),
+                Dialect.ETCDCTL);
     }
 
     /** The same terminal for a program that must treat people like scripts. */
     public Terminal withoutInteraction() {
-        return new Terminal(in, out, err, environment, Interaction.NONE);
+        return new Terminal(in, out, err, environment, Interaction.NONE, dialect);
+    }
+
+    public Terminal as(Dialect other) {
+        return new Terminal(in, out, err, environment, interaction, other);
+    }
+
+    /** The same terminal for a part of a command whose output the user does not get directly. */
+    public Terminal writingTo(OutputStream results, OutputStream errors) {
+        return new Terminal(
+                in,
+                new PrintStream(results, false, StandardCharsets.UTF_8),
+                new PrintStream(errors, false, StandardCharsets.UTF_8),
+                environment,
+                interaction,
+                dialect);
     }
 
     public void print(byte[] text) {
@@ -55,17 +77,27 @@ public record Terminal(
         out.flush();
     }
 
-    /** Prints text. For people, its control characters are escaped. */
+    /** Prints text. For people and by tools, its control characters are escaped. */
     public void print(String text) {
-        String shown = interaction.reads() ? ControlCharacters.escapedInLines(text) : text;
+        boolean safe = interaction.reads() || dialect == Dialect.TOOL;
+        String shown = safe ? ControlCharacters.escapedInLines(text) : text;
         print(shown.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Prints a line to the error stream, with its control characters escaped. */
     public void note(String line) {
-        byte[] text =
-                (ControlCharacters.escapedInLines(line) + "\n").getBytes(StandardCharsets.UTF_8);
-        err.write(text, 0, text.length);
+        status(ControlCharacters.escapedInLines(line) + "\n");
+    }
+
+    /** Like {@link #note}, after the word with which errors and warnings begin. */
+    public void error(String message) {
+        note(dialect.errorPrefix + message);
+    }
+
+    /** Writes to the error stream as it is, and so can overwrite a line or color it. */
+    public void status(String text) {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        err.write(bytes, 0, bytes.length);
         err.flush();
     }
 
@@ -75,12 +107,9 @@ public record Terminal(
                 interaction.answers()
                         && environment.getOrDefault("NO_COLOR", "").isEmpty()
                         && !"dumb".equals(environment.get("TERM"));
-        byte[] text =
+        status(
                 (red ? "\u001b[1;31m%s\u001b[0m\n" : "%s\n")
-                        .formatted(ControlCharacters.escapedInLines(line))
-                        .getBytes(StandardCharsets.UTF_8);
-        err.write(text, 0, text.length);
-        err.flush();
+                        .formatted(ControlCharacters.escapedInLines(line)));
     }
 
     /** Shows people that input is expected. */

@@ -6,7 +6,7 @@ import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.tool.TextTable;
 import java.util.List;
 
-/** A response that can be printed in the formats of etcdctl. */
+/** The result of a command, in the formats that {@link Output} prints. */
 public interface Answer {
     /** The response itself, for the formats {@code json} and {@code protobuf}. */
     default Message message() {

@@ -3,6 +3,7 @@ package io.metastore.cli.output;
 import com.google.protobuf.ByteString;
 import io.metastore.api.etcdserverpb.ResponseHeader;
 import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.text.ControlCharacters;
 import java.util.List;
 
 /** Builds output line by line. Keys and values stay bytes. */
@@ -27,6 +28,11 @@ public final class Lines {
     /** One line. On a terminal, it stays one, whatever the names in it contain. */
     public void line(ByteString text) {
         line(text, "");
+    }
+
+    /** Whole lines, whose other control characters are escaped. */
+    void text(String lines) {
+        write(ByteString.copyFromUtf8(ControlCharacters.escapedInLines(lines)));
     }
 
     /** Like {@link #line(ByteString)}, after a tab. */

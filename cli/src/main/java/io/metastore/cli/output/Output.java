@@ -2,6 +2,7 @@ package io.metastore.cli.output;
 
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.Dialect;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Terminal;
@@ -22,6 +23,12 @@ public final class Output {
                             .ofEtcdctl(),
                     Flag.bool("hex", "Print keys, values and IDs in hexadecimal.").ofEtcdctl());
 
+    /** The same for a tool, which has fewer formats. */
+    public static final Flag OF_TOOLS =
+            Flag.choice("write-out", "simple", List.of("simple", "table", "json"), "Output format.")
+                    .or('w')
+                    .ofEtcdctl();
+
     public static final Set<String> FORMATS =
             Set.of("simple", "fields", "json", "protobuf", "table", "raw");
 
@@ -35,7 +42,7 @@ public final class Output {
     public Output(Arguments arguments, Terminal terminal) {
         this.terminal = terminal;
         this.format = arguments.text("write-out");
-        this.hex = arguments.isOn("hex");
+        this.hex = terminal.dialect() == Dialect.ETCDCTL && arguments.isOn("hex");
         if (!isFormat(format)) {
             throw new CommandFailure(ExitCode.BAD_FEATURE, "unsupported output format");
         }

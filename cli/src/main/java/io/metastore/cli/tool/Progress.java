@@ -63,7 +63,7 @@ public final class Progress implements AutoCloseable {
     }
 
     private long pauseNanos() {
-        return context.terminal() ? TERMINAL_PAUSE_NANOS : LINES_PAUSE_NANOS;
+        return context.redraws() ? TERMINAL_PAUSE_NANOS : LINES_PAUSE_NANOS;
     }
 
     @Override

@@ -24,22 +24,20 @@ public final class StatusLine implements AutoCloseable {
         if (!shown) {
             return;
         }
-        var err = context.console().err();
-        if (context.terminal()) {
-            err.print("\r" + line + " ".repeat(Math.max(0, written - line.length())));
+        if (context.redraws()) {
+            context.terminal()
+                    .status("\r" + line + " ".repeat(Math.max(0, written - line.length())));
             written = line.length();
         } else {
-            err.println(line);
+            context.terminal().status(line + "\n");
         }
-        err.flush();
     }
 
     /** Removes the line from the terminal. */
     @Override
     public void close() {
         if (written > 0) {
-            context.console().err().print("\r" + " ".repeat(written) + "\r");
-            context.console().err().flush();
+            context.terminal().status("\r" + " ".repeat(written) + "\r");
         }
     }
 }

@@ -2,18 +2,18 @@ package io.metastore.cli.tool;
 
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.Flag;
+import io.metastore.cli.flags.Terminal;
 import java.util.function.LongSupplier;
 
 /**
  * The environment of a tool.
  *
- * @param console output streams
- * @param terminal whether {@code console.err()} is a terminal
+ * @param redraws whether the error stream is a screen, where a line can be overwritten
  * @param nanoTime clock for rates and intervals
  * @param showsProgress whether the user wants to see progress
  */
 public record ToolContext(
-        Console console, boolean terminal, LongSupplier nanoTime, boolean showsProgress) {
+        Terminal terminal, boolean redraws, LongSupplier nanoTime, boolean showsProgress) {
     public static final Flag PROGRESS =
             Flag.of(Flag.Kind.BOOL, "progress", "Show progress (default: only on a terminal).");
 
@@ -21,18 +21,18 @@ public record ToolContext(
     private static final String TERMINAL = "io.metastore.terminal.err";
 
     /** The environment of this process. */
-    public static ToolContext of(Console console) {
-        return new ToolContext(console, Boolean.getBoolean(TERMINAL), System::nanoTime);
+    public static ToolContext of(Terminal terminal) {
+        return new ToolContext(terminal, Boolean.getBoolean(TERMINAL), System::nanoTime);
     }
 
-    public ToolContext(Console console, boolean terminal, LongSupplier nanoTime) {
-        this(console, terminal, nanoTime, terminal);
+    public ToolContext(Terminal terminal, boolean redraws, LongSupplier nanoTime) {
+        this(terminal, redraws, nanoTime, redraws);
     }
 
     /** Obeys {@link #PROGRESS}. */
     public ToolContext with(Arguments arguments) {
         return arguments.isGiven(PROGRESS.name())
-                ? new ToolContext(console, terminal, nanoTime, arguments.isOn(PROGRESS.name()))
+                ? new ToolContext(terminal, redraws, nanoTime, arguments.isOn(PROGRESS.name()))
                 : this;
     }
 

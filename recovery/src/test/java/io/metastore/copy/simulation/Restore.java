@@ -6,7 +6,7 @@ import io.metastore.api.admin.HistoryInfo;
 import io.metastore.apply.StateStores;
 import io.metastore.backup.RestoreOptions;
 import io.metastore.cli.flags.Arguments;
-import io.metastore.cli.tool.Console;
+import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.backup.PointOptions;
 import io.metastore.command.TenantRecord;
 import io.metastore.continuous.Catalog;
@@ -22,8 +22,7 @@ import io.metastore.engine.TenantEngine;
 import io.metastore.engine.memory.MemoryEngine;
 import io.metastore.feed.RevisionJump;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.Writer;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -48,9 +47,9 @@ final class Restore {
                         Arguments.parseForTool(
                                 flags.isEmpty() ? List.of() : List.of(flags.split(" ", -1)),
                                 PointOptions.FLAGS));
-        var silent = new PrintWriter(Writer.nullWriter());
+        var silent = OutputStream.nullOutputStream();
         Catalog catalog = stage.catalog();
-        point = options.find(catalog, new Console(silent, silent));
+        point = options.find(catalog, Terminal.ofProcess(Map.of()).writingTo(silent, silent));
         Catalog part = options.within(catalog);
         all = new ClusterPoint(part, point, options.chosen(), !options.areGiven());
         fixed = options.fixed(part, point);

@@ -1,6 +1,6 @@
 package io.metastore.cli.bench.report;
 
-import io.metastore.cli.tool.Form;
+import io.metastore.cli.output.TextAnswer;
 import io.metastore.cli.tool.JsonText;
 import io.metastore.cli.tool.TextTable;
 import java.util.ArrayList;
@@ -14,12 +14,11 @@ public final class ReportText {
     private ReportText() {}
 
     /** Formats the report. */
-    public static String of(Report report, Form form) {
-        return switch (form) {
-            case json -> JsonText.line(ReportJson.of(report));
-            case table -> head(report) + "\n" + table(report) + notes(report);
-            case simple -> simple(report);
-        };
+    public static TextAnswer of(Report report) {
+        return new TextAnswer(
+                () -> simple(report),
+                () -> head(report) + "\n" + table(report) + notes(report),
+                () -> JsonText.line(ReportJson.of(report)));
     }
 
     private static String simple(Report report) {

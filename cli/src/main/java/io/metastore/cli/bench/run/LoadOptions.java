@@ -2,7 +2,7 @@ package io.metastore.cli.bench.run;
 
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.Flag;
-import io.metastore.cli.tool.Form;
+import io.metastore.cli.output.Output;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.connection.ConnectionFlags;
@@ -48,7 +48,7 @@ public final class LoadOptions {
                             "warm-up", "0s", "Run the same load for this time before measuring."),
                     Flag.integer("seed", 1, "Seed for random keys and values."),
                     ToolContext.PROGRESS,
-                    Form.FLAG);
+                    Output.OF_TOOLS);
 
     public static final List<Flag> FLAGS =
             Stream.concat(OWN_FLAGS.stream(), ConnectionFlags.OF_TOOLS.stream()).toList();
@@ -65,10 +65,6 @@ public final class LoadOptions {
 
     ConnectionOptions connection() {
         return connection;
-    }
-
-    Form form() {
-        return Form.of(flags);
     }
 
     @Nullable Target target() {

@@ -6,6 +6,7 @@ import io.metastore.cli.bench.report.Report;
 import io.metastore.cli.bench.report.ReportText;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
+import io.metastore.cli.output.Output;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.connection.Connection;
@@ -17,10 +18,12 @@ import java.util.stream.IntStream;
 /** Runs a load, from the first connection to the report. */
 public final class LoadRun {
     private final ToolContext context;
+    private final Output output;
     private final LoadOptions options;
 
-    public LoadRun(ToolContext context, LoadOptions options) {
+    public LoadRun(ToolContext context, Output output, LoadOptions options) {
         this.context = context;
+        this.output = output;
         this.options = options;
     }
 
@@ -71,7 +74,7 @@ public final class LoadRun {
     }
 
     private int print(Report report) {
-        context.console().print(ReportText.of(report, options.form()));
+        output.print(ReportText.of(report));
         String failure = report.outcome().failure();
         if (failure != null) {
             throw new CommandFailure(failure);

@@ -21,8 +21,8 @@ import io.metastore.cli.etcdctl.cluster.EndpointCommands.Report;
 import io.metastore.cli.etcdctl.cluster.EndpointHealthCommand.Health;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
+import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.output.GoJson;
-import io.metastore.cli.tool.Console;
 import io.metastore.text.ByteSize;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -118,13 +118,13 @@ final class EndpointTool {
         call.askEach(
                 (endpoint, channel) -> all.add(check(call, endpoint, channel)),
                 (endpoint, reason) -> all.add(new Health(endpoint, "", reason)));
-        Console console = call.context().console();
+        Terminal terminal = call.terminal();
         if (call.isSimple()) {
             for (Health one : all) {
                 if (one.isGood()) {
-                    console.print(one.goodLine());
+                    terminal.print(one.goodLine());
                 } else {
-                    console.error("%s is unhealthy: %s".formatted(one.endpoint(), one.error()));
+                    terminal.error("%s is unhealthy: %s".formatted(one.endpoint(), one.error()));
                 }
             }
         } else {
@@ -154,7 +154,7 @@ final class EndpointTool {
         call.askEach(
                 (endpoint, channel) -> reports.add(question.apply(endpoint, channel)),
                 (endpoint, reason) -> failures.add(reason));
-        failures.forEach(call.context().console()::error);
+        failures.forEach(call.terminal()::error);
         print(call, reports, layout.apply(reports));
         return failures.isEmpty() ? ExitCode.OK : ExitCode.FAILURE;
     }

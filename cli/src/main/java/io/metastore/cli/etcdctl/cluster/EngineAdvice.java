@@ -2,7 +2,7 @@ package io.metastore.cli.etcdctl.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.metastore.cli.tool.Console;
+import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.text.Reasons;
@@ -19,7 +19,7 @@ final class EngineAdvice {
      * Adds a line to the variables of {@code member add} if the first endpoint that responds uses
      * RocksDB.
      */
-    static void print(ConnectionOptions connection, Console console) {
+    static void print(ConnectionOptions connection, Terminal terminal) {
         String reason = "";
         for (Endpoint endpoint : connection.endpoints()) {
             try {
@@ -29,14 +29,14 @@ final class EngineAdvice {
                         settings.path("storage").asText().equals("rocksdb")
                                 || settings.path("rocksdb").asBoolean();
                 if (onDisk) {
-                    console.print("METASTORE_STORAGE=\"rocksdb\"\n");
+                    terminal.print("METASTORE_STORAGE=\"rocksdb\"\n");
                 }
                 return;
             } catch (IOException e) {
                 reason = Reasons.of(e);
             }
         }
-        console.error(
+        terminal.error(
                 "warning: "
                         + "the members' settings cannot be read (%s). If they use RocksDB, start the new one with --storage rocksdb"
                                 .formatted(reason));

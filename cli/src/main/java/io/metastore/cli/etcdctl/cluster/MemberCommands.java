@@ -104,7 +104,7 @@ public final class MemberCommands {
 
     private static void print(ToolCall call, MembersAnswer response) {
         if (call.isSimple() && !response.changed().isEmpty()) {
-            call.context().console().print(response.changed() + "\n");
+            call.terminal().print(response.changed() + "\n");
             return;
         }
         call.print(
@@ -179,7 +179,7 @@ public final class MemberCommands {
         var tool = new ToolCall(call);
         print(tool, tool.send(request));
         if (tool.isSimple()) {
-            EngineAdvice.print(tool.connection(), tool.context().console());
+            EngineAdvice.print(tool.connection(), tool.terminal());
         }
         return ExitCode.OK;
     }

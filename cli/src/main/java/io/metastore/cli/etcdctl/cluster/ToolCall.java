@@ -6,9 +6,11 @@ import io.grpc.stub.AbstractStub;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.output.GoJson;
+import io.metastore.cli.output.Output;
+import io.metastore.cli.output.TextAnswer;
 import io.metastore.cli.tool.Endpoint;
-import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.MemberWithoutUrl;
 import io.metastore.cli.tool.TextTable;
 import io.metastore.cli.tool.ToolContext;
@@ -30,18 +32,22 @@ import java.util.stream.Collectors;
 final class ToolCall {
     private final ToolContext context;
     private final ConnectionOptions connection;
-    private final Form form;
+    private final Output output;
     private final Arguments arguments;
 
     ToolCall(Invocation call) {
         context = call.context();
         arguments = call.arguments();
         connection = ConnectionOptions.of(arguments);
-        form = Form.of(arguments);
+        output = call.output();
     }
 
     ToolContext context() {
         return context;
+    }
+
+    Terminal terminal() {
+        return context.terminal();
     }
 
     ConnectionOptions connection() {
@@ -110,7 +116,7 @@ final class ToolCall {
     }
 
     boolean isSimple() {
-        return form == Form.simple;
+        return output.isSimple();
     }
 
     /**
@@ -118,14 +124,15 @@ final class ToolCall {
      * @param json creates a value for {@link GoJson}, which takes a while for the first message
      */
     void print(List<List<String>> rows, Supplier<Object> json) {
-        String text =
-                switch (form) {
-                    case simple ->
-                            rows.stream().skip(1).map(ToolCall::line).collect(Collectors.joining());
-                    case table -> TextTable.of(rows, false);
-                    case json -> GoJson.plainLine(json.get());
-                };
-        context().console().print(text);
+        output.print(
+                new TextAnswer(
+                        () ->
+                                rows.stream()
+                                        .skip(1)
+                                        .map(ToolCall::line)
+                                        .collect(Collectors.joining()),
+                        () -> TextTable.of(rows, false),
+                        () -> GoJson.plainLine(json.get())));
     }
 
     private static String line(List<String> cells) {

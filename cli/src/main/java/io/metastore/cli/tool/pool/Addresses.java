@@ -4,7 +4,7 @@ import com.google.common.base.Joiner;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.Flag;
-import io.metastore.cli.tool.Console;
+import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.connection.Pool;
 import io.metastore.cli.tool.connection.PoolFile;
 import io.metastore.text.Reasons;
@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Makes the host names of tenants lead to their clusters: with HAProxy, a command, or both. */
-public record Addresses(PoolFile pool, String command, Duration patience, Console console) {
+public record Addresses(PoolFile pool, String command, Duration patience, Terminal terminal) {
     public static final Flag COMMAND =
             Flag.text(
                     "address-command",
@@ -26,12 +26,12 @@ public record Addresses(PoolFile pool, String command, Duration patience, Consol
     public static Addresses of(Pool pool, Invocation call) {
         String given = call.arguments().text(COMMAND.name());
         String command = given.isEmpty() ? pool.file().addressCommand() : given;
-        return new Addresses(pool.file(), command, PATIENCE, call.console());
+        return new Addresses(pool.file(), command, PATIENCE, call.terminal());
     }
 
     /** The same, but the command is ended after this time. */
     public Addresses within(Duration limit) {
-        return new Addresses(pool, command, limit, console);
+        return new Addresses(pool, command, limit, terminal);
     }
 
     /** Whether anything is configured that changes addresses. */
@@ -66,7 +66,7 @@ public record Addresses(PoolFile pool, String command, Duration patience, Consol
     public void follow(String tenant, List<String> hosts, String cluster) {
         try {
             if (!point(tenant, hosts, cluster)) {
-                console.error(
+                terminal.error(
                         "warning: HAProxy is not running; it reads the address of %s when it starts"
                                 .formatted(tenant));
             }
@@ -90,7 +90,7 @@ public record Addresses(PoolFile pool, String command, Duration patience, Consol
         variables.put("METASTORE_CLUSTER", cluster);
         variables.put("METASTORE_CLUSTER_ENDPOINTS", Joiner.on(',').join(endpoints));
         try {
-            console.err().printf("Running the address command for %s.%n", tenant).flush();
+            terminal.note("Running the address command for %s.".formatted(tenant));
             Process process = builder.start();
             if (!process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.descendants().forEach(ProcessHandle::destroyForcibly);

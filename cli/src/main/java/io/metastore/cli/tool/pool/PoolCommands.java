@@ -128,7 +128,7 @@ public final class PoolCommands {
         if (!Files.exists(proxy.map())) {
             var unused = new HaproxyMap(proxy).put(List.of(), "");
         }
-        call.console().print(text.toString());
+        call.terminal().print(text.toString());
         return ExitCode.OK;
     }
 
@@ -171,12 +171,12 @@ public final class PoolCommands {
             }
         }
         if (!live) {
-            call.console()
+            call.terminal()
                     .error(
                             "warning: HAProxy is not running; it reads the addresses when it starts");
         }
-        problems.forEach(call.console()::error);
-        call.console()
+        problems.forEach(call.terminal()::error);
+        call.terminal()
                 .print("Set the addresses of %d tenant%s.\n".formatted(done, done == 1 ? "" : "s"));
         return problems.isEmpty() ? ExitCode.OK : ExitCode.FAILURE;
     }

@@ -18,7 +18,6 @@ import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
-import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.JsonText;
 import io.metastore.cli.tool.TextTable;
 import io.metastore.cli.tool.ToolUsageException;
@@ -125,9 +124,9 @@ final class ApplyCommand implements StepOrder.Sender {
 
     private int apply(List<ListedTenant> listed) {
         plan(listed);
-        boolean json = Form.of(flags) == Form.json;
+        boolean json = call.output().isJson();
         if (!json) {
-            call.console().print(planText());
+            call.terminal().print(planText());
         }
         if (has(Action.await)) {
             requireLevel();
@@ -136,9 +135,9 @@ final class ApplyCommand implements StepOrder.Sender {
             confirmRemovals();
             takeSteps();
         }
-        errors.values().forEach(call.console()::error);
+        errors.values().forEach(call.terminal()::error);
         var result = new Result(flags.isOn("dry-run"), steps, unlisted, errors);
-        call.console().print(json ? JsonText.line(result) : summary());
+        call.terminal().print(json ? JsonText.line(result) : summary());
         return errors.isEmpty() ? ExitCode.OK : ExitCode.FAILURE;
     }
 
@@ -233,7 +232,7 @@ final class ApplyCommand implements StepOrder.Sender {
 
     private void takeSteps() {
         new StepOrder(steps, this).run();
-        warnings.forEach(warning -> call.console().error("warning: " + warning));
+        warnings.forEach(warning -> call.terminal().error("warning: " + warning));
     }
 
     @Override

@@ -8,7 +8,6 @@ import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantLoad;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.ExitCode;
-import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.JsonText;
 import io.metastore.cli.tool.TextTable;
 import io.metastore.pool.Survey;
@@ -48,9 +47,9 @@ final class PoolListing {
         survey.listings()
                 .forEach(
                         (cluster, listing) -> TenantCommands.warn(call, listing, " of " + cluster));
-        boolean asJson = Form.of(call.arguments()) == Form.json;
-        call.console().print(asJson ? json(survey, order, problems) : tables(survey, order));
-        problems.forEach(call.console()::error);
+        boolean asJson = call.output().isJson();
+        call.terminal().print(asJson ? json(survey, order, problems) : tables(survey, order));
+        problems.forEach(call.terminal()::error);
         return problems.isEmpty() ? ExitCode.OK : ExitCode.FAILURE;
     }
 

@@ -25,7 +25,7 @@ import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
-import io.metastore.cli.tool.Form;
+import io.metastore.cli.output.Output;
 import io.metastore.cli.tool.JsonText;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.connection.ClusterConnection;
@@ -135,7 +135,7 @@ public final class TenantCommands {
         Command apply = ApplyCommand.command();
         return Command.group("tenant", summary, add, list, show, set, remove, apply, restore, move)
                 .with(CLUSTER, Addresses.COMMAND)
-                .with(Form.FLAG)
+                .with(Output.OF_TOOLS)
                 .with(ConnectionFlags.OF_TOOLS)
                 .explained(ABOUT);
     }
@@ -250,7 +250,7 @@ public final class TenantCommands {
         String cluster = chosen(call, survey);
         Consumer<String> warn =
                 silence ->
-                        call.console().error("warning: the name may be taken, because " + silence);
+                        call.terminal().error("warning: the name may be taken, because " + silence);
         survey.silences().forEach(warn);
         return cluster;
     }
@@ -400,11 +400,11 @@ public final class TenantCommands {
                 send(call, tenants -> tenants.listTenants(ListTenantsRequest.getDefaultInstance()));
         List<TenantInfo> sorted = all.getTenantsList().stream().sorted(order).toList();
         warn(call, all, "");
-        if (Form.of(call.arguments()) == Form.json) {
+        if (call.output().isJson()) {
             var listing = all.toBuilder().clearTenants().addAllTenants(sorted).build();
-            call.console().print(JsonText.line(TenantJson.TenantList.of(listing)));
+            call.terminal().print(JsonText.line(TenantJson.TenantList.of(listing)));
         } else {
-            call.console()
+            call.terminal()
                     .print(
                             sorted.isEmpty()
                                     ? "There is no tenant besides default. Add one with metastore tenant add.\n"
@@ -418,11 +418,11 @@ public final class TenantCommands {
      */
     static void warn(Invocation call, ListTenantsResponse listing, String of) {
         for (String member : listing.getMissingList()) {
-            call.console()
+            call.terminal()
                     .error("warning: the load%s lacks that of the member %s".formatted(of, member));
         }
         listing.getWarningsList()
-                .forEach(text -> call.console().error("warning%s: %s".formatted(of, text)));
+                .forEach(text -> call.terminal().error("warning%s: %s".formatted(of, text)));
     }
 
     private static int remove(Invocation call) {
@@ -471,7 +471,7 @@ public final class TenantCommands {
             }
         }
         Consumer<String> warn =
-                silence -> call.console().error("warning: a copy may remain, because " + silence);
+                silence -> call.terminal().error("warning: a copy may remain, because " + silence);
         survey.silences().forEach(warn);
     }
 
@@ -492,9 +492,9 @@ public final class TenantCommands {
 
     /** Returns the exit code. */
     public static int print(Invocation call, TenantResponse response, String text) {
-        response.getWarningsList().forEach(warning -> call.console().error("warning: " + warning));
-        boolean asJson = Form.of(call.arguments()) == Form.json;
-        call.console().print(asJson ? JsonText.line(TenantJson.TenantResult.of(response)) : text);
+        response.getWarningsList().forEach(warning -> call.terminal().error("warning: " + warning));
+        boolean asJson = call.output().isJson();
+        call.terminal().print(asJson ? JsonText.line(TenantJson.TenantResult.of(response)) : text);
         return ExitCode.OK;
     }
 }

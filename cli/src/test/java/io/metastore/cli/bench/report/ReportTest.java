@@ -2,7 +2,6 @@ package io.metastore.cli.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.metastore.cli.tool.Form;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
@@ -25,7 +24,7 @@ class ReportTest {
 
     @Test
     void the_text_has_the_figures_and_the_steps_from_the_fastest_to_the_slowest() {
-        assertThat(ReportText.of(report(0, 0, series()), Form.simple))
+        assertThat(ReportText.of(report(0, 0, series())).asLines().get())
                 .isEqualTo(
                         """
                         put: clients 100, connections 10, to http://127.0.0.1:2379, as fast as possible
@@ -61,17 +60,19 @@ class ReportTest {
                 77 requests were due but not sent, because all clients were waiting for responses. \
                 The cluster cannot sustain this rate, or there are too few clients.
                 """;
-        assertThat(ReportText.of(report, Form.simple))
+        assertThat(ReportText.of(report).asLines().get())
                 .contains("target 2,000.0 requests/s\n", "  errors               1,234\n")
                 .endsWith("\n\n" + notes);
-        assertThat(ReportText.of(report, Form.table)).contains("│ 1234 ").endsWith("┘\n" + notes);
+        assertThat(ReportText.of(report).asTable().get())
+                .contains("│ 1234 ")
+                .endsWith("┘\n" + notes);
     }
 
     @Test
     void an_interruption_and_requests_without_answers_are_said() {
         var setting = new LoadSetup("put", List.of("http://127.0.0.1:2379"), 1, 1, 0);
         var outcome = new PhaseResult(List.of(series()), 0, 3, true, null);
-        assertThat(ReportText.of(new Report(setting, outcome), Form.simple))
+        assertThat(ReportText.of(new Report(setting, outcome)).asLines().get())
                 .endsWith(
                         """
 
@@ -82,7 +83,7 @@ class ReportTest {
 
     @Test
     void the_table_has_a_row_for_each_kind_of_request() {
-        String table = ReportText.of(report(0, 0, series(), series()), Form.table);
+        String table = ReportText.of(report(0, 0, series(), series())).asTable().get();
         assertThat(table.lines().filter(line -> line.startsWith("│ put "))).hasSize(2);
         assertThat(table).contains("│ P99.9 MS │", "│ 90.046   │");
     }
@@ -90,7 +91,7 @@ class ReportTest {
     @Test
     void programs_get_one_object_with_stable_names() {
         var failure = new FailureCount("UNAVAILABLE", 1, "etcdserver: no leader");
-        assertThat(ReportText.of(report(0, 0, series(failure)), Form.json))
+        assertThat(ReportText.of(report(0, 0, series(failure))).asJson().get())
                 .isEqualTo(
                         """
                         {"command":"put","endpoints":["http://127.0.0.1:2379"],"clients":100,\
@@ -113,11 +114,11 @@ class ReportTest {
                 new SeriesResult("put", 0, new Histogram(Series.LATENCY_NANOS_MAX, 3), List.of());
         Report report = report(0, 0, nothing);
         assertThat(report.hasSuccess()).isFalse();
-        assertThat(ReportText.of(report, Form.simple))
+        assertThat(ReportText.of(report).asLines().get())
                 .contains("  per second             0.0\n")
                 .doesNotContain("P50");
-        assertThat(ReportText.of(report, Form.table)).contains("│ -      │");
-        assertThat(ReportText.of(report, Form.json))
+        assertThat(ReportText.of(report).asTable().get()).contains("│ -      │");
+        assertThat(ReportText.of(report).asJson().get())
                 .contains("\"maxMillis\":null", "\"histogram\":[]");
     }
 }

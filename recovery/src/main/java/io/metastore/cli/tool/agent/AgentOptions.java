@@ -3,8 +3,8 @@ package io.metastore.cli.tool.agent;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.Flag;
+import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.BackupFlags;
-import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.copy.AgentLog;
@@ -47,8 +47,8 @@ public final class AgentOptions {
         return spoolBytes;
     }
 
-    public static AgentLog log(ClusterClient site, Console console) {
-        return new AgentLog(site.platform(), line -> console.err().printf("%s%n", line).flush());
+    public static AgentLog log(ClusterClient site, Terminal terminal) {
+        return new AgentLog(site.platform(), line -> terminal.status(line + "\n"));
     }
 
     /** Null without {@code --listen-metrics-url}. */

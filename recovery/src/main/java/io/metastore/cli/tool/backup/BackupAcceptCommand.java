@@ -37,7 +37,7 @@ public final class BackupAcceptCommand {
         long held = catalog.heldTimeline();
         long newest = catalog.head().header().getTimeline();
         if (held == 0) {
-            call.console().print("There is nothing to decide.\n");
+            call.terminal().print("There is nothing to decide.\n");
             return ExitCode.OK;
         }
         if (call.arguments().number("timeline") != newest) {
@@ -46,7 +46,7 @@ public final class BackupAcceptCommand {
                             .formatted(newest, newest, TimelineChoice.lines(catalog, held)));
         }
         Decisions.accept(catalog.location(), newest);
-        call.console()
+        call.terminal()
                 .print(
                         "Accepted timeline %d. The earlier ones expire with --keep.\n"
                                 .formatted(newest));

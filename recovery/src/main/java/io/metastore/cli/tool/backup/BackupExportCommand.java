@@ -10,14 +10,15 @@ import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Numbers;
+import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.BackupFlags;
-import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.snapshot.LocationOptions;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.RestorePoint;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.Objects;
@@ -61,28 +62,28 @@ public final class BackupExportCommand {
             throw new ToolUsageException("expected a location, and at most one prefix");
         }
         var options = new LocationOptions(flags);
-        options.noteOtherTenants(location, call.console());
+        options.noteOtherTenants(location, call.terminal());
         return options.read(location, catalog -> export(call, catalog, Numbers.bytes(prefix)));
     }
 
     private static int export(Invocation call, Catalog catalog, ByteString prefix)
             throws IOException {
-        Console console = call.console();
-        RestorePoint found = new PointOptions(call.arguments()).find(catalog, console);
+        Terminal terminal = call.terminal();
+        RestorePoint found = new PointOptions(call.arguments()).find(catalog, terminal);
         int count =
                 UndoBackups.withKeys(
-                        call, catalog, found, past -> print(past.keys(prefix), console));
+                        call, catalog, found, past -> print(past.keys(prefix), terminal));
         String plural = count == 1 ? "" : "s";
-        console.err().printf("%d key%s of revision %d%n", count, plural, found.revision()).flush();
+        terminal.note("%d key%s of revision %d".formatted(count, plural, found.revision()));
         return ExitCode.OK;
     }
 
-    private static int print(Iterator<KeyValue> keys, Console console) {
+    private static int print(Iterator<KeyValue> keys, Terminal terminal) {
         int count = 0;
         for (; keys.hasNext(); count++) {
-            console.out().print(FileCommands.line(keys.next()));
+            terminal.print(FileCommands.line(keys.next()).getBytes(StandardCharsets.UTF_8));
         }
-        if (console.out().checkError()) {
+        if (terminal.out().checkError()) {
             throw new CommandFailure("cannot write to standard output");
         }
         return count;

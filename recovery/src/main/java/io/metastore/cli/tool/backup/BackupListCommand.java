@@ -4,8 +4,9 @@ import com.google.common.collect.Maps;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.ExitCode;
+import io.metastore.cli.output.Output;
+import io.metastore.cli.output.TextAnswer;
 import io.metastore.cli.tool.BackupFlags;
-import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.JsonText;
 import io.metastore.cli.tool.TextTable;
 import io.metastore.cli.tool.snapshot.LocationOptions;
@@ -74,7 +75,7 @@ public final class BackupListCommand {
                 .explained(
                         "It finds missing files, but reads only a few; backup verify reads all. The exit code is 1 if it finds damage. "
                                 + LocationOptions.DESCRIPTION)
-                .with(Form.FLAG)
+                .with(Output.OF_TOOLS)
                 .with(BackupFlags.LOCATION)
                 .with(BackupFlags.TENANT);
     }
@@ -85,22 +86,20 @@ public final class BackupListCommand {
         Catalog catalog = options.read(place, read -> read);
         SortedMap<String, TenantLocations.State> tenants = options.otherTenants(place);
         List<Span> spans = spans(catalog.chapters());
-        call.console()
-                .print(
-                        switch (Form.of(call.arguments())) {
-                            case simple -> lines(spans);
-                            case table -> table(spans);
-                            case json -> json(spans, catalog, tenants);
-                        });
-        if (Form.of(call.arguments()) != Form.json) {
-            options.noteOtherTenants(place, call.console());
+        call.print(
+                new TextAnswer(
+                        () -> lines(spans),
+                        () -> table(spans),
+                        () -> json(spans, catalog, tenants)));
+        if (!call.output().isJson()) {
+            options.noteOtherTenants(place, call.terminal());
             if (!catalog.location().isEncrypted()) {
-                call.console()
+                call.terminal()
                         .error("note: this backup is not encrypted; a key needs a new location");
             }
         }
-        catalog.undecided().ifPresent(question -> call.console().error("warning: " + question));
-        catalog.explainedDamage().forEach(call.console()::error);
+        catalog.undecided().ifPresent(question -> call.terminal().error("warning: " + question));
+        catalog.explainedDamage().forEach(call.terminal()::error);
         return catalog.explainedDamage().isEmpty() ? ExitCode.OK : ExitCode.FAILURE;
     }
 

@@ -57,16 +57,16 @@ public final class BackupPruneCommand {
         if (undecided.isPresent()) {
             throw new CommandFailure("nothing was deleted, because " + undecided.get());
         }
-        call.console().print(prune(catalog, millis, dryRun));
+        call.terminal().print(prune(catalog, millis, dryRun));
         int exitCode = ExitCode.OK;
         for (String tenant : options.otherTenants(Catalog.read(opened)).keySet()) {
             try {
                 if (TenantLocations.has(opened.shelf(), tenant)) {
                     String result = prune(Catalog.read(opened.ofTenant(tenant)), millis, dryRun);
-                    call.console().print("tenant %s: %s".formatted(tenant, result));
+                    call.terminal().print("tenant %s: %s".formatted(tenant, result));
                 }
             } catch (IOException | UncheckedIOException | ExplainedFailure e) {
-                call.console().error("tenant %s: %s".formatted(tenant, AgentLog.reason(e)));
+                call.terminal().error("tenant %s: %s".formatted(tenant, AgentLog.reason(e)));
                 exitCode = ExitCode.FAILURE;
             }
         }

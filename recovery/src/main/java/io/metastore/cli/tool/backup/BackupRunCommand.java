@@ -103,7 +103,7 @@ public final class BackupRunCommand {
                         running.spoolBytes());
 
         try (ClusterClient cluster = Members.site(connection)) {
-            AgentLog log = AgentOptions.log(cluster, call.console());
+            AgentLog log = AgentOptions.log(cluster, call.terminal());
             var status = new AgentStatus(cluster.platform(), log, settings);
             try (var tenants = new EachTenant(cluster, status, log, "metastore_backup_");
                     StatusServer unused =

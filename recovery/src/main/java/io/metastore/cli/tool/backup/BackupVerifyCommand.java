@@ -8,8 +8,9 @@ import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
+import io.metastore.cli.output.Output;
+import io.metastore.cli.output.TextAnswer;
 import io.metastore.cli.tool.BackupFlags;
-import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.JsonText;
 import io.metastore.cli.tool.TextTable;
 import io.metastore.cli.tool.ToolContext;
@@ -57,7 +58,7 @@ public final class BackupVerifyCommand {
     private final List<Verification.Result> results = new ArrayList<>();
 
     private final Arguments flags;
-    private final Form form;
+    private final Output output;
 
     /** The newest point, and its age when the command began. */
     private @Nullable Instant newest;
@@ -69,7 +70,7 @@ public final class BackupVerifyCommand {
         this.label = label;
         context = call.context();
         flags = call.arguments();
-        form = Form.of(flags);
+        output = call.output();
     }
 
     public static Command command() {
@@ -83,7 +84,7 @@ public final class BackupVerifyCommand {
                 .explained(
                         "It loads each base, replays the changes after it, and compares all keys with the next base. Without --tenant, it does so for each tenant, also for removed ones. The exit code is 1 if something is wrong. "
                                 + LocationOptions.DESCRIPTION)
-                .with(maxAge, BackupFlags.WORK_DIR, ToolContext.PROGRESS, Form.FLAG)
+                .with(maxAge, BackupFlags.WORK_DIR, ToolContext.PROGRESS, Output.OF_TOOLS)
                 .with(BackupFlags.LOCATION)
                 .with(BackupFlags.TENANT);
     }
@@ -123,16 +124,11 @@ public final class BackupVerifyCommand {
             table.row(fields.values().toArray());
         }
         summary.put("bases", bases);
-        String report =
-                switch (form) {
-                    case simple ->
-                            (age.isEmpty() ? "" : "The " + age + ".\n")
-                                    + (problems.isEmpty() ? "The backup can be restored.\n" : "");
-                    case table -> table.toString();
-                    case json -> JsonText.line(summary);
-                };
-        context.console().print(report);
-        problems.forEach(context.console()::error);
+        String lines =
+                (age.isEmpty() ? "" : "The " + age + ".\n")
+                        + (problems.isEmpty() ? "The backup can be restored.\n" : "");
+        output.print(new TextAnswer(() -> lines, table::toString, () -> JsonText.line(summary)));
+        problems.forEach(context.terminal()::error);
         return problems.isEmpty() ? ExitCode.OK : ExitCode.FAILURE;
     }
 
@@ -155,7 +151,7 @@ public final class BackupVerifyCommand {
         var omitted = Maps.filterValues(tenants, TenantLocations.State.OMITTED::equals).keySet();
         if (!omitted.isEmpty()) {
             String warning = "warning: the agent runs with --no-all-tenants, and leaves out ";
-            context.console().error(warning + TenantNames.some(omitted));
+            context.terminal().error(warning + TenantNames.some(omitted));
         }
         TenantRoll roll = Rolls.of(cluster, null);
         Map<String, TenantInfo> listed = roll == null ? Map.of() : Rolls.byName(roll);
@@ -254,13 +250,13 @@ public final class BackupVerifyCommand {
 
     private void add(Verification.Result result) {
         results.add(result);
-        if (form == Form.simple && result.problem().isEmpty()) {
+        if (output.isSimple() && result.problem().isEmpty()) {
             String equal = result.compared() ? ", equal to the replay before it" : "";
             long base = result.base().getRevision();
             String text =
                     "%sbase at revision %d%s: replayed to revision %d\n"
                             .formatted(label, base, equal, result.lastRevision());
-            context.console().print(text);
+            context.terminal().print(text);
         }
     }
 }

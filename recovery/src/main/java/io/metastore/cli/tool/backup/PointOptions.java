@@ -5,8 +5,8 @@ import io.metastore.cli.etcdctl.kv.Point;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.Flag;
+import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.BackupFlags;
-import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.Decisions;
@@ -81,9 +81,9 @@ public final class PointOptions {
     }
 
     /** Says what the point lacks. */
-    public void warn(String lack, Console console) {
+    public void warn(String lack, Terminal terminal) {
         warnings.add(lack);
-        console.error("warning: " + lack);
+        terminal.error("warning: " + lack);
     }
 
     public List<String> warnings() {
@@ -118,7 +118,7 @@ public final class PointOptions {
     }
 
     /** Finds the point, and tells the user which one it is. */
-    public RestorePoint find(Catalog catalog, Console console) throws IOException {
+    public RestorePoint find(Catalog catalog, Terminal terminal) throws IOException {
         if (count() > 1) {
             throw new ToolUsageException(
                     time != null && revision != null
@@ -135,7 +135,7 @@ public final class PointOptions {
         RestorePoint point =
                 decided(
                         catalog,
-                        instant == null ? newest(catalog, search, console) : at(search, instant));
+                        instant == null ? newest(catalog, search, terminal) : at(search, instant));
         if (instant != null
                 && point.revision() == 1
                 && point.chapter().getPosition().getRevision() > 1
@@ -152,9 +152,9 @@ public final class PointOptions {
         String lead = instant == null ? "The newest point: " : "";
         String after = instant == null ? "" : ", as the agent saw it at " + seen;
         long line = point.chapter().getTimeline();
-        console.err().printf("%s%s of timeline %d%s.%n", lead, text, line, after).flush();
+        terminal.note("%s%s of timeline %d%s.".formatted(lead, text, line, after));
         if (instant != null) {
-            point.lackOfKeys(instant).ifPresent(lack -> warn(lack, console));
+            point.lackOfKeys(instant).ifPresent(lack -> warn(lack, terminal));
         }
         return point;
     }
@@ -171,7 +171,7 @@ public final class PointOptions {
      * An empty store, such as a tenant that was added to be restored, must not hide its
      * predecessor.
      */
-    private RestorePoint newest(Catalog catalog, PointSearch search, Console console)
+    private RestorePoint newest(Catalog catalog, PointSearch search, Terminal terminal)
             throws IOException {
         RestorePoint newest = search.newest();
         // The agents of earlier releases have held no timeline.
@@ -188,7 +188,7 @@ public final class PointOptions {
                 warn(
                         "the last tenant of that name has had no keys, so this is the one before it; --timeline %d chooses the last one"
                                 .formatted(newest.chapter().getTimeline()),
-                        console);
+                        terminal);
                 return new PointSearch(catalog, earlier.getTimeline()).newest();
             }
         }

@@ -44,7 +44,7 @@ public final class UndoBackups implements Backups {
         String place = call.arguments().text("backup");
         try {
             if (!noted) {
-                options.noteOtherTenants(place, call.console());
+                options.noteOtherTenants(place, call.context().terminal());
                 noted = true;
             }
             return options.read(place, use);
@@ -145,7 +145,7 @@ public final class UndoBackups implements Backups {
     @Override
     public long revisionAt(Invocation call, Instant second) {
         var wanted = new PointOptions(new Point(0, second), call.arguments().number("timeline"));
-        return use(call, catalog -> wanted.find(catalog, call.console()).revision());
+        return use(call, catalog -> wanted.find(catalog, call.context().terminal()).revision());
     }
 
     @Override
@@ -158,7 +158,7 @@ public final class UndoBackups implements Backups {
             throws IOException {
 
         var wanted = new PointOptions(point, call.arguments().number("timeline"));
-        RestorePoint found = wanted.find(catalog, call.console());
+        RestorePoint found = wanted.find(catalog, call.context().terminal());
         requireOwn(call, found.chapter());
         if (found.next() != null && found.next().getRevision() > found.revision()) {
             String doubt =

@@ -6,8 +6,8 @@ import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.GoBoolean;
+import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.BackupFlags;
-import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.connection.TenantCalls;
 import io.metastore.continuous.BackupKey;
@@ -157,10 +157,10 @@ public final class LocationOptions {
     }
 
     /** Says that a command without {@code --tenant} leaves the others out. */
-    public void noteOtherTenants(String location, Console console) {
+    public void noteOtherTenants(String location, Terminal terminal) {
         Set<String> others = otherTenants(location).keySet();
         if (!others.isEmpty()) {
-            console.error(
+            terminal.error(
                     "this is the tenant default, and --tenant shows another: "
                             + TenantNames.some(others));
         }

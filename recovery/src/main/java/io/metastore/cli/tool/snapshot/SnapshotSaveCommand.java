@@ -21,9 +21,9 @@ import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
+import io.metastore.cli.output.Output;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.Endpoint;
-import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.JsonText;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.connection.Connection;
@@ -45,12 +45,14 @@ import java.util.Map;
 /** Saves a snapshot of a running cluster to a file or to S3. */
 public final class SnapshotSaveCommand {
     private final ToolContext context;
+    private final Output output;
     private final Arguments flags;
     private final LocationOptions location;
     private final String place;
 
     private SnapshotSaveCommand(Invocation call) {
         context = call.context();
+        output = call.output();
         flags = call.arguments();
         location = new LocationOptions(flags);
         place = flags.word(0);
@@ -71,7 +73,7 @@ public final class SnapshotSaveCommand {
                                         "Save it also from a member without a majority, whose data may be old.")
                                 .ofEtcdctl(),
                         ToolContext.PROGRESS,
-                        Form.FLAG)
+                        Output.OF_TOOLS)
                 .with(BackupFlags.LOCATION)
                 .with(ConnectionFlags.OF_TOOLS)
                 .examples(
@@ -137,7 +139,7 @@ public final class SnapshotSaveCommand {
                             .map(TenantInfo::getName)
                             .toList();
             if (!names.isEmpty()) {
-                context.console()
+                context.terminal()
                         .error(
                                 "warning: the snapshot has no data of these tenants, which are waiting for it or loading it: "
                                         + TenantNames.some(names));
@@ -161,7 +163,7 @@ public final class SnapshotSaveCommand {
                         .obstacle("A restore to etcd or RocksDB", status.getDbSizeQuota())
                         .ifPresent(
                                 reason ->
-                                        context.console()
+                                        context.terminal()
                                                 .error(
                                                         "note: the snapshot has whole values. "
                                                                 + reason));
@@ -187,7 +189,7 @@ public final class SnapshotSaveCommand {
         long totalBytes = part.getBlob().size() + part.getRemainingBytes();
         target.shortage(totalBytes)
                 .map(sizes -> "warning: the disk may fill up: " + sizes)
-                .ifPresent(context.console()::error);
+                .ifPresent(context.terminal()::error);
         try (SnapshotTarget writer =
                         key == null
                                 ? target.write(totalBytes)
@@ -221,17 +223,17 @@ public final class SnapshotSaveCommand {
     }
 
     private void print(ReceivedSnapshot received) {
-        if (Form.of(flags) == Form.json) {
+        if (output.isJson()) {
             Map<String, Object> fields = new LinkedHashMap<>();
             fields.put("path", place);
             fields.put("totalSize", received.bytes());
             fields.put("version", received.version());
-            context.console().print(JsonText.line(fields));
+            context.terminal().print(JsonText.line(fields));
             return;
         }
-        context.console().print("Snapshot saved at " + place + "\n");
+        context.terminal().print("Snapshot saved at " + place + "\n");
         if (!received.version().isEmpty()) {
-            context.console().print("Server version " + received.version() + "\n");
+            context.terminal().print("Server version " + received.version() + "\n");
         }
     }
 }

@@ -7,9 +7,10 @@ import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
+import io.metastore.cli.output.Output;
+import io.metastore.cli.output.TextAnswer;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.ExitHook;
-import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.JsonText;
 import io.metastore.cli.tool.TextTable;
 import io.metastore.cli.tool.ToolContext;
@@ -25,7 +26,7 @@ import java.util.UUID;
 public final class SnapshotStatusCommand {
     private final ToolContext context;
     private final Arguments flags;
-    private final Form form;
+    private final Output output;
     private final LocationOptions location;
     private final String place;
     private final Path temporary;
@@ -33,7 +34,7 @@ public final class SnapshotStatusCommand {
     private SnapshotStatusCommand(Invocation call) {
         flags = call.arguments();
         context = call.context();
-        form = Form.of(flags);
+        output = call.output();
         location = new LocationOptions(flags);
         place = flags.word(0);
         temporary = Path.of(flags.text("temp-dir"));
@@ -53,7 +54,7 @@ public final class SnapshotStatusCommand {
                                 System.getProperty("java.io.tmpdir"),
                                 "Directory for the temporary copy of a snapshot that is in S3 or encrypted."),
                         ToolContext.PROGRESS,
-                        Form.FLAG)
+                        Output.OF_TOOLS)
                 .with(BackupFlags.LOCATION)
                 .with(BackupFlags.TENANT)
                 .examples("snapshot status backup.db -w table");
@@ -66,7 +67,7 @@ public final class SnapshotStatusCommand {
                         "cannot write to %s; name another directory with --temp-dir"
                                 .formatted(temporary),
                         this::status);
-        context.console().print(text(status));
+        output.print(answer(status));
         return ExitCode.OK;
     }
 
@@ -82,7 +83,7 @@ public final class SnapshotStatusCommand {
             }
             int tenants = flags.text("tenant").isEmpty() ? reader.tenants().size() : 0;
             if (tenants > 0) {
-                context.console()
+                context.terminal()
                         .error(
                                 "the snapshot also has %d tenants; the revision and the keys are those of default, and --tenant shows another"
                                         .formatted(tenants));
@@ -93,27 +94,18 @@ public final class SnapshotStatusCommand {
         }
     }
 
-    private String text(BackupStatus status) {
+    private static TextAnswer answer(BackupStatus status) {
         String hash = Long.toHexString(status.hash());
         String size = ByteSize.text(status.totalBytes());
-        return switch (form) {
-            case json -> JsonText.line(json(status));
-            case table -> {
-                var table =
-                        new TextTable("hash", "revision", "total keys", "total size", "version");
-                table.row(
-                        hash, status.revision(), status.totalKeys(), size, status.storageVersion());
-                yield table.toString();
-            }
-            case simple ->
-                    "%s, %d, %d, %s, %s%n"
-                            .formatted(
-                                    hash,
-                                    status.revision(),
-                                    status.totalKeys(),
-                                    size,
-                                    status.storageVersion());
+        Object[] cells = {
+            hash, status.revision(), status.totalKeys(), size, status.storageVersion()
         };
+        var table = new TextTable("hash", "revision", "total keys", "total size", "version");
+        table.row(cells);
+        return new TextAnswer(
+                () -> "%s, %d, %d, %s, %s%n".formatted(cells),
+                table::toString,
+                () -> JsonText.line(json(status)));
     }
 
     private static Map<String, Object> json(BackupStatus status) {

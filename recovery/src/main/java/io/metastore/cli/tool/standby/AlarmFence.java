@@ -13,7 +13,7 @@ import io.metastore.api.etcdserverpb.ClusterGrpc;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.api.etcdserverpb.MemberListRequest;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.tool.Console;
+import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.agent.Members;
 import io.metastore.copy.ClusterClient;
@@ -57,7 +57,7 @@ final class AlarmFence implements Fence {
     private final long sourceId;
     private final long targetId;
     private final Stop stop;
-    private final Console console;
+    private final Terminal terminal;
     private final Set<Endpoint> members = new LinkedHashSet<>();
 
     /** The IDs of those that have responded before the switch. */
@@ -73,12 +73,12 @@ final class AlarmFence implements Fence {
     /** The users before the alarm, if anybody may change them under it. */
     private @Nullable AccessVersion unguardedUsers;
 
-    AlarmFence(Sites sites, long sourceId, long targetId, Stop stop, Console console) {
+    AlarmFence(Sites sites, long sourceId, long targetId, Stop stop, Terminal terminal) {
         this.sites = sites;
         this.sourceId = sourceId;
         this.targetId = targetId;
         this.stop = stop;
-        this.console = console;
+        this.terminal = terminal;
         members.addAll(sites.from().endpoints());
     }
 
@@ -268,7 +268,7 @@ final class AlarmFence implements Fence {
     private void announce() throws IOException {
         if (!announced) {
             announced = true;
-            console.print(
+            terminal.print(
                     (stop.command().isEmpty()
                                     ? "Stop all members of etcd now."
                                     : "Running --stop-command.")

@@ -7,14 +7,14 @@ import io.metastore.api.tenant.TenantInfo;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
-import io.metastore.cli.tool.Console;
+import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.copy.ClusterClient;
 import io.metastore.text.ExplainedFailure;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.io.Writer;
+import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -41,7 +41,7 @@ final class AllTenants {
     /** A command for one tenant. It returns its exit code. */
     @FunctionalInterface
     interface Step {
-        int run(String tenant, Console console) throws InterruptedException;
+        int run(String tenant, Terminal terminal) throws InterruptedException;
     }
 
     private AllTenants() {}
@@ -61,20 +61,20 @@ final class AllTenants {
     }
 
     /** The tenants besides "default". Those in a move belong to {@code tenant move}. */
-    static List<TenantInfo> settled(ClusterClient cluster, Console console) {
+    static List<TenantInfo> settled(ClusterClient cluster, Terminal terminal) {
         Map<Boolean, List<TenantInfo>> tenants =
                 TenantFacts.residents(cluster.listing(true)).stream()
                         .collect(
                                 Collectors.partitioningBy(
                                         tenant -> TenantPhase.of(tenant).isSettled()));
         List<TenantInfo> moving = tenants.getOrDefault(false, List.of());
-        warn(console, "left out, because they are in a move", names(moving));
+        warn(terminal, "left out, because they are in a move", names(moving));
         return tenants.getOrDefault(true, List.of());
     }
 
     /** The names of the {@link #settled} tenants. */
-    static List<String> of(ClusterClient cluster, Console console) {
-        return names(settled(cluster, console));
+    static List<String> of(ClusterClient cluster, Terminal terminal) {
+        return names(settled(cluster, terminal));
     }
 
     private static List<String> names(List<TenantInfo> tenants) {
@@ -85,32 +85,32 @@ final class AllTenants {
     static void noteLeftOut(
             ClusterClient cluster,
             ConnectionOptions options,
-            Console console,
+            Terminal terminal,
             Predicate<TenantInfo> concerned) {
         try {
             if (options.tenant().isEmpty()) {
                 var names = cluster.tenants().stream().filter(concerned).map(TenantInfo::getName);
                 String text = "this concerns only the tenant default, and leaves out";
-                warn(console, text, names.toList());
+                warn(terminal, text, names.toList());
             }
         } catch (ExplainedFailure notAllowed) {
             // Only root and observers may know the tenants.
         }
     }
 
-    static void warn(Console console, String text, Collection<String> names) {
+    static void warn(Terminal terminal, String text, Collection<String> names) {
         if (!names.isEmpty()) {
-            console.error("warning: %s: %s".formatted(text, TenantNames.some(names)));
+            terminal.error("warning: %s: %s".formatted(text, TenantNames.some(names)));
         }
     }
 
     /** Runs the steps side by side, and shows only their errors. Returns the highest exit code. */
-    static int run(List<String> names, Console console, Step step) throws InterruptedException {
+    static int run(List<String> names, Terminal terminal, Step step) throws InterruptedException {
         ExecutorService threads = Executors.newFixedThreadPool(THREADS);
         try {
             Map<String, Future<Integer>> results = new TreeMap<>();
             names.forEach(
-                    name -> results.put(name, threads.submit(() -> run(name, console, step))));
+                    name -> results.put(name, threads.submit(() -> run(name, terminal, step))));
             int highest = ExitCode.OK;
             List<String> failed = new ArrayList<>();
             for (Map.Entry<String, Future<Integer>> result : results.entrySet()) {
@@ -121,7 +121,7 @@ final class AllTenants {
                 }
             }
             if (!failed.isEmpty()) {
-                console.error(
+                terminal.error(
                         "it has failed for %d of %d tenants, and can be repeated: %s"
                                 .formatted(failed.size(), names.size(), TenantNames.some(failed)));
             }
@@ -133,16 +133,18 @@ final class AllTenants {
         }
     }
 
-    private static int run(String name, Console console, Step step) throws InterruptedException {
-        var errors = new StringWriter();
-        var own = new Console(new PrintWriter(Writer.nullWriter()), new PrintWriter(errors));
+    private static int run(String name, Terminal terminal, Step step) throws InterruptedException {
+        var errors = new ByteArrayOutputStream();
+        Terminal own = terminal.writingTo(OutputStream.nullOutputStream(), errors);
         try {
             return step.run(name, own);
         } catch (ExplainedFailure e) {
             own.error(String.valueOf(e.getMessage()));
             return ExitCode.FAILURE;
         } finally {
-            errors.toString().lines().forEach(line -> console.error(prefixed(name, line)));
+            errors.toString(StandardCharsets.UTF_8)
+                    .lines()
+                    .forEach(line -> terminal.error(prefixed(name, line)));
         }
     }
 

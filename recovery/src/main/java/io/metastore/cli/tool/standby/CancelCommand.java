@@ -46,7 +46,7 @@ final class CancelCommand {
                                 + " has finished its first copy. To make it a primary, use standby switch or standby promote");
             }
             FirstCopy.cancel(site, seen, directory.path());
-            call.console().print("%s is an empty primary, with its own users.\n".formatted(site));
+            call.terminal().print("%s is an empty primary, with its own users.\n".formatted(site));
             return ExitCode.OK;
         } catch (ImportSender.Displaced e) {
             throw new CommandFailure("a follower has taken over; stop it, and try again", e);

@@ -50,7 +50,7 @@ public final class DrainCommand {
             throw new CommandFailure("the pool has no other cluster without the mark drain");
         }
         if (!pool.file().markDrained(cluster)) {
-            call.console()
+            call.terminal()
                     .error(
                             "warning: cannot write the mark; add \"drain: true\" to the cluster %s in %s"
                                     .formatted(cluster, pool.file().path()));
@@ -58,9 +58,9 @@ public final class DrainCommand {
         for (int i = 0; i < names.size(); i++) {
             call.note("Tenant %d of %d: %s".formatted(i + 1, names.size(), names.get(i)));
             try {
-                moveOff(moves, pool, names.get(i), cluster).ifPresent(call.console()::print);
+                moveOff(moves, pool, names.get(i), cluster).ifPresent(call.terminal()::print);
             } catch (ExplainedFailure e) {
-                call.console().error(String.valueOf(e.getMessage()));
+                call.terminal().error(String.valueOf(e.getMessage()));
                 if (e instanceof Blocked) {
                     return SwitchCommand.BLOCKED;
                 }
@@ -72,7 +72,7 @@ public final class DrainCommand {
                     "the cluster %s still has %s. Repeat the command"
                             .formatted(cluster, TenantNames.some(left)));
         }
-        call.console().print("The cluster %s has no tenant besides default.\n".formatted(cluster));
+        call.terminal().print("The cluster %s has no tenant besides default.\n".formatted(cluster));
         return ExitCode.OK;
     }
 

@@ -75,7 +75,7 @@ Exits with 0 after a promotion, and with 3 if revisions are missing for good."""
                 WorkDirectory directory = WorkOption.open(flags);
                 var unused = new ExitHook(directory::close)) {
             boolean all = AllTenants.areWanted(flags, sites.from(), sites.to());
-            AgentLog log = AgentOptions.log(sites.source(), call.console());
+            AgentLog log = AgentOptions.log(sites.source(), call.terminal());
             var status = new FollowerStatus(sites.source().platform(), log, spoolBytes);
             Function<String, Follower.Backup> backups =
                     tenant -> backup(new LocationOptions(flags, tenant), shelf);

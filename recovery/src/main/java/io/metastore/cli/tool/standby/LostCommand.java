@@ -25,7 +25,7 @@ import io.metastore.copy.ClusterClient;
 import io.metastore.copy.feed.PastEvents;
 import io.metastore.copy.follower.Promotions;
 import io.metastore.text.ControlCharacters;
-import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -87,19 +87,19 @@ final class LostCommand {
             if (!AllTenants.areWanted(flags, sites.from(), sites.to())
                     || flags.isGiven("after-revision")) {
                 AllTenants.noteLeftOut(
-                        sites.source(), sites.from(), call.console(), tenant -> true);
+                        sites.source(), sites.from(), call.terminal(), tenant -> true);
                 return new LostCommand(call, "").run(sites);
             }
             try (Sites shared = sites.sharing()) {
                 List<String> names =
-                        new ArrayList<>(AllTenants.of(shared.source(), call.console()));
+                        new ArrayList<>(AllTenants.of(shared.source(), call.terminal()));
                 if (names.isEmpty() && !demanded) {
                     return new LostCommand(call, "").run(sites);
                 }
                 names.add(TenantNames.DEFAULT);
                 return AllTenants.run(
                         names,
-                        call.console(),
+                        call.terminal(),
                         (name, unused) -> new LostCommand(call, name).run(shared.inTenant(name)));
             }
         }
@@ -111,7 +111,7 @@ final class LostCommand {
                 tenant.isEmpty()
                         ? line
                         : "{\"tenant\":\"%s\",\"lost\":%s}\n".formatted(tenant, line.strip());
-        context.console().out().print(named);
+        context.terminal().print(named.getBytes(StandardCharsets.UTF_8));
     }
 
     private int run(Sites sites) {
@@ -145,7 +145,7 @@ final class LostCommand {
         if (!events) {
             printKeys(old, common, last);
         }
-        if (context.console().out().checkError()) {
+        if (context.terminal().out().checkError()) {
             throw new CommandFailure("cannot write to standard output");
         }
         String hint = events || deletions == 0 ? "" : ", which --events shows";
@@ -160,8 +160,7 @@ final class LostCommand {
     }
 
     private void note(String line) {
-        PrintWriter err = context.console().err();
-        err.printf("%s%s%n", tenant.isEmpty() ? "" : "tenant " + tenant + ": ", line).flush();
+        context.terminal().note((tenant.isEmpty() ? "" : "tenant " + tenant + ": ") + line);
     }
 
     private boolean isSuccessor(ClusterClient site) {

@@ -9,7 +9,7 @@ import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.tool.Console;
+import io.metastore.cli.flags.Terminal;
 import io.metastore.copy.ClusterClient;
 import io.metastore.text.ExplainedFailure;
 import java.util.Set;
@@ -51,13 +51,13 @@ record MissingTenants(Set<String> names, Set<String> wanted) {
      * After the promotion of "default", ends its list of them unless one is still wanted, and ends
      * the first copies of those that are lost.
      */
-    void settle(ClusterClient site, Console console) {
+    void settle(ClusterClient site, Terminal terminal) {
         for (TenantInfo tenant : site.tenants()) {
             if (names.contains(tenant.getName())
                     && !wanted.contains(tenant.getName())
                     && TenantPhase.of(tenant) == TenantPhase.LOADING
                     && !tenant.getAwaitsData()) {
-                giveUp(site, tenant.getName(), console);
+                giveUp(site, tenant.getName(), terminal);
             }
         }
         StandbyStatusResponse status = site.status();
@@ -68,18 +68,18 @@ record MissingTenants(Set<String> names, Set<String> wanted) {
             var unused = site.changeMode(ClusterClient.change(Action.FORGET_MISSING, status));
         }
         AllTenants.warn(
-                console,
+                terminal,
                 "these tenants have no data here until metastore tenant restore fills them",
                 names);
     }
 
     /** Otherwise its clients would be sent to the old primary. */
-    private static void giveUp(ClusterClient site, String name, Console console) {
+    private static void giveUp(ClusterClient site, String name, Terminal terminal) {
         try (ClusterClient tenant = site.inTenant(name)) {
             var unused = tenant.changeMode(ClusterClient.change(Action.FOLLOW, tenant.status()));
         } catch (ExplainedFailure e) {
             // Members of 0.7.0 refuse it, and the other tenants must still be promoted.
-            console.error(
+            terminal.error(
                     "warning: the clients of %s are still told of the old primary: %s"
                             .formatted(name, e.getMessage()));
         }

@@ -8,8 +8,8 @@ import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.Flag;
+import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.BackupFlags;
-import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ExitHook;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.agent.Members;
@@ -63,7 +63,7 @@ public final class MoveCommand implements Clusters {
 
     private final Invocation call;
     private final Arguments flags;
-    private final Console console;
+    private final Terminal terminal;
     private final Pool pool;
     private final Addresses addresses;
 
@@ -71,7 +71,7 @@ public final class MoveCommand implements Clusters {
         this.call = call;
         this.pool = pool;
         flags = call.arguments();
-        console = call.console();
+        terminal = call.terminal();
         addresses = Addresses.of(pool, call).within(flags.duration("address-timeout"));
         if (!addresses.areManaged() && !flags.isOn("await-address")) {
             throw new ToolUsageException(
@@ -124,7 +124,7 @@ public final class MoveCommand implements Clusters {
             var response = TenantResponse.newBuilder().setTenant(moved.tenant()).build();
             return TenantCommands.print(call, response, text(moved, to));
         } catch (Blocked e) {
-            call.console().error(String.valueOf(e.getMessage()));
+            call.terminal().error(String.valueOf(e.getMessage()));
             return SwitchCommand.BLOCKED;
         }
     }
@@ -160,7 +160,7 @@ public final class MoveCommand implements Clusters {
     }
 
     private void interrupted(String name, WorkDirectory work) throws IOException {
-        console.error(
+        terminal.error(
                 "interrupted; the clients of %1$s may be waiting. Repeat the command, or run metastore tenant move %1$s --abort --pool %2$s"
                         .formatted(name, pool.file().path()));
         work.close();
@@ -230,7 +230,7 @@ public final class MoveCommand implements Clusters {
     }
 
     private void warn(String text) {
-        console.error("warning: " + text);
+        terminal.error("warning: " + text);
     }
 
     @Override

@@ -13,7 +13,7 @@ import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
-import io.metastore.cli.tool.Console;
+import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolUsageException;
@@ -81,7 +81,7 @@ final class PromoteCommand {
                     "promote loses the changes that have not arrived, and cannot stop the old primary. Add --accept-data-loss, or use standby switch while the primary runs");
         }
         var cluster = ConnectionOptions.of(flags);
-        Console console = context.console();
+        Terminal terminal = context.terminal();
         boolean all = AllTenants.areWanted(flags, cluster);
         try (ClusterClient site = Members.site(cluster);
                 ClusterClient shared = site.sharing()) {
@@ -89,7 +89,7 @@ final class PromoteCommand {
                 AllTenants.noteLeftOut(
                         shared,
                         cluster,
-                        console,
+                        terminal,
                         tenant -> !TenantFacts.isPrimary(tenant) && !tenant.getEnded());
             }
             // First, so that nothing is promoted while the primary responds.
@@ -103,8 +103,8 @@ final class PromoteCommand {
             if (all) {
                 missing.requireGivenUp();
             }
-            int exitCode = promote(site, before, cluster, console);
-            missing.settle(shared, console);
+            int exitCode = promote(site, before, cluster, terminal);
+            missing.settle(shared, terminal);
             return all ? promoteTenants(shared, cluster, before.getState(), missing) : exitCode;
         }
     }
@@ -122,8 +122,8 @@ final class PromoteCommand {
             StandbyState ofDefault,
             MissingTenants missing)
             throws InterruptedException {
-        Console console = context.console();
-        List<String> names = new ArrayList<>(AllTenants.of(shared, console));
+        Terminal terminal = context.terminal();
+        List<String> names = new ArrayList<>(AllTenants.of(shared, terminal));
         names.removeAll(missing.names());
         Set<String> ended = ConcurrentHashMap.newKeySet();
         AllTenants.Step step =
@@ -148,9 +148,9 @@ final class PromoteCommand {
                     }
                     return promote(site, before, cluster.inTenant(name), own);
                 };
-        int exitCode = AllTenants.run(names, console, step);
+        int exitCode = AllTenants.run(names, terminal, step);
         if (exitCode == ExitCode.OK && !names.isEmpty()) {
-            console.print(
+            terminal.print(
                     "All %d tenants besides default%s are primaries too.\n"
                             .formatted(
                                     names.size() - ended.size(),
@@ -161,19 +161,19 @@ final class PromoteCommand {
         return exitCode;
     }
 
-    private static void warnOfAlarms(ClusterClient site, Console console) {
+    private static void warnOfAlarms(ClusterClient site, Terminal terminal) {
         try {
             site.alarms().stream()
                     .map(AlarmMember::getAlarm)
                     .distinct()
                     .forEach(
                             alarm ->
-                                    console.error(
+                                    terminal.error(
                                             "warning: it has the alarm %s, and refuses writes; see metastore alarm list"
                                                     .formatted(alarm)));
         } catch (ExplainedFailure e) {
             // That must not hold up a failover.
-            console.error("warning: cannot read the alarms: " + e.getMessage());
+            terminal.error("warning: cannot read the alarms: " + e.getMessage());
         }
     }
 
@@ -181,10 +181,10 @@ final class PromoteCommand {
             ClusterClient site,
             StandbyStatusResponse before,
             ConnectionOptions cluster,
-            Console console) {
-        warnOfAlarms(site, console);
+            Terminal terminal) {
+        warnOfAlarms(site, terminal);
         if (before.getState().getMode() == Mode.PRIMARY) {
-            console.print(site + " is a primary already.\n");
+            terminal.print(site + " is a primary already.\n");
             return ExitCode.OK;
         }
         if (before.getState().getMode() == Mode.LOADING) {
@@ -194,12 +194,12 @@ final class PromoteCommand {
                             : "the tenant has not finished its first copy; fill it from a backup with metastore tenant restore");
         }
         if (!before.getState().getObstacle().isEmpty()) {
-            console.error(
+            terminal.error(
                     "warning: the standby had ceased to follow: "
                             + before.getState().getObstacle());
         }
         if (before.getLagRevisions() > 0) {
-            console.error(
+            terminal.error(
                     "warning: it lacks at least %d revisions of its primary"
                             .formatted(before.getLagRevisions()));
         }
@@ -211,7 +211,7 @@ final class PromoteCommand {
                         .setAllowTwoPrimaries(twoPrimaries);
         StandbyStatusResponse after = site.changeMode(promotion);
         String old = after.getState().getPrimary();
-        console.print(
+        terminal.print(
                 """
                                 %s is the primary, at revision %d. It has the changes of %s up to revision %d.
                                 Keep all clients away from the old primary: it takes writes if it returns. Then see what only it has, with your flags for %s:
@@ -228,7 +228,7 @@ final class PromoteCommand {
                                 old,
                                 site));
         if (cluster.tenant().isEmpty()) {
-            console.print(
+            terminal.print(
                     "The follower has last seen the old primary at %s.\n"
                             .formatted(Times.inUtc(before.getState().getMarkUnixMillis() / 1000)));
         }
@@ -258,7 +258,7 @@ final class PromoteCommand {
             ConnectionOptions there = optionsFor(cluster, Endpoint.parse(url));
             Probe probe = Probe.of(there, there.endpoints().get(0), state.getPrimaryClusterId());
             if (probe.otherCluster() && cluster.tenant().isEmpty()) {
-                context.console()
+                context.terminal()
                         .error(
                                 "warning: another cluster answers at %s, the address of the old primary. If that has started again empty, stop it: clients could use it"
                                         .formatted(url));

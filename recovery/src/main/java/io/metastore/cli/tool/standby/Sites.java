@@ -4,7 +4,7 @@ import io.metastore.api.TenantFacts;
 import io.metastore.api.TenantNames;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.cli.flags.Arguments;
-import io.metastore.cli.tool.Console;
+import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.agent.Members;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.cli.tool.connection.MemberDialer;
@@ -53,14 +53,14 @@ record Sites(
     }
 
     /** Says that a switch leaves tenants behind that have no standby. */
-    void noteTenantsOfSource(Console console) {
+    void noteTenantsOfSource(Terminal terminal) {
         if (!(from.tenant() + to.tenant()).isEmpty()) {
             return;
         }
         Set<String> left = new TreeSet<>(names(source, true));
         names(target, false).forEach(left::remove);
         String text = "these tenants stay at %s, because they have no standby (see standby follow)";
-        AllTenants.warn(console, text.formatted(source), left);
+        AllTenants.warn(terminal, text.formatted(source), left);
     }
 
     private static List<String> names(ClusterClient cluster, boolean primaries) {

@@ -11,7 +11,8 @@ import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
-import io.metastore.cli.tool.Form;
+import io.metastore.cli.output.Output;
+import io.metastore.cli.output.TextAnswer;
 import io.metastore.cli.tool.TextTable;
 import io.metastore.cli.tool.agent.Members;
 import io.metastore.cli.tool.connection.ConnectionFlags;
@@ -43,7 +44,7 @@ public final class StandbyCommands {
                                         waiting(StandbyCommands::status))
                                 .explained(
                                         "The exit code is 3 if a standby loads its first copy, is more than 10 s behind, cannot follow any more, or lacks a tenant.")
-                                .with(Form.FLAG, AllTenants.FLAG),
+                                .with(Output.OF_TOOLS, AllTenants.FLAG),
                         SwitchCommand.command(),
                         PromoteCommand.command(),
                         LostCommand.command(),
@@ -71,23 +72,23 @@ public final class StandbyCommands {
     private static int status(Invocation call) throws InterruptedException {
         var options = ConnectionOptions.of(call.arguments());
         boolean all = AllTenants.areWanted(call.arguments(), options);
-        Form form = Form.of(call.arguments());
+
         try (ClusterClient site = Members.site(options);
                 ClusterClient shared = site.sharing()) {
             StandbyStatusResponse status = site.status();
             Map<String, StandbyStatusResponse> tenants = new ConcurrentSkipListMap<>();
             int exitCode = all ? askTenants(shared, call, tenants) : ExitCode.OK;
-            call.console()
-                    .print(
-                            form == Form.json
-                                    ? StandbyText.json(status, tenants)
-                                    : text(status, form) + StandbyText.table(tenants));
+            call.print(
+                    new TextAnswer(
+                            () -> lines(status) + StandbyText.table(tenants),
+                            () -> table(status) + StandbyText.table(tenants),
+                            () -> StandbyText.json(status, tenants)));
             if (!all) {
                 Predicate<TenantInfo> isLeftOut =
                         tenant ->
                                 !TenantFacts.isPrimary(tenant)
                                         || status.getState().getMode() != Mode.PRIMARY;
-                AllTenants.noteLeftOut(site, options, call.console(), isLeftOut);
+                AllTenants.noteLeftOut(site, options, call.terminal(), isLeftOut);
             }
             boolean keepsUp =
                     StandbyText.keepsUp(status)
@@ -103,20 +104,20 @@ public final class StandbyCommands {
             throws InterruptedException {
         List<TenantInfo> tenants;
         try {
-            tenants = AllTenants.settled(shared, call.console());
+            tenants = AllTenants.settled(shared, call.terminal());
         } catch (ExplainedFailure e) {
             if (!isDenied(e) || AllTenants.areDemanded(call.arguments())) {
                 throw e;
             }
-            call.console()
+            call.terminal()
                     .error("warning: this concerns only default; the user may not list tenants");
             return ExitCode.OK;
         }
         Map<String, TenantInfo> listed = Maps.uniqueIndex(tenants, TenantInfo::getName);
         return AllTenants.run(
                 List.copyOf(listed.keySet()),
-                call.console(),
-                (name, console) -> {
+                call.terminal(),
+                (name, terminal) -> {
                     statuses.put(name, statusOf(shared, Objects.requireNonNull(listed.get(name))));
                     return ExitCode.OK;
                 });
@@ -147,12 +148,14 @@ public final class StandbyCommands {
         return Status.fromThrowable(failure).getCode() == Status.Code.PERMISSION_DENIED;
     }
 
-    private static String text(StandbyStatusResponse status, Form form) {
+    private static String table(StandbyStatusResponse status) {
         Map<String, String> facts = StandbyText.facts(status);
-        if (form == Form.table) {
-            return TextTable.of(
-                    List.of(List.copyOf(facts.keySet()), List.copyOf(facts.values())), false);
-        }
+        return TextTable.of(
+                List.of(List.copyOf(facts.keySet()), List.copyOf(facts.values())), false);
+    }
+
+    private static String lines(StandbyStatusResponse status) {
+        Map<String, String> facts = StandbyText.facts(status);
         var text = new StringBuilder();
         for (var fact : facts.entrySet()) {
             String value = ControlCharacters.escaped(fact.getValue());

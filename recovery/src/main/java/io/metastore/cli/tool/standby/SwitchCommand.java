@@ -13,7 +13,6 @@ import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.BackupFlags;
-import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ExitHook;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.snapshot.WorkOption;
@@ -40,7 +39,6 @@ final class SwitchCommand {
     /** The exit code when neither cluster takes writes. */
     static final int BLOCKED = 3;
 
-    private final Console console;
     private final Terminal terminal;
     private final Arguments flags;
     private final boolean abort;
@@ -48,8 +46,8 @@ final class SwitchCommand {
     /** Why the tenants of the source are not known, although the switch is for all. */
     private @Nullable ExplainedFailure unlisted;
 
-    private SwitchCommand(Console console, Terminal terminal, Arguments flags) {
-        this.console = console;
+    private SwitchCommand(Terminal terminal, Arguments flags) {
+
         this.terminal = terminal;
         this.flags = flags;
         abort = flags.isOn("abort");
@@ -57,7 +55,7 @@ final class SwitchCommand {
 
     static Command command() {
         StandbyCommands.Waiting action =
-                call -> new SwitchCommand(call.console(), call.terminal(), call.arguments()).run();
+                call -> new SwitchCommand(call.terminal(), call.arguments()).run();
         return Command.of(
                         "switch",
                         "",
@@ -127,7 +125,7 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
         try (Sites shared = sites.sharing()) {
             List<String> names;
             try {
-                names = AllTenants.of(shared.source(), console);
+                names = AllTenants.of(shared.source(), terminal);
             } catch (ExplainedFailure e) {
                 // An etcd that has been stopped, or a source that was switched and is gone.
                 unlisted = e;
@@ -139,17 +137,17 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
             if (abort) {
                 return Math.max(each(shared, names, flags), switchOne(sites));
             }
-            Set<String> alone = new TreeSet<>(AllTenants.of(shared.target(), console));
+            Set<String> alone = new TreeSet<>(AllTenants.of(shared.target(), terminal));
             names.forEach(alone::remove);
-            AllTenants.warn(console, "left out, because the source has no such tenants", alone);
+            AllTenants.warn(terminal, "left out, because the source has no such tenants", alone);
             Arguments all = flags.with(AllTenants.FLAG.name(), "true");
             Arguments checking = all.with("dry-run", "true");
-            int ofDefault = new SwitchCommand(console, terminal, checking).switchOne(sites);
+            int ofDefault = new SwitchCommand(terminal, checking).switchOne(sites);
             int exitCode = Math.max(ofDefault, each(shared, names, checking));
             if (exitCode != ExitCode.OK) {
                 return exitCode;
             }
-            console.print(
+            terminal.print(
                     "The same goes for %d other tenants, before default.\n"
                             .formatted(names.size()));
             if (flags.isOn("dry-run")) {
@@ -158,7 +156,7 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
             confirm();
             Arguments confirmed = all.with("yes", "true").with("skip-hash-check", "true");
             exitCode = each(shared, names, confirmed);
-            List<String> added = new ArrayList<>(AllTenants.of(shared.source(), console));
+            List<String> added = new ArrayList<>(AllTenants.of(shared.source(), terminal));
             added.removeAll(names);
             if (exitCode == ExitCode.OK && !added.isEmpty()) {
                 throw new CommandFailure(
@@ -166,7 +164,7 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
                                 .formatted(TenantNames.some(added)));
             }
             return exitCode == ExitCode.OK
-                    ? new SwitchCommand(console, terminal, confirmed).switchOne(sites)
+                    ? new SwitchCommand(terminal, confirmed).switchOne(sites)
                     : exitCode;
         }
     }
@@ -175,9 +173,8 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
             throws InterruptedException {
         return AllTenants.run(
                 names,
-                console,
-                (name, own) ->
-                        new SwitchCommand(own, terminal, given).switchOne(shared.inTenant(name)));
+                terminal,
+                (name, own) -> new SwitchCommand(own, given).switchOne(shared.inTenant(name)));
     }
 
     /** Exit code 1 promises that the source takes writes, unless the target does. */
@@ -188,13 +185,13 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
             promoted = standby.getState().getMode() == Mode.PRIMARY;
             return promoted ? alreadyPrimary(sites, standby.getState()) : run(sites, standby);
         } catch (Blocked e) {
-            console.error("writes are still blocked: " + e.getMessage());
+            terminal.error("writes are still blocked: " + e.getMessage());
             return BLOCKED;
         } catch (ExplainedFailure e) {
             if (promoted || takesWrites(sites.source())) {
                 throw e;
             }
-            console.error(
+            terminal.error(
                     "%s\nWrites may be blocked. Repeat the command to finish the switch, or add --abort to undo it; if the standby is lost for good, --abort --target-gone."
                             .formatted(e.getMessage()));
             return BLOCKED;
@@ -222,10 +219,10 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
             }
             source.requirePrimary();
         } catch (ExplainedFailure e) {
-            console.error("writes may be blocked: " + e.getMessage());
+            terminal.error("writes may be blocked: " + e.getMessage());
             return BLOCKED;
         }
-        console.print(
+        terminal.print(
                 "%s takes writes. Move the data directories of its standby aside before that runs again: they may have writes that exist nowhere else.\n"
                         .formatted(source));
         return ExitCode.OK;
@@ -244,7 +241,7 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
                         flags.text("stop-command"),
                         flags.duration("stop-timeout"),
                         flags.isOn("source-stopped"));
-        var etcd = new AlarmFence(sites, sourceId, standby.getClusterId(), stop, console);
+        var etcd = new AlarmFence(sites, sourceId, standby.getClusterId(), stop, terminal);
         boolean stopped = !abort && etcd.hasStoppedSealed(state);
         Fence fence =
                 stopped || isEtcd(sites, state)
@@ -260,9 +257,9 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
         describe(sites, standby, stopped ? null : fence);
         if (!AllTenants.areDemanded(flags)) {
             AllTenants.noteLeftOut(
-                    sites.target(), sites.to(), console, tenant -> !TenantFacts.isPrimary(tenant));
+                    sites.target(), sites.to(), terminal, tenant -> !TenantFacts.isPrimary(tenant));
             if (fence instanceof ModeFence) {
-                sites.noteTenantsOfSource(console);
+                sites.noteTenantsOfSource(terminal);
             }
         }
         if (flags.isOn("dry-run")) {
@@ -271,7 +268,7 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
         confirm();
         String advice =
                 "interrupted; writes may be blocked. Repeat the command, or undo it with --abort";
-        var reminder = new ExitHook(() -> console.error(advice));
+        var reminder = new ExitHook(() -> terminal.error(advice));
         try (reminder;
                 WorkDirectory directory = WorkOption.open(flags)) {
             long revision = change.run(flags.duration("timeout"), directory.path()).getRevision();
@@ -280,17 +277,17 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
                     millis.isPresent()
                             ? " Writes paused for %d ms.".formatted(millis.getAsLong())
                             : "";
-            console.print(
+            terminal.print(
                     "Switched: %s is the primary, at revision %d.%s\nMove the clients there, and close their connections to %s.\n"
                             .formatted(sites.target(), revision, pause, sites.source()));
         } catch (Switch.GivenUp e) {
-            console.error("the switch has failed: " + e.getMessage());
+            terminal.error("the switch has failed: " + e.getMessage());
             return undo(change, sites, ExitCode.FAILURE);
         } catch (IOException e) {
             throw new CommandFailure("cannot use --work-dir: " + Reasons.of(e), e);
         }
         if (fence instanceof ModeFence) {
-            console.print(
+            terminal.print(
                     "To be able to switch back:\n  metastore standby follow --from %s --endpoints %s%s\n"
                             .formatted(
                                     sites.target(),
@@ -307,12 +304,12 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
         try {
             change.undo();
         } catch (ExplainedFailure e) {
-            console.error(
+            terminal.error(
                     "cannot undo the switch: %s\nWrites may be blocked. Repeat the command to finish it, or add --abort to undo it."
                             .formatted(e.getMessage()));
             return BLOCKED;
         }
-        console.print(
+        terminal.print(
                 "%s takes writes, and %s is its standby.\n"
                         .formatted(sites.source(), sites.target()));
         return undone;
@@ -357,7 +354,7 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
                                     ? " has been promoted, so the switch cannot be undone. Follow it, and switch back"
                                     : " is a primary, not a standby of " + sites.source()));
         }
-        console.print("Switched already: %s is the primary.\n".formatted(sites.target()));
+        terminal.print("Switched already: %s is the primary.\n".formatted(sites.target()));
         return ExitCode.OK;
     }
 
@@ -414,7 +411,7 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
         for (int i = 0; i < steps.size(); i++) {
             text.append("  %d. %s\n".formatted(i + 1, steps.get(i)));
         }
-        console.print(text.toString());
+        terminal.print(text.toString());
     }
 
     private void confirm() {

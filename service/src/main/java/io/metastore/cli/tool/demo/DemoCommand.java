@@ -4,7 +4,7 @@ import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
-import io.metastore.cli.tool.Console;
+import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.ExitHook;
 import io.metastore.cli.tool.FreePorts;
 import io.metastore.text.Reasons;
@@ -68,14 +68,14 @@ public final class DemoCommand {
 
             """;
 
-    private final Console console;
+    private final Terminal terminal;
     private final DemoProcesses processes;
 
     /** For the clients of each member, for its peers, and for the agent. */
     private final int[] ports = FreePorts.find(2 * MEMBERS + 1);
 
-    private DemoCommand(Console console, DemoProcesses processes) throws IOException {
-        this.console = console;
+    private DemoCommand(Terminal terminal, DemoProcesses processes) throws IOException {
+        this.terminal = terminal;
         this.processes = processes;
     }
 
@@ -90,7 +90,7 @@ public final class DemoCommand {
     private static int run(Invocation call) {
         try (var processes = new DemoProcesses();
                 var unused = new ExitHook(processes::close)) {
-            new DemoCommand(call.console(), processes).serve();
+            new DemoCommand(call.terminal(), processes).serve();
         } catch (IOException e) {
             throw new CommandFailure("the demo has failed: " + Reasons.of(e), e);
         } catch (InterruptedException e) {
@@ -110,7 +110,7 @@ public final class DemoCommand {
         DemoData.create(members.get(leader));
         String deletion = DemoData.deleteConfig(members.get(leader));
         DemoClients.start(members, shown);
-        console.print(
+        terminal.print(
                 SUGGESTIONS.formatted(
                         DemoProcesses.PROGRAM,
                         shown.port(),
@@ -124,7 +124,7 @@ public final class DemoCommand {
     }
 
     private void startMembers() throws IOException, InterruptedException {
-        console.print("Starting three members in %s\n".formatted(processes.directory));
+        terminal.print("Starting three members in %s\n".formatted(processes.directory));
         String cluster = joined(member -> "m%d=%s".formatted(member + 1, url(MEMBERS + member)));
         for (int member = 0; member < MEMBERS; member++) {
             processes.start(
@@ -166,14 +166,14 @@ public final class DemoCommand {
             } catch (IOException e) {
                 // The user may have stopped the leader already, or removed the tenant.
                 if (attempt == DAMAGE_ATTEMPTS_MAX) {
-                    console.error("the demo leaves out the restore of a tenant: " + Reasons.of(e));
+                    terminal.error("the demo leaves out the restore of a tenant: " + Reasons.of(e));
                     return;
                 }
                 TimeUnit.SECONDS.sleep(1);
             }
         }
         TimeUnit.SECONDS.sleep(2L * BACKUP_INTERVAL_SECONDS);
-        console.print(
+        terminal.print(
                 RESTORE.formatted(
                         DemoProcesses.PROGRAM,
                         shown.port(),
@@ -185,12 +185,12 @@ public final class DemoCommand {
         for (; ; Thread.sleep(200)) {
             Optional<String> ended = processes.anyEnded();
             if (ended.isPresent()) {
-                console.print(
+                terminal.print(
                         "%s has stopped. The demo starts it again in 20 s.\n"
                                 .formatted(ended.get()));
                 Thread.sleep(20_000);
                 processes.restart(ended.get());
-                console.print(ended.get() + " is starting again.\n");
+                terminal.print(ended.get() + " is starting again.\n");
             }
         }
     }

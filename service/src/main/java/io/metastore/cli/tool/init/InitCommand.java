@@ -61,7 +61,7 @@ public final class InitCommand {
         } catch (IOException e) {
             throw new CommandFailure("cannot create " + Reasons.of(directory, e), e);
         }
-        call.console().print(remainingSteps(plan, directory));
+        call.terminal().print(remainingSteps(plan, directory));
         return ExitCode.OK;
     }
 

@@ -10,9 +10,9 @@ import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
+import io.metastore.cli.output.Output;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.ExitHook;
-import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.JsonText;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolUsageException;
@@ -82,7 +82,7 @@ public final class BackupSnapshotCommand {
                                 "work-dir",
                                 "Directory for temporary files. They may be twice as large as the store, and are not encrypted (default: that of the file)."))
                 .with(BackupFlags.LOCATION)
-                .with(BackupFlags.TENANT, ToolContext.PROGRESS, Form.FLAG)
+                .with(BackupFlags.TENANT, ToolContext.PROGRESS, Output.OF_TOOLS)
                 .examples(
                         "# The newest point:",
                         "backup snapshot s3://backups/prod etcd.db --key-file backup.key",
@@ -114,12 +114,12 @@ public final class BackupSnapshotCommand {
             warn(
                     "the snapshot exceeds etcd's default quota of 2 GiB. Without a larger --quota-backend-bytes, etcd refuses writes");
         }
-        call.console().print(Form.of(flags) == Form.json ? json(written) : text(written));
+        call.terminal().print(call.output().isJson() ? json(written) : text(written));
         return ExitCode.OK;
     }
 
     private RestorePoint findPoint(Catalog catalog) throws IOException {
-        RestorePoint point = wanted.find(catalog, call.console());
+        RestorePoint point = wanted.find(catalog, call.terminal());
         point.lackOfUsers().ifPresent(this::warn);
         Set<String> others = options.otherTenants(catalog).keySet();
         if (!others.isEmpty()) {
@@ -131,7 +131,7 @@ public final class BackupSnapshotCommand {
     }
 
     private void warn(String lack) {
-        wanted.warn(lack, call.console());
+        wanted.warn(lack, call.terminal());
     }
 
     private Written write(Catalog catalog, RestorePoint point, Path file) {

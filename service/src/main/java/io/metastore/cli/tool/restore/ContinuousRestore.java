@@ -56,9 +56,9 @@ final class ContinuousRestore {
             Catalog catalog, RestoredDirectory fresh, boolean disableAuth, List<String> withheld)
             throws IOException {
 
-        RestorePoint point = wanted.find(catalog, context.console());
+        RestorePoint point = wanted.find(catalog, context.terminal());
 
-        point.lackOfUsers().ifPresent(lack -> wanted.warn(lack, context.console()));
+        point.lackOfUsers().ifPresent(lack -> wanted.warn(lack, context.terminal()));
         exactUsers = point.lackOfUsers().isEmpty();
         revision = point.revision();
         timeline = point.chapter().getTimeline();
@@ -81,7 +81,7 @@ final class ContinuousRestore {
         all.withhold(withheld, severalMembers);
         moment = point.timeMillis() > 0 || all.hasTenants() ? all.time() : null;
         if (givenBump != null && givenBump > 0 && givenBump <= lost) {
-            context.console()
+            context.terminal()
                     .error(
                             "warning: clients have seen revisions up to %d, and --bump-revision stays below; the default is safe"
                                     .formatted(highest));
@@ -95,7 +95,7 @@ final class ContinuousRestore {
                             ? RestoreOptions.ofRecovery(false)
                             : new RestoreOptions(false, givenBump);
             var restored = fresh.create(source, options, disableAuth);
-            all.warnings().forEach(lack -> wanted.warn(lack, context.console()));
+            all.warnings().forEach(lack -> wanted.warn(lack, context.terminal()));
             ofEtcd = all.isOfEtcd();
             return restored;
         }

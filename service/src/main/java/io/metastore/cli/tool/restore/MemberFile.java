@@ -10,7 +10,7 @@ import io.metastore.app.sources.ServerSettings;
 import io.metastore.app.sources.SettingsResolver;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.Flag;
-import io.metastore.cli.tool.Console;
+import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.settings.UrlList;
 import java.nio.file.Path;
@@ -50,12 +50,12 @@ final class MemberFile {
      *
      * @throws ToolUsageException if a member with that file would not serve what is restored
      */
-    static Arguments complete(Arguments flags, Console console) {
+    static Arguments complete(Arguments flags, Terminal terminal) {
         if (!flags.isGiven(FLAG.name())) {
             return flags;
         }
         var reading = new MemberFile(flags);
-        reading.warnings().forEach(warning -> console.error("warning: " + warning));
+        reading.warnings().forEach(warning -> terminal.error("warning: " + warning));
         reading.takeMember();
         reading.takeCluster();
         return reading.flags;

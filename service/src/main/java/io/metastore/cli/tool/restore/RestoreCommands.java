@@ -2,8 +2,8 @@ package io.metastore.cli.tool.restore;
 
 import io.metastore.cli.command.Command;
 import io.metastore.cli.flags.Flag;
+import io.metastore.cli.output.Output;
 import io.metastore.cli.tool.BackupFlags;
-import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.backup.PointOptions;
 import io.metastore.cli.tool.snapshot.LocationOptions;
@@ -112,6 +112,6 @@ etcd cannot read the result. For a continuous backup, see backup restore --help.
                 .with(OF_ALL_SOURCES)
                 .with(RestoredMemberOptions.FLAGS)
                 .with(PointOptions.FLAGS)
-                .with(BackupFlags.TENANT, ToolContext.PROGRESS, Form.FLAG);
+                .with(BackupFlags.TENANT, ToolContext.PROGRESS, Output.OF_TOOLS);
     }
 }

@@ -1,7 +1,7 @@
 package io.metastore.cli.tool.restore;
 
 import io.metastore.backup.RestoreOptions;
-import io.metastore.cli.tool.Console;
+import io.metastore.cli.flags.Terminal;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -11,13 +11,13 @@ import java.util.OptionalLong;
  * One thread.
  */
 final class RestoreRoom {
-    private final Console console;
+    private final Terminal terminal;
     private final long quotaBytes;
     private OptionalLong neededQuotaBytes = OptionalLong.empty();
 
     /** Takes the quota that whole values must fit into, or a negative number if there is none. */
-    RestoreRoom(Console console, long quotaBytes) {
-        this.console = console;
+    RestoreRoom(Terminal terminal, long quotaBytes) {
+        this.terminal = terminal;
         this.quotaBytes = quotaBytes;
     }
 
@@ -25,7 +25,7 @@ final class RestoreRoom {
     void checkDisk(long bytes, Path room) {
         long freeBytes = Objects.requireNonNull(room.getParent()).toFile().getUsableSpace();
         RestoreWarnings.ofDisk(bytes, freeBytes)
-                .ifPresent(warning -> console.error("warning: " + warning));
+                .ifPresent(warning -> terminal.error("warning: " + warning));
     }
 
     /** Warns again if the data has turned out larger than at the last warning. */
@@ -37,7 +37,7 @@ final class RestoreRoom {
         long neededBytes = bytes + quotaBytes;
         if (neededBytes > neededQuotaBytes.orElse(0)) {
             neededQuotaBytes = OptionalLong.of(neededBytes);
-            console.error("warning: " + RestoreWarnings.ofQuota(bytes, quotaBytes, neededBytes));
+            terminal.error("warning: " + RestoreWarnings.ofQuota(bytes, quotaBytes, neededBytes));
         }
     }
 

@@ -8,9 +8,9 @@ import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
+import io.metastore.cli.output.Output;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.ExitHook;
-import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.JsonText;
 import io.metastore.cli.tool.Progress;
 import io.metastore.cli.tool.ToolContext;
@@ -54,6 +54,7 @@ public final class SnapshotRestoreCommand {
     }
 
     private final ToolContext context;
+    private final Output output;
     private final Arguments flags;
     private final RestoredMemberOptions member;
     private final LocationOptions location;
@@ -69,13 +70,14 @@ public final class SnapshotRestoreCommand {
 
     SnapshotRestoreCommand(Invocation call) {
         context = call.context();
-        flags = MemberFile.complete(call.arguments(), context.console());
+        output = call.output();
+        flags = MemberFile.complete(call.arguments(), context.terminal());
         member = new RestoredMemberOptions(flags);
         location = new LocationOptions(flags);
         point = new PointOptions(flags);
         space =
                 new RestoreRoom(
-                        context.console(), isForRocksDb() ? MemberFile.quotaBytes(flags) : -1);
+                        context.terminal(), isForRocksDb() ? MemberFile.quotaBytes(flags) : -1);
         place = LocationOptions.named(call);
         walDirectory = flags.orNull("wal-dir", Path::of);
         sourceWalDirectory = flags.orNull("source-wal-dir", Path::of);
@@ -100,16 +102,16 @@ public final class SnapshotRestoreCommand {
             var owner = new DirectoryOwner(target, logOf(target));
             RestoredState restored = fromSource(created, target, options);
             Optional<String> user = hasFile() ? owner.handOver(setAside()) : Optional.empty();
-            if (Form.of(flags) == Form.json) {
+            if (output.isJson()) {
                 printJson(created, target, restored);
             } else {
                 print(created, target, restored);
-                context.console().print(whoCanRead(restored.shownRevision()));
+                context.terminal().print(whoCanRead(restored.shownRevision()));
                 var advice = new StartAdvice(flags, created, target, walDirectory, space);
-                context.console().print(advice.text(user));
+                context.terminal().print(advice.text(user));
             }
             RestoreWarnings.of(restored, continuous == null)
-                    .forEach(warning -> context.console().error("warning: " + warning));
+                    .forEach(warning -> context.terminal().error("warning: " + warning));
             return ExitCode.OK;
         } catch (IOException e) {
             throw new CommandFailure(
@@ -304,11 +306,11 @@ public final class SnapshotRestoreCommand {
         if (!setAside().isEmpty()) {
             fields.put("setAside", setAside().stream().map(Path::toString).toList());
         }
-        context.console().print(JsonText.line(fields));
+        context.terminal().print(JsonText.line(fields));
     }
 
     private void print(NewMember created, Path target, RestoredState restored) {
-        context.console()
+        context.terminal()
                 .print(
                         "Restored %d keys at revision %d to %s (member %s of cluster %s).%n"
                                 .formatted(
@@ -318,12 +320,12 @@ public final class SnapshotRestoreCommand {
                                         Long.toHexString(created.memberId()),
                                         Long.toHexString(created.clusterId())));
         if (restored.raisedAtStart()) {
-            context.console()
+            context.terminal()
                     .print(
                             "The cluster will begin at a far higher revision, so that watchers start over. Earlier versions of keys stay only in the backup.\n");
         }
         if (restored.tenants() > 0) {
-            context.console()
+            context.terminal()
                     .print(
                             "Tenants besides that: %d, of which %d have their data. Their keys: %d.%n"
                                     .formatted(
@@ -335,9 +337,9 @@ public final class SnapshotRestoreCommand {
             printEnd(etcd);
         }
         if (continuous != null) {
-            context.console().print(continuous.notes(member.others(created)));
+            context.terminal().print(continuous.notes(member.others(created)));
         } else if (created.peerUrls().size() > 1) {
-            context.console()
+            context.terminal()
                     .print(
                             "Restore the same %s for %s as well, then start each member.%n"
                                     .formatted(
@@ -345,7 +347,7 @@ public final class SnapshotRestoreCommand {
                                             member.others(created)));
         }
         for (Path old : setAside()) {
-            context.console()
+            context.terminal()
                     .print(
                             "The old data is in %s; delete it when the cluster works.%n"
                                     .formatted(old));
@@ -357,7 +359,7 @@ public final class SnapshotRestoreCommand {
      * changes.
      */
     private void printEnd(EtcdDirectory read) {
-        context.console()
+        context.terminal()
                 .print(
                         "It includes etcd's log up to entry %d of term %d%s.%n"
                                 .formatted(

@@ -208,11 +208,11 @@ public final class TenantRestoreCommand {
         request.setAwaitsData(true).setOvercommit(true);
         TenantResponse added = add(request.build());
         if (!settings.hasLimits()) {
-            call.console()
+            call.terminal()
                     .error(
                             "warning: the backup has no host names, authorities or limits; give them with metastore tenant set");
         }
-        added.getWarningsList().forEach(warning -> call.console().error("warning: " + warning));
+        added.getWarningsList().forEach(warning -> call.terminal().error("warning: " + warning));
         return added.getTenant();
     }
 
@@ -262,7 +262,7 @@ public final class TenantRestoreCommand {
     }
 
     private BaseSteps replayed(Catalog catalog, Path room) throws IOException {
-        RestorePoint found = point.find(catalog, call.console());
+        RestorePoint found = point.find(catalog, call.terminal());
         refuseDefault(own -> own.getClusterId() == found.chapter().getPosition().getClusterId());
         refuseEmpty(found);
         highestRevision = catalog.head().header().getHighestRevision();
@@ -274,7 +274,7 @@ public final class TenantRestoreCommand {
         if (roll != null) {
             settings = roll.getTenants(0).getSettings();
         }
-        found.lackOfUsers().ifPresent(lack -> point.warn(lack, call.console()));
+        found.lackOfUsers().ifPresent(lack -> point.warn(lack, call.terminal()));
         Path file = room.resolve("restored.db");
         try (var shown = new ReplayProgress(call.context())) {
             new Replay(catalog, found, room.resolve("replay"), shown.watchers()).writeTo(file);
@@ -362,7 +362,7 @@ public final class TenantRestoreCommand {
                                 });
             }
         } catch (ExplainedFailure e) {
-            call.console()
+            call.terminal()
                     .error(
                             "warning: cannot note this restore in the backup (%s), so its agent will ask for metastore backup accept"
                                     .formatted(e.getMessage()));
@@ -395,10 +395,10 @@ public final class TenantRestoreCommand {
     private void interrupted(TenantInfo copy) {
         try {
             var unused = afterFailure(copy, new ExplainedFailure("interrupted"));
-            call.console()
+            call.terminal()
                     .error("interrupted, but the tenant %s has been restored".formatted(name));
         } catch (CommandFailure e) {
-            call.console().error(String.valueOf(e.getMessage()));
+            call.terminal().error(String.valueOf(e.getMessage()));
         }
     }
 

@@ -1,13 +1,14 @@
 package io.metastore.cli.tool.restore;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.backup.RestoreOptions;
 import io.metastore.cli.flags.Arguments;
-import io.metastore.cli.tool.Console;
+import io.metastore.cli.flags.Dialect;
+import io.metastore.cli.flags.Terminal;
 import io.metastore.datadir.NewMember;
-import java.io.PrintWriter;
-import java.io.StringWriter;
+import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -19,9 +20,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class StartAdviceTest {
     private static final RestoreOptions WITH_HISTORY = new RestoreOptions(false, 0);
 
-    private final StringWriter warnings = new StringWriter();
-    private final PrintWriter output = new PrintWriter(warnings);
-    private final RestoreRoom room = new RestoreRoom(new Console(output, output), 1000);
+    private final ByteArrayOutputStream warnings = new ByteArrayOutputStream();
+    private final RestoreRoom room =
+            new RestoreRoom(
+                    Terminal.ofProcess(Map.of()).as(Dialect.TOOL).writingTo(warnings, warnings),
+                    1000);
 
     private String advice(String scheme) {
         var flags =
@@ -45,6 +48,6 @@ final class StartAdviceTest {
         room.checkQuota(15_000, WITH_HISTORY);
 
         assertThat(advice(scheme)).contains("--storage rocksdb --quota-backend-bytes 16000 ");
-        assertThat(warnings.toString()).contains("--quota-backend-bytes 16000 ");
+        assertThat(warnings.toString(UTF_8)).contains("--quota-backend-bytes 16000 ");
     }
 }
