@@ -19,25 +19,25 @@ import java.util.stream.Stream;
  * A new backup uses a file that no complete or running backup occupies, so files never have to be
  * deleted.
  *
- * <p>Each history of the data has its own set of files. A cluster that was lost and created again
+ * <p>Each lineage of the data has its own set of files. A cluster that was lost and created again
  * is empty, and has the old name; its first backup must not replace what may be the only copy. The
- * backups of other histories are neither counted nor forgotten.
+ * backups of other lineages are neither counted nor forgotten.
  *
- * <p>Operators before 0.8.0 left the history out of the names. Such a file stays in the rotation if
- * its backup is of the present history. Only that backup proves it, so it is not forgotten before
+ * <p>Operators before 0.8.0 left the lineage out of the names. Such a file stays in the rotation if
+ * its backup is of the present lineage. Only that backup proves it, so it is not forgotten before
  * another one takes its file.
  *
  * @param cluster name of the cluster
- * @param history ID of the history that its data has now
+ * @param lineage ID of the lineage that its data has now
  * @param keep number of complete backups to keep, and of failed ones
  */
-public record BackupPlan(String cluster, long history, CronSchedule schedule, int keep) {
+public record BackupPlan(String cluster, long lineage, CronSchedule schedule, int keep) {
     private static final DateTimeFormatter SUFFIX =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmm").withZone(ZoneOffset.UTC);
 
     /** The steps that are due now, in order. */
     public List<BackupStep> steps(List<ScheduledBackup> all, Instant now) {
-        List<ScheduledBackup> present = all.stream().filter(this::isOfHistory).toList();
+        List<ScheduledBackup> present = all.stream().filter(this::isOfLineage).toList();
         List<ScheduledBackup> surplus =
                 Stream.of(State.COMPLETED, State.FAILED)
                         .flatMap(state -> newestFirst(present, state).skip(keep))
@@ -63,7 +63,7 @@ public record BackupPlan(String cluster, long history, CronSchedule schedule, in
                 .toList();
     }
 
-    private boolean isOfHistory(ScheduledBackup backup) {
+    private boolean isOfLineage(ScheduledBackup backup) {
         return backup.file().startsWith(filePrefix()) || (hasOldName(backup) && backup.recent());
     }
 
@@ -72,10 +72,10 @@ public record BackupPlan(String cluster, long history, CronSchedule schedule, in
     }
 
     private String filePrefix() {
-        return "%s-%016x-scheduled-".formatted(cluster, history);
+        return "%s-%016x-scheduled-".formatted(cluster, lineage);
     }
 
-    /** A backup of another history may have the name of the scheduled time. */
+    /** A backup of another lineage may have the name of the scheduled time. */
     private String name(Instant due, List<ScheduledBackup> all, Instant now) {
         String usual = cluster + "-" + SUFFIX.format(due);
         boolean taken = all.stream().anyMatch(backup -> backup.name().equals(usual));

@@ -6,7 +6,7 @@ import java.time.Instant;
  * An existing scheduled backup.
  *
  * @param due the scheduled time
- * @param recent whether it is known to have been made since the present history began
+ * @param recent whether it is known to have been made since the present lineage began
  */
 public record ScheduledBackup(String name, Instant due, String file, State state, boolean recent) {
     /** The state of a backup. */

@@ -30,8 +30,8 @@ public record Names(String namespace, String cluster, boolean tls) {
     /** On claims: ID of the member whose data the volume contains, in hexadecimal. */
     public static final String MEMBER_ANNOTATION = "metastore.io/member-id";
 
-    /** On claims: the volume has data of another history, which only the user may give up. */
-    public static final String HISTORY_ANNOTATION = "metastore.io/other-history";
+    /** On claims: the volume has data of another lineage, which only the user may give up. */
+    public static final String LINEAGE_ANNOTATION = "metastore.io/other-history";
 
     /** On claims: the node on which their member was last ready. */
     public static final String NODE_ANNOTATION = "metastore.io/node";

@@ -153,7 +153,7 @@ public final class GrpcMemberCalls implements MemberCalls {
     }
 
     @Override
-    public Optional<History> history(MemberAddress address) {
+    public Optional<Lineage> lineage(MemberAddress address) {
         var request = HistoryRequest.getDefaultInstance();
         try {
             var told =
@@ -163,7 +163,7 @@ public final class GrpcMemberCalls implements MemberCalls {
             Instant began = seconds == 0 ? Instant.MAX : Instant.ofEpochSecond(seconds);
             return told.getId() == 0
                     ? Optional.empty()
-                    : Optional.of(new History(told.getId(), began));
+                    : Optional.of(new Lineage(told.getId(), began));
         } catch (StatusRuntimeException e) {
             if (isUnknown(e)) {
                 return Optional.empty();

@@ -42,8 +42,8 @@ public final class ReleasedWords {
                 .map(found -> Long.parseUnsignedLong(found.group(1), 16));
     }
 
-    /** The exit code does not tell: 0.6.0 ends with 3 for another history and for a full heap. */
-    public static boolean hasOtherHistory(String output) {
+    /** The exit code does not tell: 0.6.0 ends with 3 for another lineage and for a full heap. */
+    public static boolean hasOtherLineage(String output) {
         return output.contains(HISTORIES_PAGE) || output.contains(STATE_OF_OTHER_LOG);
     }
 

@@ -35,7 +35,7 @@ final class Claims {
 
     /** What the user can do about a pod whose node is down. */
     static String adviceForDeadNode(ObservedState state, int ordinal) {
-        if (!mayGiveUp(state, ordinal) || state.hasOtherHistory(ordinal)) {
+        if (!mayGiveUp(state, ordinal) || state.hasOtherLineage(ordinal)) {
             return "Its volume may have the only copy of some data. If the volume can move, make"
                     + " sure that the node is off, and move the pod with kubectl delete pod"
                     + " --force. Otherwise bring the node back";

@@ -136,7 +136,7 @@ final class Grow {
             return new Wait(
                     Reason.QuorumAtRisk, text.formatted(volume.ordinal(), Start.causes(state)));
         }
-        if (state.hasOtherHistory(volume.ordinal())) {
+        if (state.hasOtherLineage(volume.ordinal())) {
             String text =
                     "volume %d has data of another history; if you do not need it, delete its claim and its pod";
             return new Blocked(Reason.VolumeInTheWay, text.formatted(volume.ordinal()));

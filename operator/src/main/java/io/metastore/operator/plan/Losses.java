@@ -11,21 +11,21 @@ final class Losses {
     private Losses() {}
 
     /** A member's last words go with its pod, so the claim has to remember them. */
-    static Optional<Decision> otherHistory(ObservedState state) {
+    static Optional<Decision> otherLineage(ObservedState state) {
         return state.volumes().stream()
                 .filter(volume -> !volume.terminating() && !volume.younger())
-                .flatMap(volume -> historyMark(state, volume).stream())
+                .flatMap(volume -> lineageMark(state, volume).stream())
                 .findFirst();
     }
 
-    private static Optional<Decision> historyMark(ObservedState state, Volume volume) {
+    private static Optional<Decision> lineageMark(ObservedState state, Volume volume) {
         boolean serves = state.member(volume.ordinal()).filter(state::knowsLeader).isPresent();
         boolean emptied =
                 state.pod(volume.ordinal())
                         .filter(pod -> pod.trouble().withoutData().isPresent())
                         .isPresent();
-        boolean other = state.hasOtherHistory(volume.ordinal()) && !serves && !emptied;
-        if (other == volume.otherHistory()) {
+        boolean other = state.hasOtherLineage(volume.ordinal()) && !serves && !emptied;
+        if (other == volume.otherLineage()) {
             return Optional.empty();
         }
         String text =

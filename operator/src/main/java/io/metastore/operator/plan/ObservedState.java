@@ -170,9 +170,9 @@ public record ObservedState(
                 peerUrl);
     }
 
-    boolean hasOtherHistory(int ordinal) {
-        return pod(ordinal).filter(pod -> pod.has(Trouble.Kind.OtherHistory)).isPresent()
-                || volume(ordinal).filter(Volume::otherHistory).isPresent();
+    boolean hasOtherLineage(int ordinal) {
+        return pod(ordinal).filter(pod -> pod.has(Trouble.Kind.OtherLineage)).isPresent()
+                || volume(ordinal).filter(Volume::otherLineage).isPresent();
     }
 
     /**

@@ -22,7 +22,7 @@ public final class Planner {
                     Start::paused,
                     Start::hinderedRestore,
                     Start::create,
-                    Losses::otherHistory,
+                    Losses::otherLineage,
                     Recovery::force,
                     Start::template,
                     Repair::brokenPod,

@@ -172,7 +172,7 @@ public record Recovery(int ordinal, Stage stage, String cause) {
             return pod.isPresent();
         }
         return volume.memberId().isPresent()
-                || state.hasOtherHistory(volume.ordinal())
+                || state.hasOtherLineage(volume.ordinal())
                 || pod.filter(running -> !running.isDown() || running.recovering()).isPresent();
     }
 

@@ -51,7 +51,7 @@ final class Repair {
                         .filter(v -> !v.terminating() && !MetadataSync.isHeldBy(v, member))
                         .filter(v -> v.memberId().isEmpty() || crashes)
                         .isPresent();
-        return member.started() && down && another && !state.hasOtherHistory(member.ordinal());
+        return member.started() && down && another && !state.hasOtherLineage(member.ordinal());
     }
 
     /**

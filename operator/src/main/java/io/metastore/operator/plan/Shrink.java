@@ -69,7 +69,7 @@ final class Shrink {
         }
         return state.volumes().stream()
                 .filter(volume -> volume.ordinal() >= state.replicas() && !volume.terminating())
-                .filter(volume -> state.pod(volume.ordinal()).isEmpty() && !volume.otherHistory())
+                .filter(volume -> state.pod(volume.ordinal()).isEmpty() && !volume.otherLineage())
                 .flatMap(volume -> Claims.delete(state, volume).stream())
                 .findFirst();
     }

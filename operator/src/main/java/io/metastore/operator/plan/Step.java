@@ -23,7 +23,7 @@ public sealed interface Step {
     /** Records that a volume no longer has the data of its member. */
     record UnmarkVolume(Volume volume) implements Step {}
 
-    /** Records whether a volume has data of another history. */
+    /** Records whether a volume has data of another lineage. */
     record MarkHistory(Volume volume, boolean other) implements Step {}
 
     record DeleteVolume(Volume volume) implements Step {}

@@ -23,8 +23,8 @@ public record Trouble(Kind kind, String text, OptionalLong withoutData) {
         NodeDown,
         /** The node has been down for longer than the user wants to wait. */
         NodeLost,
-        /** The member has stopped because of its history, and may have the only good data. */
-        OtherHistory,
+        /** The member has stopped because of its lineage, and may have the only good data. */
+        OtherLineage,
         Other
     }
 

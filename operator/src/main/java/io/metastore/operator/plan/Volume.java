@@ -8,7 +8,7 @@ import java.util.OptionalLong;
  * @param memberId ID of the member whose data it contains; empty if it was never used
  * @param small whether it is smaller than desired
  * @param younger whether it is newer than its pod, which means that the pod has used another volume
- * @param otherHistory whether it is marked as having data of another history
+ * @param otherLineage whether it is marked as having data of another lineage
  */
 public record Volume(
         int ordinal,
@@ -17,4 +17,4 @@ public record Volume(
         boolean terminating,
         boolean small,
         boolean younger,
-        boolean otherHistory) {}
+        boolean otherLineage) {}

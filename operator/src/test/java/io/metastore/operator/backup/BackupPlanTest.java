@@ -95,7 +95,7 @@ final class BackupPlanTest {
     }
 
     @Test
-    void backups_of_another_history_are_neither_counted_nor_forgotten() {
+    void backups_of_another_lineage_are_neither_counted_nor_forgotten() {
         var successor = new BackupPlan("demo", 0xb2, CronSchedule.parse("0 3 * * *"), 1);
         List<ScheduledBackup> present =
                 List.of(
@@ -117,7 +117,7 @@ final class BackupPlanTest {
     }
 
     @Test
-    void backups_of_an_earlier_operator_expire_if_they_are_of_this_history() {
+    void backups_of_an_earlier_operator_expire_if_they_are_of_this_lineage() {
         List<ScheduledBackup> present =
                 List.of(
                         ofEarlierOperator(4, false),

@@ -38,8 +38,8 @@ final class ReleasedWordsTest {
 
     @ParameterizedTest
     @CsvSource({"Encounter, this member stops", "Replica, this member stops"})
-    void another_history(String type, String part) throws Exception {
-        assertThat(messages(6, type, part)).allMatch(ReleasedWords::hasOtherHistory);
+    void another_lineage(String type, String part) throws Exception {
+        assertThat(messages(6, type, part)).allMatch(ReleasedWords::hasOtherLineage);
     }
 
     @ParameterizedTest

@@ -26,30 +26,30 @@ final class LossesTest {
     }
 
     @Test
-    void data_of_another_history_is_left_to_the_user() {
+    void data_of_another_lineage_is_left_to_the_user() {
         Scene scene =
                 Scene.settled(3)
                         .crashing(1)
-                        .troubled(1, Kind.OtherHistory)
+                        .troubled(1, Kind.OtherLineage)
                         .volumeOf(1, OptionalLong.of(7));
         assertThat(step(scene, Step.MarkHistory.class).other()).isTrue();
 
-        scene.otherHistoryOn(1).crashing(1);
+        scene.otherLineageOn(1).crashing(1);
         assertThat(waits(scene)).isEqualTo(Reason.MemberDown);
         assertThat(blocked(scene.withoutMember(1))).isEqualTo(Reason.VolumeInTheWay);
     }
 
     @Test
-    void data_of_another_history_outlasts_scaling_in() {
+    void data_of_another_lineage_outlasts_scaling_in() {
         Scene scene =
                 Scene.settled(2).wantsReplicas(1).withoutMember(1).withReplicas(1).withoutPod(1);
         step(scene, Step.DeleteVolume.class);
-        assertThat(scene.otherHistoryOn(1).next()).isInstanceOf(Decision.Settled.class);
+        assertThat(scene.otherLineageOn(1).next()).isInstanceOf(Decision.Settled.class);
     }
 
     @Test
-    void the_mark_of_another_history_goes_with_the_data() {
-        Scene scene = Scene.settled(3).otherHistoryOn(1).crashing(1).missesData(1, 7);
+    void the_mark_of_another_lineage_goes_with_the_data() {
+        Scene scene = Scene.settled(3).otherLineageOn(1).crashing(1).missesData(1, 7);
         assertThat(step(scene, Step.MarkHistory.class).other()).isFalse();
     }
 

@@ -301,7 +301,7 @@ final class Scene {
         return replace(volume(ordinal, OptionalLong.of(id(ordinal)), true));
     }
 
-    Scene otherHistoryOn(int ordinal) {
+    Scene otherLineageOn(int ordinal) {
         return replace(
                 new Volume(ordinal, "v" + ordinal, OptionalLong.of(7), false, false, false, true));
     }

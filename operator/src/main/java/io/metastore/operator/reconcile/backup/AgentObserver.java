@@ -101,7 +101,7 @@ public final class AgentObserver {
                         .or(() -> pod.map(BackupAgents::hasKey))
                         .map(AgentObserver::encryption);
         List<Finding> facts =
-                Stream.of(encryption, history(cluster, location, metrics, second))
+                Stream.of(encryption, lineage(cluster, location, metrics, second))
                         .flatMap(Optional::stream)
                         .toList();
         if (trouble && !ready.ok()) {
@@ -128,9 +128,9 @@ public final class AgentObserver {
      * A point that is older than the resource may be that of a lost cluster, which the agent has
      * not compared yet. The stand-in of a tenant has no age, and needs no such condition.
      */
-    private static Optional<Finding> history(
+    private static Optional<Finding> lineage(
             MetaStoreCluster cluster, String location, String metrics, long second) {
-        String type = BackupState.HISTORY_CONDITION;
+        String type = BackupState.LINEAGE_CONDITION;
         String created = cluster.getMetadata().getCreationTimestamp();
         if (created == null) {
             return Optional.empty();
@@ -177,7 +177,7 @@ public final class AgentObserver {
                 Conditions.last(cluster, BackupState.CONDITION).filter(this::isOverdue).isPresent();
         ContinuousStatus known = known(cluster, location);
         List<Finding> facts =
-                Stream.of(BackupKeys.CONDITION, BackupState.HISTORY_CONDITION)
+                Stream.of(BackupKeys.CONDITION, BackupState.LINEAGE_CONDITION)
                         .flatMap(type -> remembered(cluster, location, type).stream())
                         .toList();
         return new Continuous(known, overdue ? "False" : "Unknown", reason, message, facts);

@@ -18,7 +18,7 @@ import io.metastore.operator.backup.ScheduledBackup;
 import io.metastore.operator.manifest.Backups;
 import io.metastore.operator.manifest.Images;
 import io.metastore.operator.manifest.Names;
-import io.metastore.operator.member.History;
+import io.metastore.operator.member.Lineage;
 import io.metastore.operator.member.MemberAddress;
 import io.metastore.operator.member.MemberCalls;
 import io.metastore.operator.reconcile.backup.BackupState.Continuous;
@@ -68,20 +68,20 @@ public class BackupScheduler {
         if (desired == null || desired.schedule() == null) {
             return;
         }
-        // For a program without histories, the UID at least tells a new resource from an old one.
+        // For a program without lineages, the UID at least tells a new resource from an old one.
         long standIn = Integer.toUnsignedLong(cluster.getMetadata().getUid().hashCode());
-        History history = calls.history(leader).orElse(new History(standIn, Instant.MAX));
+        Lineage lineage = calls.lineage(leader).orElse(new Lineage(standIn, Instant.MAX));
         BackupPlan plan =
                 new BackupPlan(
                         cluster.getMetadata().getName(),
-                        history.id(),
+                        lineage.id(),
                         CronSchedule.parse(String.valueOf(desired.schedule())),
                         desired.keepOrDefault());
         List<ScheduledBackup> scheduled =
                 present.stream()
                         .flatMap(
                                 backup ->
-                                        scheduled(backup, isRecent(backup, cluster, history))
+                                        scheduled(backup, isRecent(backup, cluster, lineage))
                                                 .stream())
                         .toList();
         plan.steps(scheduled, clock.instant()).forEach(step -> take(step, cluster));
@@ -130,14 +130,14 @@ public class BackupScheduler {
 
     /** The time at which a copy of a lost cluster's resource was created says nothing. */
     private static boolean isRecent(
-            MetaStoreBackup backup, MetaStoreCluster cluster, History history) {
+            MetaStoreBackup backup, MetaStoreCluster cluster, Lineage lineage) {
         String time =
                 Backups.isScheduledBy(backup, cluster)
                         ? backup.getMetadata().getCreationTimestamp()
                         : Optional.ofNullable(backup.getStatus())
                                 .map(BackupStatus::completedAt)
                                 .orElse(null);
-        return time != null && Instant.parse(time).isAfter(history.began());
+        return time != null && Instant.parse(time).isAfter(lineage.began());
     }
 
     private static Optional<ScheduledBackup> scheduled(MetaStoreBackup backup, boolean recent) {

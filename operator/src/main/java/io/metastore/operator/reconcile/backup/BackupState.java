@@ -21,7 +21,7 @@ public record BackupState(
     public static final String CONDITION = "BackupCurrent";
 
     /** Whether the backup is known to hold no data that the cluster has lost. */
-    public static final String HISTORY_CONDITION = "HistoryAccepted";
+    public static final String LINEAGE_CONDITION = "HistoryAccepted";
 
     public Optional<ContinuousStatus> status() {
         VerifyStatus verification = verified.map(Verdict::status).orElse(null);

@@ -73,7 +73,7 @@ public class KubernetesSteps {
         } else if (step instanceof Step.MarkHistory mark) {
             String value = mark.other() ? "\"true\"" : "null";
             String annotation =
-                    "\"annotations\":{\"%s\":%s}".formatted(Names.HISTORY_ANNOTATION, value);
+                    "\"annotations\":{\"%s\":%s}".formatted(Names.LINEAGE_ANNOTATION, value);
             patchClaim(objects, mark.volume(), annotation, "{}");
         } else if (step instanceof Step.DeleteVolume delete) {
             deleteVolume(objects, delete.volume());

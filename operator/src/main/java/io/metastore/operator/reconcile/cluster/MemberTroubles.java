@@ -78,7 +78,7 @@ final class MemberTroubles {
         Optional<Nodes.Outage> outage = awaitedNode(pod, claim).flatMap(nodes::outage);
         if (outage.isPresent()) {
             boolean kept =
-                    hasOtherHistory(pod) || claim.filter(Observations::hasOtherHistory).isPresent();
+                    hasOtherLineage(pod) || claim.filter(Observations::hasOtherLineage).isPresent();
             return ofNode(pod, outage.get(), kept ? Optional.empty() : spec.nodeDownMax());
         }
         String deadline = pod.getMetadata().getDeletionTimestamp();
@@ -121,8 +121,8 @@ final class MemberTroubles {
     /** For a pod whose member has ended, or cannot start. */
     static Trouble ofFailure(Pod pod, String cause) {
         String output = JobTroubles.lastOutput(pod);
-        if (hasOtherHistory(pod)) {
-            return new Trouble(Kind.OtherHistory, withHeadline(output, cause));
+        if (hasOtherLineage(pod)) {
+            return new Trouble(Kind.OtherLineage, withHeadline(output, cause));
         }
         Optional<Long> emptied =
                 MemberExitLine.memberWithoutData(output)
@@ -144,14 +144,14 @@ final class MemberTroubles {
                 .orElse(lastLines);
     }
 
-    private static boolean hasOtherHistory(Pod pod) {
+    private static boolean hasOtherLineage(Pod pod) {
         return JobTroubles.lastEnd(pod)
                         .filter(
                                 end ->
                                         Objects.equals(
                                                 end.getExitCode(), MemberExitCodes.OTHER_HISTORY))
                         .isPresent()
-                || ReleasedWords.hasOtherHistory(JobTroubles.lastOutput(pod));
+                || ReleasedWords.hasOtherLineage(JobTroubles.lastOutput(pod));
     }
 
     /**

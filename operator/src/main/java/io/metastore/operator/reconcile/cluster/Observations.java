@@ -147,12 +147,12 @@ public final class Observations {
                 claim.getMetadata().getDeletionTimestamp() != null,
                 !unbound && small,
                 pod.filter(p -> created(p).isBefore(created(claim))).isPresent(),
-                hasOtherHistory(claim));
+                hasOtherLineage(claim));
     }
 
-    static boolean hasOtherHistory(PersistentVolumeClaim claim) {
+    static boolean hasOtherLineage(PersistentVolumeClaim claim) {
         Map<String, String> annotations = claim.getMetadata().getAnnotations();
-        return annotations != null && annotations.containsKey(Names.HISTORY_ANNOTATION);
+        return annotations != null && annotations.containsKey(Names.LINEAGE_ANNOTATION);
     }
 
     /**

@@ -208,19 +208,19 @@ public class TenantKeeper {
     }
 
     /** Throws while the backup of the cluster may have a tenant that the cluster has lost. */
-    static void requireAcceptedHistory(MetaStoreCluster cluster, MetaStoreTenant tenant) {
+    static void requireAcceptedLineage(MetaStoreCluster cluster, MetaStoreTenant tenant) {
         if (BackupAgents.location(cluster).isEmpty()) {
             return;
         }
         String name = cluster.getMetadata().getName();
-        Optional<Condition> history = cluster.lastCondition(BackupState.HISTORY_CONDITION);
-        if (history.isEmpty()) {
+        Optional<Condition> lineage = cluster.lastCondition(BackupState.LINEAGE_CONDITION);
+        if (lineage.isEmpty()) {
             throw new TenantObstacle(
                     TenantObstacle.ADDING,
                     "the tenant is added when the continuous backup of the cluster %s has begun, because that may have its data; see the cluster's condition BackupCurrent"
                             .formatted(name));
         }
-        if (!history.get().getStatus().equals("True")) {
+        if (!lineage.get().getStatus().equals("True")) {
             throw new TenantObstacle(
                     "DataMissing",
                     "the backup of the cluster %s holds an earlier history, which may have this tenant. Have the cluster created from that, or the tenant restored with metastore tenant restore %s, or the present history accepted with metastore backup accept"

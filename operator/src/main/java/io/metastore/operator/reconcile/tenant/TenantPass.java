@@ -248,7 +248,7 @@ public final class TenantPass {
                 || extras.hasBackup(standIn)) {
             return true;
         }
-        TenantKeeper.requireAcceptedHistory(cluster, tenant);
+        TenantKeeper.requireAcceptedLineage(cluster, tenant);
         return false;
     }
 

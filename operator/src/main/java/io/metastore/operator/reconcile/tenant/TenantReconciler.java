@@ -101,7 +101,7 @@ public final class TenantReconciler
                 cluster.getMetadata().getGeneration(),
                 status.map(ClusterStatus::level),
                 Conditions.refusal(cluster),
-                cluster.lastCondition(BackupState.HISTORY_CONDITION).map(Condition::getStatus),
+                cluster.lastCondition(BackupState.LINEAGE_CONDITION).map(Condition::getStatus),
                 status.map(ClusterStatus::readyReplicas),
                 status.map(ClusterStatus::takesWrites));
     }

@@ -165,7 +165,7 @@ final class ContinuousStatusTest extends ReconcilerFixture {
     }
 
     @Test
-    void a_history_is_accepted_once_the_agent_has_stored_a_point_of_this_resource() {
+    void a_lineage_is_accepted_once_the_agent_has_stored_a_point_of_this_resource() {
         cluster.getMetadata().setCreationTimestamp("2026-01-01T00:00:08Z");
         settle();
         assertThat(cluster.lastCondition("HistoryAccepted")).as("an older point").isEmpty();
@@ -291,7 +291,7 @@ final class ContinuousStatusTest extends ReconcilerFixture {
     }
 
     @Test
-    void a_history_that_awaits_a_decision_has_the_words_of_the_agent() {
+    void a_lineage_that_awaits_a_decision_has_the_words_of_the_agent() {
         reconcile();
         ready = false;
         readiness = "undecided: the cluster has another history";

@@ -6,7 +6,7 @@ import io.metastore.api.MemberTrouble;
 import io.metastore.operator.api.AuthSpec;
 import io.metastore.operator.api.ManagedAccess;
 import io.metastore.operator.manifest.Names;
-import io.metastore.operator.member.History;
+import io.metastore.operator.member.Lineage;
 import io.metastore.operator.member.MemberAddress;
 import io.metastore.operator.member.MemberCalls;
 import io.metastore.operator.member.MemberDuties;
@@ -43,7 +43,7 @@ final class FakeMembers implements MemberCalls {
     int level;
     long dataBytes = 1;
     long revision = 1;
-    long history = 1;
+    long lineage = 1;
     Usage usage = Usage.UNKNOWN;
     boolean majority = true;
 
@@ -140,8 +140,8 @@ final class FakeMembers implements MemberCalls {
     }
 
     @Override
-    public synchronized Optional<History> history(MemberAddress address) {
-        return Optional.of(new History(history, Instant.EPOCH));
+    public synchronized Optional<Lineage> lineage(MemberAddress address) {
+        return Optional.of(new Lineage(lineage, Instant.EPOCH));
     }
 
     @Override

@@ -153,7 +153,7 @@ final class HarmlessnessTest extends ReconcilerFixture {
         settle();
         MetaStoreBackup lost = onlyBackup();
         client.resource(lost).delete();
-        members.history++;
+        members.lineage++;
 
         reconcile();
 

@@ -65,7 +65,7 @@ final class HealingTest extends ReconcilerFixture {
     }
 
     @Test
-    void a_claim_remembers_another_history_until_its_member_serves() {
+    void a_claim_remembers_another_lineage_until_its_member_serves() {
         specify("{replicas: 3, replaceAfter: 1s}");
         settle();
         members.stop(address(1));
@@ -81,7 +81,7 @@ final class HealingTest extends ReconcilerFixture {
 
         members.start(1, address(1), 0);
         reconcile();
-        assertThat(Observations.hasOtherHistory(ClusterObjects.of(client, cluster).claim(1).get()))
+        assertThat(Observations.hasOtherLineage(ClusterObjects.of(client, cluster).claim(1).get()))
                 .isFalse();
     }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class MemberExitTest {
     @ParameterizedTest
     @CsvSource({"78, true", "3, false", "1, false"})
-    void only_its_own_code_is_explained_with_another_history(int code, boolean explained) {
+    void only_its_own_code_is_explained_with_another_lineage(int code, boolean explained) {
         String text = MemberTroubles.exit(pod(code, "")).orElseThrow();
 
         assertThat(text).contains("code " + code);
@@ -22,13 +22,13 @@ final class MemberExitTest {
 
     @ParameterizedTest
     @CsvSource({
-        "78, in other words, OtherHistory",
-        "78, '', OtherHistory",
-        "3, See docs/running/histories.md, OtherHistory",
+        "78, in other words, OtherLineage",
+        "78, '', OtherLineage",
+        "3, See docs/running/histories.md, OtherLineage",
         "3, Terminating due to java.lang.OutOfMemoryError: Java heap space, Other",
         "1, in other words, Other"
     })
-    void another_history_is_known_by_its_code_or_by_the_words_of_a_release(
+    void another_lineage_is_known_by_its_code_or_by_the_words_of_a_release(
             int code, String output, Trouble.Kind kind) {
         assertThat(MemberTroubles.ofFailure(pod(code, output), output).kind()).isEqualTo(kind);
     }

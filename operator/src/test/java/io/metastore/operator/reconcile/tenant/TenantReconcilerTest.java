@@ -428,22 +428,22 @@ final class TenantReconcilerTest extends ReconcilerFixture {
         publish(ALLOWING + ", " + OWN_BACKUP, TenantsSpec.RECOVERY_LEVEL);
         ask("");
         assertThat(reason("Ready")).isEqualTo("Adding");
-        publishHistory("False");
+        publishLineage("False");
         ask("");
         assertThat(reason("Ready")).isEqualTo("DataMissing");
         assertThat(tenants.register).isEmpty();
 
-        publishHistory("True");
+        publishLineage("True");
         ask("");
         assertThat(reason("Ready")).isEqualTo("SecretWorks");
 
-        publishHistory("False");
+        publishLineage("False");
         tenant.setStatus(null);
         ask("");
         assertThat(reason("Ready")).as("one that the cluster has").isEqualTo("SecretWorks");
     }
 
-    private void publishHistory(String accepted) {
+    private void publishLineage(String accepted) {
         String status =
                 "{\"status\":{\"conditions\":[{\"type\":\"HistoryAccepted\",\"status\":\"%s\"}]}}";
         client.resource(cluster)
