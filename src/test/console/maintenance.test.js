@@ -148,7 +148,7 @@ test('a damaged backup, a silent agent and a member without reports are named', 
   ]}));
   await open('overview');
   for (const text of ['/a\\u{202e}', 'Not ready damaged: <b>7</b> is missing', 'Not known', 'has not reported for 2 hr',
-    '2 spans cannot be restored', 'older program: m3']) {
+    '2 spans cannot be restored', 'they are down: m3']) {
     await page.locator('.continuous').getByText(text).waitFor();
   }
 });

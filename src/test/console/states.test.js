@@ -50,16 +50,16 @@ test('an upgrade that is not finished names the command and who is missing', asy
   const {page, store, open} = await openConsole(t);
   await withStatus(page, store, ({cluster}) => {
     const [own] = cluster.members;
-    const program = {version: '', commit: '', highestLevel: 0};
+    const program = {version: 'previous', commit: '', highestLevel: cluster.level - 1};
     cluster.members.push({...own, id: '2', name: 'older', state: {...own.state, role: 'follower', program}});
-    cluster.level = 0;
+    cluster.level -= 1;
   });
   for (const name of ['overview', 'members']) {
     await open(name);
     await page.getByRole('heading', {name: name === 'members' ? 'Members' : 'Healthy', level: 1}).waitFor();
     await page.getByText('Start older with the new program. Then run metastore upgrade finish.').waitFor();
     await page.getByText(/MetaStore \d\S*, etcd 3\./).waitFor();
-    await page.getByText(/MetaStore of level 0, etcd 3\./).waitFor();
+    await page.getByText(/MetaStore previous, etcd 3\./).waitFor();
   }
 });
 

@@ -70,13 +70,13 @@ test('the load names members that are missing, and shows names as text', async t
   const load = {requests: 812.3, writes: 811, bytes: 90211.5, events: 0};
   await answer(page, /\/api\/v1\/top\?/, 200, envelope({
     seconds: 3, approximate: false, total: load, agentPolls: 17,
-    members: [{id: '1', name: 'm1', state: 'counted', load}, {id: '2', name: 'm2', state: 'unsupported'}],
+    members: [{id: '1', name: 'm1', state: 'counted', load}, {id: '2', name: 'm2', state: 'busy'}],
     clients: [{user: '<b>alice</b>', address: '10.0.0.7', load}],
     connections: [{user: '<b>alice</b>', address: '10.0.0.7:51234', api: 'grpc', load}],
     prefixes: [{prefix: '', load}], keys: [{key64: '_w', range: true, load}],
   }));
   await open('top');
-  await page.getByText('m2 runs an older program.').waitFor();
+  await page.getByText('m2 runs too many measurements.').waitFor();
   await page.getByText('Not included: 17 polls per second').waitFor();
   for (const name of ['<b>alice</b>', '10.0.0.7:51234', /^\\xff ?\*$/]) await page.getByRole('link', {name}).waitFor();
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
@@ -95,7 +95,7 @@ test('each member has a row, and only the one that is the cause is marked', asyn
     member('m1', {vitals}),
     member('m2', {leader: true, vitals: {...vitals, latencyMillis: 4, pausedPercent: 78, cause: 'paused'}}),
     member('m3', {vitals: {...vitals, diskWaitMillis: 12_300, cause: 'disk', troubles: ['its disk hangs']}}),
-    member('m4'), member('m5', {state: 'unreachable', load: undefined}),
+    member('m4', {state: 'busy', load: undefined}), member('m5', {state: 'unreachable', load: undefined}),
   ]}));
   await open('top');
   await page.getByText('m2 is slow: its process did not run for 78% of the time.').waitFor();
@@ -105,7 +105,7 @@ test('each member has a row, and only the one that is the cause is marked', asyn
     'm1 CPU 31% Heap 120 MiB ≤ 1 s ≤ 2 ms 0%',
     'm2 Leader Slow CPU 31% Heap 120 MiB ≤ 4 ms ≤ 2 ms 78%',
     'm3 Slow CPU 31% Heap 120 MiB ≤ 1 s > 12.3 s 0%',
-    'm4 Older program – – –',
+    'm4 Too many measurements – – –',
     'm5 No response – – –',
   ]);
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);

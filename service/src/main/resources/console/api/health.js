@@ -17,7 +17,7 @@ export const health = new Store({status: null, at: 0, problem: null, leaderlessS
 const byName = (a, b) => Number(!a.name) - Number(!b.name)
   || a.name.localeCompare(b.name, 'en', {numeric: true});
 
-/** Why a member cannot do its work. Older programs do not tell it. @returns {string[]} */
+/** Why a member cannot do its work. @returns {string[]} */
 export const troublesOf = member => member.state?.troubles ?? [];
 
 /** The answer of /api/v1/status, with the members in the order of their names. */

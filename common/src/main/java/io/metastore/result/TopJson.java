@@ -52,7 +52,7 @@ public final class TopJson {
     @JsonInclude(NON_NULL)
     @Schema(
             description =
-                    "How a member was; missing for older programs. Latency and sync are upper bounds"
+                    "How a member was; missing if it was not counted. Latency and sync are upper bounds"
                             + " for 99 %, missing if none has ended; 16384 stands for more than 8192.")
     public record TopVitals(
             @Nullable Integer latencyMillis,

@@ -34,6 +34,7 @@ import io.metastore.api.tenant.TenantsGrpc;
 import io.metastore.client.grpc.Dialer;
 import io.metastore.client.grpc.Failover;
 import io.metastore.text.ExplainedFailure;
+import io.metastore.text.UnsupportedCluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -230,22 +231,22 @@ public final class ClusterClient implements AutoCloseable {
         }
     }
 
-    /** The status of a MetaStore cluster that can be a standby. */
+    /** The status of a cluster that must be MetaStore. */
     public StandbyStatusResponse status() {
         StandbyStatusResponse status = statusUnlessEtcd();
         if (status == null) {
-            throw new ExplainedFailure(
-                    this + " is etcd or an old MetaStore, which cannot be a standby");
-        }
-        if (status.getImportBytesMax() == 0) {
-            throw new ExplainedFailure(this + ": " + EtcdError.LEVEL_TOO_LOW.message());
+            throw new ExplainedFailure(this + " is etcd, which cannot be a standby");
         }
         return status;
     }
 
-    /** Null for etcd. A MetaStore from before standbys is a primary whose level is too low. */
+    /**
+     * Null for etcd.
+     *
+     * @throws UnsupportedCluster if it is a MetaStore that is too old
+     */
     public @Nullable StandbyStatusResponse statusUnlessEtcd() {
-        return repeat(this::askStatus).orElse(null);
+        return repeat(this::askSupportedStatus).orElse(null);
     }
 
     /** For etcd, that of a primary. */
@@ -255,9 +256,15 @@ public final class ClusterClient implements AutoCloseable {
                 .getState();
     }
 
-    /** Asks the present member. */
+    /** Asks the present member, and refuses it like {@link #statusUnlessEtcd}. */
     public boolean isEtcd() {
-        return askStatus().isEmpty();
+        return askSupportedStatus().isEmpty();
+    }
+
+    private Optional<StandbyStatusResponse> askSupportedStatus() {
+        Optional<StandbyStatusResponse> status = askStatus();
+        status.ifPresent(told -> UnsupportedCluster.requireLevel(this, told));
+        return status;
     }
 
     private Optional<StandbyStatusResponse> askStatus() {
@@ -265,9 +272,7 @@ public final class ClusterClient implements AutoCloseable {
         return askIfKnown(AdminGrpc.getStandbyStatusMethod(), request).or(this::statusOfOldRelease);
     }
 
-    /**
-     * The oldest releases cannot be standbys, and only their RaftKV service tells them from etcd.
-     */
+    /** The oldest releases must be refused, and only their RaftKV service tells them from etcd. */
     private Optional<StandbyStatusResponse> statusOfOldRelease() {
         var request = GetNodeInfoRequest.getDefaultInstance();
         return askIfKnown(RaftKVServiceGrpc.getGetNodeInfoMethod(), request)
@@ -284,7 +289,7 @@ public final class ClusterClient implements AutoCloseable {
         return TenantPhase.of(tenant).isHome();
     }
 
-    /** It is empty in etcd, in an older MetaStore, and for the client of a tenant. */
+    /** It is empty in etcd, and for the client of a tenant. */
     public ListTenantsResponse listing(boolean brief) {
         return repeat(() -> askTenants(brief));
     }

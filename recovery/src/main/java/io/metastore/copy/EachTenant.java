@@ -209,10 +209,7 @@ public final class EachTenant implements Health, AutoCloseable {
             if (slot.busy || platform.steadyMillis() < slot.retryMillis) {
                 continue;
             }
-            // An older member does not tell whether leases, users or indexes have changed.
-            if (tenant.getChangedIndex() == 0
-                    || !Objects.equals(tenant, slot.copied)
-                    || !slot.job.idle(now.getListedMillis())) {
+            if (!Objects.equals(tenant, slot.copied) || !slot.job.idle(now.getListedMillis())) {
                 slot.copied = null;
                 due.add(slot);
             } else if (slot.job.hasLongWork()) {

@@ -58,8 +58,7 @@ final class TenantListing {
         // A member without a leader lists what it last knew, so a read has to succeed there first.
         var unused = cluster.acceptingStandby().ask(KVGrpc.getRangeMethod(), ClusterClient.CURRENT);
         ListTenantsResponse brief = cluster.askTenants(true);
-        if (brief.getChangedIndex() != settings.getChangedIndex()
-                || (brief.getChangedIndex() == 0 && brief.getTenantsCount() > 0)) {
+        if (brief.getChangedIndex() != settings.getChangedIndex()) {
             settings =
                     cluster.askTenants(false).toBuilder()
                             .setChangedIndex(brief.getChangedIndex())

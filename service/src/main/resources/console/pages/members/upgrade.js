@@ -5,12 +5,11 @@ import {memberText} from '../../parts/key-name.js';
 import {rich} from '../../parts/rich-text.js';
 
 /**
- * MetaStore's version of a member, and that of etcd. Programs of level 0 do not tell the first.
+ * MetaStore's version of a member, and that of etcd. 
  *
- * @param {{program?: {version: string}, version: string}} state
+ * @param {{program: {version: string}, version: string}} state
  */
-export const versionOf = ({program, version}) =>
-  t('members.version', {version: program?.version || t('members.versionUnknown'), etcd: version});
+export const versionOf = ({program, version}) => t('members.version', {version: program.version, etcd: version});
 
 /**
  * Says that an upgrade is not finished, and what is next.

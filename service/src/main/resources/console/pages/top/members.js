@@ -42,12 +42,11 @@ function faultsOf(member) {
 /** @param {{member: Member}} props */
 function Who({member}) {
   const {state, leader, vitals} = member;
-  const lacks = state === 'counted' ? 'unsupported' : state;
   return html`<span class="who"><strong><${Name} text=${member.name || member.id} /></strong>
       ${leader && html`<${Badge} tone="accent">${t('overview.leader')}<//>`}
       ${vitals && vitals.cause !== 'none' && html`<${Badge} tone="bad">${t('top.isSlow')}<//>`}
       ${vitals?.cause === 'none' && vitals.troubles.length > 0 && html`<${Badge} tone="bad">${t('overview.sickBadge')}<//>`}
-      ${!vitals && html`<${Badge} tone=${lacks === 'unreachable' ? 'bad' : 'quiet'}>${t(`top.state.${lacks}`)}<//>`}</span>
+      ${state !== 'counted' && html`<${Badge} tone=${state === 'unreachable' ? 'bad' : 'quiet'}>${t(`top.state.${state}`)}<//>`}</span>
     ${vitals && html`<div class="quiet narrow">${t('top.column.cpu')} ${percent(vitals.cpuPercent)}<br />
       ${t('top.column.heap')} ${bytes(vitals.heapBytes)}</div>`}`;
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.metastore.api.admin.ChangeModeRequest.Action;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.etcdserverpb.AuthRoleAddRequest;
+import io.metastore.text.UnsupportedCluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -175,10 +176,12 @@ final class EtcdSwitchTest {
     }
 
     @Test
-    void an_old_metastore_is_not_taken_for_etcd() throws Exception {
+    void an_old_metastore_is_refused_and_not_taken_for_etcd() throws Exception {
         etcd.oldMetaStore = true;
 
-        assertEnds(start("switch", 0, "--dry-run"), 1, "Upgrade it first");
+        assertEnds(start("switch", 0, "--dry-run"), 1, UnsupportedCluster.TOO_OLD);
+        running.get(0).kill();
+        assertEnds(start("follow", 0), 1, UnsupportedCluster.TOO_OLD);
     }
 
     @Test
@@ -206,16 +209,26 @@ final class EtcdSwitchTest {
     @Test
     void an_etcd_that_is_too_old_ends_the_agent() throws Exception {
         etcd.version = "3.4.16";
-        var agent =
-                new BackgroundRun(
-                        running,
-                        List.of(
-                                "backup",
-                                "run",
-                                "--allow-unencrypted",
-                                directory.resolve("location").toString(),
-                                "--endpoints=" + etcd.urls.get(0),
-                                "--work-dir=" + directory.resolve("agent")));
-        assertEnds(agent, 1, "runs etcd 3.4.16; the source must be MetaStore or etcd 3.5 to 3.7");
+
+        assertEnds(agent(), 1, "runs etcd 3.4.16; the source must be MetaStore or etcd 3.5 to 3.7");
+    }
+
+    @Test
+    void a_metastore_that_is_too_old_ends_the_agent() throws Exception {
+        etcd.oldMetaStore = true;
+
+        assertEnds(agent(), 1, UnsupportedCluster.TOO_OLD);
+    }
+
+    private BackgroundRun agent() {
+        return new BackgroundRun(
+                running,
+                List.of(
+                        "backup",
+                        "run",
+                        "--allow-unencrypted",
+                        directory.resolve("location").toString(),
+                        "--endpoints=" + etcd.urls.get(0),
+                        "--work-dir=" + directory.resolve("agent")));
     }
 }

@@ -10,6 +10,8 @@ import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import io.metastore.api.EtcdError;
 import io.metastore.api.admin.AdminGrpc;
+import io.metastore.api.admin.StandbyStatusRequest;
+import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.api.admin.VersionRequest;
 import io.metastore.api.admin.VersionResponse;
 import io.metastore.api.etcdserverpb.AlarmMember;
@@ -68,6 +70,7 @@ final class FakeMember implements AutoCloseable {
     boolean alarm;
     volatile boolean full;
     boolean keysOfOthers;
+    volatile boolean isTooOld;
     @Nullable Status failure;
 
     /** Null for a member that does not tell it. */
@@ -111,6 +114,13 @@ final class FakeMember implements AutoCloseable {
     }
 
     private final class Admin extends AdminGrpc.AdminImplBase {
+        @Override
+        public void standbyStatus(
+                StandbyStatusRequest request, StreamObserver<StandbyStatusResponse> to) {
+            to.onNext(StandbyStatusResponse.newBuilder().setTakesProvenance(!isTooOld).build());
+            to.onCompleted();
+        }
+
         @Override
         public void version(VersionRequest request, StreamObserver<VersionResponse> observer) {
             if (version == null) {

@@ -330,7 +330,7 @@ final class StandbyTest {
             Mode mode, long lagMillis, int code, String text) {
         var status =
                 StandbyStatusResponse.newBuilder()
-                        .setImportBytesMax(1)
+                        .setTakesProvenance(true)
                         .setLagMillis(lagMillis)
                         .setFollowing(true);
         status.getStateBuilder().setMode(mode);

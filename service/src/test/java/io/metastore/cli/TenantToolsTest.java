@@ -11,7 +11,6 @@ import io.metastore.api.admin.ChangeModeRequest;
 import io.metastore.api.admin.ChangeModeRequest.Action;
 import io.metastore.api.admin.ImportRequest;
 import io.metastore.api.admin.StandbyState.Mode;
-import io.metastore.api.admin.VersionResponse;
 import io.metastore.api.etcdserverpb.AuthenticateRequest;
 import io.metastore.api.tenant.AddTenantRequest;
 import io.metastore.api.tenant.TenantInfo;
@@ -31,6 +30,7 @@ import io.metastore.node.VirtualMember;
 import io.metastore.node.access.Caller;
 import io.metastore.node.tenancy.TenantService;
 import io.metastore.node.tenancy.TenantTrust;
+import io.metastore.text.UnsupportedCluster;
 import io.metastore.tls.Identity;
 import io.metastore.tls.KeyFiles;
 import io.metastore.tls.PemFile;
@@ -156,7 +156,7 @@ class TenantToolsTest {
     }
 
     @Test
-    void restore_adds_no_tenant_below_level_8_and_takes_one_whose_first_copy_was_cut_off() {
+    void restore_refuses_an_old_cluster_and_takes_one_whose_first_copy_was_cut_off() {
         var tool = new ToolRun();
         String[] restore = {
             "restore",
@@ -165,13 +165,27 @@ class TenantToolsTest {
             "--from-tenant=default"
         };
         try (var old = new FakeMember()) {
-            old.version = VersionResponse.newBuilder().setLevel(7).build();
+            old.isTooOld = true;
             assertThat(tool.ask(old, "tenant", restore)).isOne();
-            assertThat(tool.err()).contains("only from level 8 on");
+            assertThat(tool.err()).contains(UnsupportedCluster.TOO_OLD);
+
+            old.isTooOld = false;
 
             old.tenants.add(TenantInfo.newBuilder().setName("acme").setMode("loading").build());
             assertThat(tool.ask(old, "tenant", restore)).isOne();
             assertThat(tool.err()).as("the next check").contains("the quota is");
+        }
+    }
+
+    @Test
+    void apply_lets_no_tenant_of_an_old_cluster_wait_for_its_data() throws Exception {
+        Path list = Files.writeString(files.resolve("old.yaml"), "items: [{name: acme, keys: 5}]");
+        var tool = new ToolRun();
+        try (var old = new FakeMember()) {
+            old.isTooOld = true;
+
+            assertThat(tool.ask(old, "tenant", "apply", "--file=" + list)).isOne();
+            assertThat(tool.err()).contains(UnsupportedCluster.TOO_OLD);
         }
     }
 

@@ -18,9 +18,6 @@ import io.metastore.api.admin.TopRequest;
 import io.metastore.api.admin.TopResponse;
 import io.metastore.api.admin.TopRow;
 import io.metastore.api.admin.Vitals;
-import io.metastore.api.etcdserverpb.Member;
-import io.metastore.api.etcdserverpb.MemberListResponse;
-import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.api.tenant.ListTenantsRequest;
 import io.metastore.api.tenant.ListTenantsResponse;
 import io.metastore.api.tenant.TenantInfo;
@@ -43,7 +40,7 @@ final class TopCommandTest {
                     .setIntervalMillis(3000)
                     .setTotal(BOTH)
                     .addMembers(member(1, State.COUNTED).setLoad(BOTH).setVitals(vitals()))
-                    .addMembers(member(2, State.UNSUPPORTED))
+                    .addMembers(member(2, State.BUSY))
                     .addMembers(member(3, State.UNREACHABLE))
                     .addClients(client("10.0.0.7", "", BOTH))
                     .addConnections(client("10.0.0.7:1", "grpc", WRITER))
@@ -148,9 +145,9 @@ final class TopCommandTest {
 
                              REQ/S  LATENCY     SYNC  PAUSED   CPU        HEAP  MEMBER
                              1,201    1.0 s     2 ms      0%   31%  120 MB 12%  m1
-                                 -        -        -       -     -           -  m2 (older)
+                                 -        -        -       -     -           -  m2 (busy)
                                  -        -        -       -     -           -  m3 (SILENT)
-                        Not counted: m2 runs an older program
+                        Not counted: m2 runs too many measurements
                         Not counted: m3 does not respond
                         Tenants waiting for data (1 of 1): acme
 
@@ -194,7 +191,6 @@ final class TopCommandTest {
                                         .setVitals(paused)
                                         .setLeader(true))
                         .addMembers(member(2, State.COUNTED).setLoad(LISTER).setVitals(hung))
-                        .addMembers(member(3, State.COUNTED).setLoad(LISTER))
                         .build();
 
         assertThat(script.run("top", "--once")).isZero();
@@ -204,12 +200,10 @@ final class TopCommandTest {
                         """
                                1.0    1.0 s     2 ms     78%   31%  120 MB 12%  m1 (leader, SLOW)
                                1.0    1.0 s  >12.3 s      0%   31%  120 MB 12%  m2 (SLOW)
-                               1.0        -        -       -     -           -  m3 (older)
                         m1 is slow: its process did not run for 78% of the time
                         m2 is slow: a write has been waiting for its disk for 12.3 s
                         m2 is sick: it says\\nmuch much much much much much much much much much much
                           much much much more
-                        m3 runs an older program, which tells only its requests
                         """);
         assertThat(script.run("top", "--once", "-w", "table")).isZero();
         assertThat(script.out().lines()).allMatch(line -> line.length() <= 80);
@@ -232,8 +226,7 @@ final class TopCommandTest {
 
         assertThat(script.out())
                 .hasLineCount(1)
-                .contains(
-                        "{\"id\":\"2\",\"name\":\"m2\",\"state\":\"unsupported\",\"leader\":false}")
+                .contains("{\"id\":\"2\",\"name\":\"m2\",\"state\":\"busy\",\"leader\":false}")
                 .contains(
                         "\"vitals\":{\"latencyMillis\":1024,\"syncMillis\":2,\"diskWaitMillis\":0,")
                 .contains("\"troubles\":[],\"cause\":\"none\"}", "\"cut\":[]")
@@ -292,21 +285,11 @@ final class TopCommandTest {
     }
 
     @Test
-    void a_member_with_an_older_program_leads_to_one_that_can_count() {
-        try (var old = new CannedServer(new AdminGrpc.AdminImplBase() {})) {
-            var run = new EtcdctlRun(old.endpoint()).asMetastore();
-            old.reply("Maintenance/Status", StatusResponse.getDefaultInstance());
-            server.reply("Maintenance/Status", StatusResponse.getDefaultInstance());
-            old.reply("Cluster/MemberList", MemberListResponse.getDefaultInstance());
-            assertThat(run.run("top", "--once")).isEqualTo(1);
-            assertThat(run.err()).contains("runs etcd or an older program");
-
-            var other = Member.newBuilder().addClientURLs("http://" + server.endpoint());
-            old.reply(
-                    "Cluster/MemberList",
-                    MemberListResponse.newBuilder().addMembers(other).build());
-
-            assertThat(run.run("top", "--once")).as(run.err()).isZero();
+    void a_member_that_cannot_count_is_etcd_or_too_old() {
+        try (var other = new CannedServer(new AdminGrpc.AdminImplBase() {})) {
+            var run = new EtcdctlRun(other.endpoint()).asMetastore();
+            assertThat(run.run("top", "--once")).isOne();
+            assertThat(run.err()).contains("so it is etcd, or a MetaStore before 0.7.0");
         }
     }
 

@@ -30,7 +30,7 @@ final class UpgradeCommandsTest {
 
     private final Admin admin = new Admin();
     private final CannedServer upgraded = new CannedServer(admin);
-    private final CannedServer old = new CannedServer(new AdminGrpc.AdminImplBase() {});
+    private final CannedServer learner = new CannedServer(new Learner());
     private final EtcdctlRun script = new EtcdctlRun(upgraded.endpoint()).asMetastore();
     private final EtcdctlRun person = new EtcdctlRun(upgraded.endpoint()).forPeople();
 
@@ -63,6 +63,14 @@ final class UpgradeCommandsTest {
         }
     }
 
+    private static final class Learner extends AdminGrpc.AdminImplBase {
+        @Override
+        public void finishUpgrade(
+                FinishUpgradeRequest request, StreamObserver<FinishUpgradeResponse> to) {
+            to.onError(EtcdError.NOT_SUPPORTED_FOR_LEARNER.toStatus().asRuntimeException());
+        }
+    }
+
     private static MemberVersion.Builder member(int id) {
         return MemberVersion.newBuilder().setId(id).setName("m" + id);
     }
@@ -80,7 +88,7 @@ final class UpgradeCommandsTest {
     @AfterEach
     void stop() {
         upgraded.close();
-        old.close();
+        learner.close();
     }
 
     @Test
@@ -171,30 +179,36 @@ final class UpgradeCommandsTest {
     }
 
     @Test
-    void an_old_member_leads_to_a_new_one() {
-        join(old, 7, old, upgraded);
+    void a_learner_leads_to_a_voter() {
+        join(learner, 7, learner, upgraded);
         join(upgraded, 7);
 
-        assertThat(script.run("upgrade", "status", "--endpoints", old.endpoint())).isZero();
-        assertThat(script.out()).contains("All members are ready");
+        assertThat(script.run("upgrade", "finish", "--yes", "--endpoints", learner.endpoint()))
+                .isZero();
+        assertThat(admin.finishes).isOne();
     }
 
     @Test
     void another_cluster_at_the_url_of_a_member_is_left_alone() {
-        join(old, 7, old, upgraded);
+        join(learner, 7, learner, upgraded);
         join(upgraded, 8);
 
-        assertThat(script.run("upgrade", "finish", "--yes", "--endpoints", old.endpoint())).isOne();
+        assertThat(script.run("upgrade", "finish", "--yes", "--endpoints", learner.endpoint()))
+                .isOne();
         assertThat(script.err()).contains(upgraded.endpoint() + " belongs to another cluster");
         assertThat(admin.finishes).isZero();
     }
 
     @Test
-    void a_cluster_of_old_members_is_told_how_to_start() {
-        join(old, 7, old);
-
-        assertThat(script.run("upgrade", "status", "--endpoints", old.endpoint())).isOne();
-        assertThat(script.err()).contains("the cluster is at level 0", "restart the members");
+    void a_member_without_levels_is_told_the_two_ways() {
+        try (var ancient = new CannedServer(new AdminGrpc.AdminImplBase() {})) {
+            assertThat(script.run("upgrade", "status", "--endpoints", ancient.endpoint())).isOne();
+        }
+        assertThat(script.err())
+                .contains(
+                        "it is etcd, or",
+                        "to 0.7.0 and run metastore upgrade finish",
+                        "stop all its members");
     }
 
     @Test

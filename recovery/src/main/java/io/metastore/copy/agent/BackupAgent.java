@@ -28,6 +28,7 @@ import io.metastore.feed.SegmentHeader;
 import io.metastore.feed.SegmentHeaderOrBuilder;
 import io.metastore.feed.TenantRoll;
 import io.metastore.text.ExplainedFailure;
+import io.metastore.text.UnsupportedCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -102,7 +103,7 @@ public final class BackupAgent {
             do {
                 try {
                     takeTurn();
-                } catch (Feed.Unsupported | LocationException.Replaced e) {
+                } catch (UnsupportedCluster | LocationException.Replaced e) {
                     throw e;
                 } catch (IOException | UncheckedIOException | ExplainedFailure e) {
                     log.failed("use the location", e);
@@ -312,7 +313,7 @@ public final class BackupAgent {
             for (int failures = 0; goesOn(); ) {
                 try {
                     follow();
-                } catch (Feed.Unsupported | LocationException.Replaced e) {
+                } catch (UnsupportedCluster | LocationException.Replaced e) {
                     throw e;
                 } catch (IOException | ExplainedFailure e) {
                     log.failed("read the changes", e);

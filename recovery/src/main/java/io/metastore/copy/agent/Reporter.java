@@ -25,7 +25,7 @@ public final class Reporter implements AutoCloseable {
     private static final long FIRST_PAUSE_MILLIS = 500;
     private static final long PAUSE_MILLIS = 10_000;
 
-    /** etcd never learns the request, but a MetaStore may be upgraded. */
+    /** etcd never learns the request, but MetaStore may take its place. */
     private static final long UNKNOWN_PAUSE_MILLIS = 5 * 60_000;
 
     /** Others may delete old files. Listing them all is too dear for each report. */

@@ -31,10 +31,9 @@ import org.jspecify.annotations.Nullable;
  * revision do not tell: a cluster that has lost its disks starts again with the same ID, and
  * perhaps nobody has ever written to "default".
  *
- * <p>MetaStore answers the question itself. With etcd and earlier releases, a number that has
- * fallen gives another history away. A connection can be replaced unnoticed, so ask <em>after</em>
- * reading what is to count. Used by one thread. A request that fails throws a {@link
- * StatusRuntimeException}.
+ * <p>MetaStore answers the question itself. With etcd, a number that has fallen gives another
+ * history away. A connection can be replaced unnoticed, so ask <em>after</em> reading what is to
+ * count. Used by one thread. A request that fails throws a {@link StatusRuntimeException}.
  */
 public final class Continuity {
     /** The clocks of a reader and a member may differ by so much. */

@@ -14,6 +14,7 @@ import io.metastore.feed.Base;
 import io.metastore.feed.Changes;
 import io.metastore.feed.Position;
 import io.metastore.text.ExplainedFailure;
+import io.metastore.text.UnsupportedCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -63,15 +64,6 @@ public final class Feed implements AutoCloseable {
     @FunctionalInterface
     public interface Keeper {
         Base keep(Path snapshot, long revision) throws IOException;
-    }
-
-    /** The cluster can never be read. */
-    public static final class Unsupported extends ExplainedFailure {
-        private static final long serialVersionUID = 1L;
-
-        Unsupported(ClusterClient site, String what) {
-            super("%s %s; the source must be MetaStore or etcd 3.5 to 3.7".formatted(site, what));
-        }
     }
 
     private final ClusterClient site;
@@ -129,9 +121,14 @@ public final class Feed implements AutoCloseable {
         }
         int minor = Integer.parseInt(version.group(1));
         if (minor < 5) {
-            throw new Unsupported(site, "runs etcd " + status.getVersion());
+            throw unsupported(site, "runs etcd " + status.getVersion());
         }
         return 1000 * minor + Integer.parseInt(version.group(2));
+    }
+
+    private static UnsupportedCluster unsupported(ClusterClient site, String what) {
+        return new UnsupportedCluster(
+                "%s %s; the source must be MetaStore or etcd 3.5 to 3.7".formatted(site, what));
     }
 
     /** A proxy without a member gives the same code, with another text. */
@@ -139,7 +136,7 @@ public final class Feed implements AutoCloseable {
         String reason = String.valueOf(failure.getStatus().getDescription());
         if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED
                 && reason.startsWith("unknown ")) {
-            throw new Unsupported(site, "lacks a part of etcd's API (%s)".formatted(reason));
+            throw unsupported(site, "lacks a part of etcd's API (%s)".formatted(reason));
         }
     }
 

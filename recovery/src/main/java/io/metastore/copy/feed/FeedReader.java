@@ -1,7 +1,6 @@
 package io.metastore.copy.feed;
 
 import com.google.protobuf.ByteString;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
 import io.metastore.api.admin.AdminGrpc;
@@ -99,8 +98,8 @@ final class FeedReader implements AutoCloseable {
     private long silentMillis;
     private boolean marked;
 
-    /** Until the cluster turns out to be etcd or an older MetaStore. */
-    private boolean asksForIndexes;
+    /** Etcd has none. */
+    private final boolean asksForIndexes;
 
     /**
      * @param from without a revision to begin at the current revision
@@ -351,16 +350,9 @@ final class FeedReader implements AutoCloseable {
     /** Each mark has all declarations, so a receiver needs to remember none. */
     private void addIndexes(CompletableFuture<ListIndexesResponse> asked, Changes.Builder mark) {
         mark.clearIndexes();
-        try {
-            site.await(asked, site.timeoutMillis())
-                    .getIndexesList()
-                    .forEach(status -> mark.getIndexesBuilder().addIndexes(status.getIndex()));
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
-                throw e;
-            }
-            asksForIndexes = false;
-        }
+        site.await(asked, site.timeoutMillis())
+                .getIndexesList()
+                .forEach(status -> mark.getIndexesBuilder().addIndexes(status.getIndex()));
     }
 
     /** Reads linearizably, and at the known compact revision, which fails if there is a new one. */

@@ -66,7 +66,6 @@ public final class Epoch implements AutoCloseable {
     private final ImportSender sender;
     private final CompletableFuture<?> thread;
     private volatile Channel channel;
-    private boolean lacksIndexes;
 
     /** Takes over the standby, unless it has changed since it had the status of the claim. */
     public Epoch(ClusterClient target, ChangeModeRequest.Builder claim, Observer observer) {
@@ -179,11 +178,6 @@ public final class Epoch implements AutoCloseable {
         return sender.isFlushed() ? status() : null;
     }
 
-    /** Whether indexes have been left out, because the level of the standby is too low. */
-    boolean lacksIndexes() {
-        return lacksIndexes;
-    }
-
     /** Throws what has ended the epoch, if anything has. */
     void check() {
         Platform.check(thread);
@@ -191,23 +185,12 @@ public final class Epoch implements AutoCloseable {
 
     /** Passes a step to the standby, and waits until there is room for more. */
     void send(ImportStep step) {
-        if (step.getChanges().hasIndexes() && !status().getTakesIndexes()) {
-            // An index of the source must not end the copy.
-            lacksIndexes = true;
-            Changes.Builder withoutIndexes = step.getChanges().toBuilder().clearIndexes();
-            sender.add(step.toBuilder().setChanges(withoutIndexes).build());
-        } else {
-            sender.add(step);
-        }
+        sender.add(step);
         await(sender::hasRoom);
     }
 
     void send(Changes step) {
-        Changes known =
-                step.hasProvenance() && !status().getTakesProvenance()
-                        ? step.toBuilder().clearProvenance().build()
-                        : step;
-        send(ImportStep.newBuilder().setChanges(known).build());
+        send(ImportStep.newBuilder().setChanges(step).build());
     }
 
     /** Names the history of the steps that follow. */

@@ -14,6 +14,7 @@ import io.metastore.feed.Changes;
 import io.metastore.feed.Obstacles;
 import io.metastore.feed.Position;
 import io.metastore.text.ExplainedFailure;
+import io.metastore.text.UnsupportedCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -72,7 +73,7 @@ public final class Follower {
     private boolean wasStandby;
 
     private boolean hasReachedSource;
-    private boolean hasMissedIndexes;
+
     private int breaks;
 
     /**
@@ -196,7 +197,7 @@ public final class Follower {
                 Feed.requireReadable(source);
                 hasReachedSource = true;
             }
-        } catch (Pairing.Mismatch | Feed.Unsupported e) {
+        } catch (Pairing.Mismatch | UnsupportedCluster e) {
             throw e;
         } catch (ImportSender.Displaced e) {
             ownEpoch = 0;
@@ -293,7 +294,7 @@ public final class Follower {
     }
 
     private Position position(StandbyStatusResponse standby) {
-        return status.withProvenance(PastEvents.position(target, standby), standby.getState());
+        return PastEvents.position(target, standby);
     }
 
     /** Returns why it cannot go on, or nothing if another epoch can. */
@@ -401,11 +402,6 @@ public final class Follower {
                 },
                 epoch::flush);
         epoch.check();
-        if (epoch.lacksIndexes() && !hasMissedIndexes) {
-            hasMissedIndexes = true;
-            log.log(
-                    "the standby gets the indexes of the source only after metastore upgrade finish there");
-        }
     }
 
     /** The marks of a revision come after its events. The last step of those may be empty. */

@@ -108,7 +108,7 @@ public final class FollowerStatus implements Health, Epoch.Observer {
         standby = status;
         primaries.add(state.getPrimary());
         if (state.getMode() == Mode.STANDBY && !Obstacles.hasOtherHistory(state)) {
-            followed = withProvenance(PastEvents.position(status), state);
+            followed = PastEvents.position(status);
         } else if (!state.hasPromotion()) {
             followed = null;
         }
@@ -120,14 +120,6 @@ public final class FollowerStatus implements Health, Epoch.Observer {
      */
     @Nullable Position followed() {
         return followed;
-    }
-
-    /** A standby below level 9 remembers no provenance, but this process does. */
-    Position withProvenance(Position position, StandbyState state) {
-        Position read = lastRead;
-        return state.hasProvenance() || read.getClusterId() != position.getClusterId()
-                ? position
-                : position.toBuilder().setProvenance(read.getProvenance()).build();
     }
 
     public boolean hasOtherHistory() {

@@ -71,7 +71,7 @@ public final class LastChanges implements AutoCloseable {
         for (RepeatableWrite write : page.getWritesList()) {
             epoch.send(ImportStep.newBuilder().setRepeatable(write).build());
         }
-        if (page.hasTokens() && epoch.status().getTakesTokens()) {
+        if (page.hasTokens()) {
             epoch.send(ImportStep.newBuilder().setTokens(page.getTokens()).build());
         }
     }

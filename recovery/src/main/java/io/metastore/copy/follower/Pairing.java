@@ -32,11 +32,7 @@ final class Pairing {
         if (seen == null) {
             throw new Mismatch(target + " is etcd, which cannot be a standby. " + FLAGS);
         }
-        if (seen.getImportBytesMax() == 0) {
-            throw new Mismatch(
-                    target
-                            + " cannot be a standby yet. Upgrade it, and run metastore upgrade finish");
-        }
+
         return seen;
     }
 

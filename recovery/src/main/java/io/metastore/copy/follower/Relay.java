@@ -17,6 +17,7 @@ import io.metastore.feed.Changes;
 import io.metastore.feed.Position;
 import io.metastore.standby.StandbyStore;
 import io.metastore.text.ExplainedFailure;
+import io.metastore.text.UnsupportedCluster;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -86,7 +87,7 @@ final class Relay implements AutoCloseable {
             return !thread.isDone() && !reader.lacksUsers;
         } catch (FeedBreak e) {
             thread.complete(e);
-        } catch (Epoch.Rejected | Feed.Unsupported e) {
+        } catch (Epoch.Rejected | UnsupportedCluster e) {
             thread.completeExceptionally(e);
         } catch (IOException | ExplainedFailure e) {
             status.log.failed("follow", e);
@@ -201,7 +202,7 @@ final class Relay implements AutoCloseable {
                         read(false);
                     } catch (FeedBreak e) {
                         return e;
-                    } catch (Feed.Unsupported e) {
+                    } catch (UnsupportedCluster e) {
                         throw e;
                     } catch (IOException | ExplainedFailure e) {
                         status.log.failed("follow", e);

@@ -185,8 +185,7 @@ final class Answers {
             return LeaseTimeToLiveResponse.newBuilder()
                     .setGrantedTTL(member.leases().getOrDefault(lease.getID(), 0L))
                     .build();
-        } else if (cluster.etcd
-                || (request instanceof HistoryRequest && !cluster.home.knowsHistories)) {
+        } else if (cluster.etcd) {
             throw Status.UNIMPLEMENTED.withDescription("unknown service").asRuntimeException();
         } else if (request instanceof HistoryRequest history) {
             return cluster.home.identity.respond(history, cluster.id ^ cluster.home.id);

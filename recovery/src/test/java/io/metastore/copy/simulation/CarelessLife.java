@@ -56,14 +56,13 @@ final class CarelessLife {
     private final List<Disks> stoppedClusters = new ArrayList<>();
     private final Set<String> happened = new TreeSet<>();
 
-    private CarelessLife(Stage stage, boolean hasIdentity) {
+    private CarelessLife(Stage stage) {
         this.stage = stage;
         this.world = stage.world;
         this.cluster = stage.source.cluster;
         this.production = new Production(stage);
         this.services = List.of(stage.agent, stage.follower);
-        this.hasIdentity = hasIdentity;
-        cluster.knowsHistories = hasIdentity;
+        this.hasIdentity = !cluster.etcd;
         stage.hasTenants = true;
         stage.settings =
                 new AgentSettings(
@@ -73,10 +72,10 @@ final class CarelessLife {
                         1 << 30);
     }
 
-    /** Returns what has happened. Of six sources, one is etcd and one an earlier release. */
+    /** Returns what has happened. Of six sources, one is etcd. */
     static Set<String> run(long seed, Path directory) {
         try (var stage = new Stage(seed, seed % 6 == 5, directory)) {
-            var life = new CarelessLife(stage, seed % 6 < 4);
+            var life = new CarelessLife(stage);
             try {
                 life.live();
             } catch (IOException | RuntimeException | AssertionError e) {

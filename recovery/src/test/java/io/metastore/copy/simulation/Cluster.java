@@ -65,9 +65,6 @@ class Cluster {
     /** That of its home counts. */
     Log identity;
 
-    /** False for a MetaStore before 0.6.0. */
-    boolean knowsHistories = true;
-
     /** How many requests have reached it. */
     long requests;
 

@@ -235,7 +235,6 @@ final class PoolCluster extends Cluster {
                             || record().getPlace() == TenantPlace.ARRIVING;
             return super.completed(status).toBuilder()
                     .setClusterId(copy ? home.id ^ number : id)
-                    .setTakesTokens(true)
                     .build();
         }
 

@@ -124,13 +124,8 @@ public final class TopService {
 
     private CompletableFuture<TopResponse> ask(Member member, TopRequest request, int millis) {
         long timeoutMillis = millis + RESPONSE_MILLIS_MAX;
-        Function<Throwable, State> state =
-                failure ->
-                        PeerRequestSender.isUnknownRequest(failure)
-                                ? State.UNSUPPORTED
-                                : State.UNREACHABLE;
         var asked = peers.top(member.getID(), request, timeoutMillis).toCompletableFuture();
-        var report = asked.exceptionally(failure -> only(state.apply(failure)));
+        var report = asked.exceptionally(failure -> only(State.UNREACHABLE));
         // The threads of the peer connections, which count that timeout, may wait for the disk.
         reserve.after(
                 timeoutMillis + RESERVE_MILLIS, () -> report.complete(only(State.UNREACHABLE)));

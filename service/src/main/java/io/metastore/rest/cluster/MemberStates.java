@@ -41,7 +41,7 @@ public final class MemberStates {
                     List<String> troubles,
             @Schema(description = "Whether its disk is almost full.") boolean shortOfSpace) {}
 
-    @Schema(description = "A build of MetaStore. At level 0, version and commit are empty.")
+    @Schema(description = "A build of MetaStore.")
     public record Program(String version, String commit, int highestLevel) {
         static Program of(VersionResponse known) {
             var program = known.getProgram();

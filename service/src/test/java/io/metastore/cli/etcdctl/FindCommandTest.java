@@ -8,6 +8,7 @@ import io.metastore.api.admin.SearchResponse;
 import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.grpc.SoloServer;
+import io.metastore.text.UnsupportedCluster;
 import java.io.ByteArrayInputStream;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -108,19 +109,14 @@ final class FindCommandTest {
     }
 
     @Test
-    void the_command_does_not_trust_a_member_with_earlier_rules() {
+    void the_command_refuses_a_member_with_earlier_rules() {
         try (var server = new CannedServer()) {
             server.reply("metastore.v1.Admin/Search", SearchResponse.getDefaultInstance());
-            var key =
-                    KeyValue.newBuilder()
-                            .setKey(ByteString.copyFromUtf8("/db"))
-                            .setValue(ByteString.copyFromUtf8("{\"host\": \"db.internal\"}"));
-            server.reply("KV/Range", RangeResponse.newBuilder().addKvs(key).build());
             EtcdctlRun script = new EtcdctlRun(server.endpoint()).asMetastore();
 
-            assertThat(script.run("find", "--where=host=\"db.internal\"")).isZero();
+            assertThat(script.run("find", "--where=host=\"db.internal\"")).isOne();
 
-            assertThat(script.out()).isEqualTo("/db\n");
+            assertThat(script.err()).contains(UnsupportedCluster.TOO_OLD);
         }
     }
 

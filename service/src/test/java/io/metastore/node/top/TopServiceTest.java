@@ -107,7 +107,7 @@ final class TopServiceTest {
                 .containsExactly(
                         tuple("m1", State.COUNTED),
                         tuple("m2", State.COUNTED),
-                        tuple("m3", State.UNSUPPORTED),
+                        tuple("m3", State.UNREACHABLE),
                         tuple("m4", State.UNREACHABLE));
     }
 

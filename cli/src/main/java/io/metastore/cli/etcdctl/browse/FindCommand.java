@@ -24,6 +24,7 @@ import io.metastore.query.ByteSearch;
 import io.metastore.query.Omissions;
 import io.metastore.query.Query;
 import io.metastore.query.QueryException;
+import io.metastore.text.UnsupportedCluster;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -114,8 +115,7 @@ public final class FindCommand {
 
     private int run() {
         Optional<SearchResponse> first = query.isEmpty() ? Optional.empty() : firstPage();
-        // A member without a release reads conditions by other rules, and hides what it misses.
-        if (first.isPresent() && !first.get().getKubernetesRelease().isEmpty()) {
+        if (first.isPresent()) {
             searchOnMember(first.get());
         } else {
             searchHereIfPermitted();
@@ -133,12 +133,7 @@ public final class FindCommand {
             if (hasRead || !EtcdError.PERMISSION_DENIED.message().equals(message)) {
                 throw failure;
             }
-            SearchResponse first = firstPage().orElseThrow(() -> failure);
-            if (!query.isEmpty() && first.getKubernetesRelease().isEmpty()) {
-                call.note(
-                        "this member is an earlier MetaStore: it takes quotes as part of a value, and may miss fields of Kubernetes");
-            }
-            searchOnMember(first);
+            searchOnMember(firstPage().orElseThrow(() -> failure));
         }
     }
 
@@ -187,6 +182,10 @@ public final class FindCommand {
     }
 
     private void searchOnMember(SearchResponse first) {
+        if (!query.isEmpty() && first.getKubernetesRelease().isEmpty()) {
+            // It reads conditions by other rules, and hides what it misses.
+            throw new CommandFailure("the member is " + UnsupportedCluster.TOO_OLD);
+        }
         if (first.getRestricted()) {
             call.note("searching only the keys that this user may read");
         }

@@ -64,7 +64,7 @@ final class EndpointTool {
             return report.response().getDbSizeInUse() + savedBytes();
         }
 
-        /** Etcd and older programs have none, and count as the default. */
+        /** Etcd has none, and counts as the default. */
         int leaderPriority() {
             return own.filter(VersionResponse::hasLeaderPriority)
                     .map(VersionResponse::getLeaderPriority)
@@ -216,7 +216,7 @@ final class EndpointTool {
             var admin = call.limited(AdminGrpc.newBlockingStub(channel));
             return Optional.of(admin.version(VersionRequest.getDefaultInstance()));
         } catch (StatusRuntimeException notTold) {
-            // Etcd and programs of level 0 have no such service, and their status counts too.
+            // Etcd has no such service, and its status counts too.
             return Optional.empty();
         }
     }

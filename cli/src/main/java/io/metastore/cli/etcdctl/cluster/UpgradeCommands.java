@@ -26,7 +26,7 @@ public final class UpgradeCommands {
     private static final String STATUS =
             """
             The highest level of a member is the most that its program can do. Its applied level is the level of
-            the cluster as far as it has applied the log. Programs of level 0 do not tell their version.
+            the cluster as far as it has applied the log.
             Works without a majority. With authentication, it needs the role root.""";
 
     private static final String FINISH =
@@ -105,11 +105,11 @@ public final class UpgradeCommands {
 
     private static UpgradeStatusResponse readStatus(Invocation call) {
         var request = UpgradeStatusRequest.getDefaultInstance();
-        return new AdminRequest<>(call, admin -> admin.upgradeStatus(request)).send();
+        return AdminRequest.send(call, admin -> admin.upgradeStatus(request));
     }
 
     private static FinishUpgradeResponse raise(Invocation call) {
         var request = FinishUpgradeRequest.getDefaultInstance();
-        return new AdminRequest<>(call, admin -> admin.finishUpgrade(request)).send();
+        return AdminRequest.send(call, admin -> admin.finishUpgrade(request));
     }
 }

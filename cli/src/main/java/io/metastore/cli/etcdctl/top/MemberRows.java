@@ -43,8 +43,6 @@ record MemberRows(List<MemberLoad> members) {
             }
             if (!member.hasLoad()) {
                 notes.add("Not counted: " + name(member) + reason(member));
-            } else if (!member.hasVitals()) {
-                notes.add(name(member) + " runs an older program, which tells only its requests");
             }
         }
         return notes;
@@ -84,8 +82,7 @@ record MemberRows(List<MemberLoad> members) {
             return "SICK";
         }
         return switch (member.getState()) {
-            case COUNTED -> member.hasVitals() ? "" : "older";
-            case UNSUPPORTED -> "older";
+            case COUNTED -> "";
             case BUSY -> "busy";
             default -> "SILENT";
         };
@@ -107,11 +104,9 @@ record MemberRows(List<MemberLoad> members) {
     }
 
     private static String reason(MemberLoad member) {
-        return switch (member.getState()) {
-            case UNSUPPORTED -> " runs an older program";
-            case BUSY -> " runs too many measurements";
-            default -> " does not respond";
-        };
+        return member.getState() == MemberLoad.State.BUSY
+                ? " runs too many measurements"
+                : " does not respond";
     }
 
     /** A disk that hangs finishes no sync. */

@@ -12,7 +12,6 @@ import io.metastore.cli.command.RpcErrors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
@@ -22,10 +21,6 @@ final class TenantNotes {
 
     /** From this lag on, a follower is not ready. */
     private static final long BEHIND_MILLIS = 10_000;
-
-    /** The answers of an older program, and to a tenant's own users. */
-    private static final Set<Status.Code> NO_LIST =
-            Set.of(Status.Code.UNIMPLEMENTED, Status.Code.PERMISSION_DENIED);
 
     private TenantNotes() {}
 
@@ -41,7 +36,10 @@ final class TenantNotes {
                             tenants.listTenants(ListTenantsRequest.getDefaultInstance())));
         } catch (StatusRuntimeException e) {
             String note = "Tenants are not summed up: " + RpcErrors.message(e);
-            return NO_LIST.contains(e.getStatus().getCode()) ? List.of() : List.of(note);
+            // A tenant's own users may not list the others.
+            return e.getStatus().getCode() == Status.Code.PERMISSION_DENIED
+                    ? List.of()
+                    : List.of(note);
         }
     }
 

@@ -180,7 +180,7 @@ public final class TopCommand {
     private static <T> T send(
             Invocation call, Duration takes, Function<AdminBlockingStub, T> request) {
         long millis = call.arguments().duration("command-timeout").plus(takes).toMillis();
-        return AdminRequest.sendNew(
+        return AdminRequest.send(
                 call,
                 admin -> request.apply(admin.withDeadlineAfter(millis, TimeUnit.MILLISECONDS)));
     }

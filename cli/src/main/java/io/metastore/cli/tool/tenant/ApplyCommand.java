@@ -4,7 +4,7 @@ import io.grpc.StatusRuntimeException;
 import io.metastore.api.TenantFacts;
 import io.metastore.api.TenantPhase;
 import io.metastore.api.admin.AdminGrpc;
-import io.metastore.api.admin.VersionRequest;
+import io.metastore.api.admin.StandbyStatusRequest;
 import io.metastore.api.tenant.ListTenantsRequest;
 import io.metastore.api.tenant.SetTenantRequest;
 import io.metastore.api.tenant.TenantInfo;
@@ -28,6 +28,7 @@ import io.metastore.cli.tool.tenant.ApplyStep.Action;
 import io.metastore.cli.tool.tenant.ApplyStep.Change;
 import io.metastore.disk.UserText;
 import io.metastore.text.Reasons;
+import io.metastore.text.UnsupportedCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,8 +44,6 @@ import java.util.function.Function;
 
 /** Makes the tenants of a cluster as a file lists them. One thread. */
 final class ApplyCommand implements StepOrder.Sender {
-    /** From this level on, a tenant can wait for its data. An older member would add it empty. */
-    private static final int AWAITING_LEVEL = 8;
 
     private record Result(
             boolean dryRun,
@@ -208,14 +207,11 @@ final class ApplyCommand implements StepOrder.Sender {
         return steps.stream().anyMatch(step -> step.action() == action);
     }
 
+    /** A cluster that is too old would add the tenants empty. */
     private void requireLevel() {
-        var version =
-                options.limited(AdminGrpc.newBlockingStub(cluster.channel()))
-                        .version(VersionRequest.getDefaultInstance());
-        if (version.getLevel() < AWAITING_LEVEL) {
-            throw new CommandFailure(
-                    "nothing was changed. A tenant can wait for its data only from level 8 on; run metastore upgrade finish, or give --empty");
-        }
+        var admin = options.limited(AdminGrpc.newBlockingStub(cluster.channel()));
+        UnsupportedCluster.requireLevel(
+                "the cluster", admin.standbyStatus(StandbyStatusRequest.getDefaultInstance()));
     }
 
     private void confirmRemovals() {

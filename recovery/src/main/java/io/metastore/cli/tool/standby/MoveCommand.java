@@ -175,15 +175,8 @@ public final class MoveCommand implements Clusters {
                     "--work-dir has room for %s, but the copy may need %s; free that disk, or name another one"
                             .formatted(ByteSize.text(free), ByteSize.text(needed)));
         }
-        if (!hasLevelOfTokens(to) && hasLevelOfTokens(owner.cluster())) {
-            throw new CommandFailure(
-                    "%s is below level 8, so clients would see a lower term there; run metastore upgrade finish first"
-                            .formatted(to));
-        } else if (owner.tenant().getAuthEnabled() && !hasLevelOfTokens(owner.cluster())) {
-            warn(
-                    "%s is below level 8, so clients with a password may have to sign in again"
-                            .formatted(owner.cluster()));
-        }
+        requireSupported(owner.cluster());
+        requireSupported(to);
         String size = TenantText.size(owner.tenant());
         call.note(
                 "Copying %s from %s to %s: %s."
@@ -208,9 +201,10 @@ public final class MoveCommand implements Clusters {
         }
     }
 
-    private boolean hasLevelOfTokens(String cluster) {
+    /** Refuses a cluster that is too old before anything is copied. */
+    private void requireSupported(String cluster) {
         try (ClusterClient site = site(cluster)) {
-            return site.status().getTakesTokens();
+            var unused = site.status();
         }
     }
 

@@ -281,7 +281,7 @@ final class PromoteCommand {
 
     private static boolean isStandby(ConnectionOptions member) {
         try (var other = Members.site(member)) {
-            return other.status().getState().getMode() != Mode.PRIMARY;
+            return other.state().getMode() != Mode.PRIMARY;
         } catch (ExplainedFailure unknown) {
             return false;
         }

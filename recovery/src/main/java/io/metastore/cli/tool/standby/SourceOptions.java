@@ -50,7 +50,7 @@ final class SourceOptions {
 
     /** The options of the source, with the timeouts of the target. */
     static ConnectionOptions source(Arguments given, ConnectionOptions target) {
-        // The operator sets both variables, because older programs know only the password.
+        // The operator of 0.7.0 sets both variables.
         boolean replaced =
                 !given.isGiven("from-password")
                         && !given.isGiven("from-password-file")

@@ -367,11 +367,7 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
                             .formatted(sites.target(), standby.getPrimary()));
         }
         StandbyStatusResponse status = sites.source().statusUnlessEtcd();
-        if (status != null && status.getImportBytesMax() == 0) {
-            throw new CommandFailure(
-                    "%s is a MetaStore that cannot be a standby yet. Upgrade it first, and run metastore upgrade finish"
-                            .formatted(sites.source()));
-        }
+
         if (status != null
                 && status.getState().getMode() != Mode.PRIMARY
                 && !status.getState().getYielded()) {

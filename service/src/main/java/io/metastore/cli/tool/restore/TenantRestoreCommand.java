@@ -8,7 +8,6 @@ import io.metastore.api.admin.AdminGrpc;
 import io.metastore.api.admin.HistoryRequest;
 import io.metastore.api.admin.HistoryResponse;
 import io.metastore.api.admin.Provenance;
-import io.metastore.api.admin.VersionRequest;
 import io.metastore.api.etcdserverpb.ResponseHeader;
 import io.metastore.api.tenant.AddTenantRequest;
 import io.metastore.api.tenant.BeginTenantRestoreRequest;
@@ -52,7 +51,6 @@ import io.metastore.copy.follower.FirstCopy;
 import io.metastore.copy.follower.Patience;
 import io.metastore.feed.RevisionJump;
 import io.metastore.feed.TenantRoll;
-import io.metastore.level.Level;
 import io.metastore.s3.ObjectLocation;
 import io.metastore.text.ByteSize;
 import io.metastore.text.ExplainedFailure;
@@ -140,6 +138,10 @@ public final class TenantRestoreCommand {
         var listing =
                 TenantCommands.send(
                         TenantCommands.optionsOrNew(call), tenants -> tenants.listTenants(brief));
+        try (ClusterClient cluster = Members.site(TenantCommands.optionsOrNew(call))) {
+            // This refuses a cluster that is too old, which would serve the tenant before its data.
+            var unused = cluster.status();
+        }
         Predicate<TenantInfo> named = tenant -> tenant.getName().equals(name);
         existing = listing.getTenantsList().stream().filter(named).findFirst().orElse(null);
         if (existing != null && TenantPhase.of(existing) == TenantPhase.STANDBY) {
@@ -189,15 +191,7 @@ public final class TenantRestoreCommand {
 
     /** Under another name, it stands beside the original, and must not take its clients. */
     private TenantInfo create() {
-        // An older member would ignore the request to wait, and serve an empty tenant.
-        try (ClusterClient cluster = Members.site(TenantCommands.optionsOrNew(call))) {
-            var version =
-                    cluster.call(AdminGrpc.getVersionMethod(), VersionRequest.newBuilder().build());
-            if (version.getLevel() < Level.LEDGER.number()) {
-                throw new CommandFailure(
-                        "the tenant is missing, and can wait for its data only from level 8 on; run metastore upgrade finish, or add it first and keep its clients away");
-            }
-        }
+
         TenantSettings.Builder given =
                 sourceTenant.equals(name)
                         ? settings.toBuilder()
