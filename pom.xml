@@ -86,6 +86,8 @@
     <rocksdbjni.version>11.8.1</rocksdbjni.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <tink.version>1.24.0</tink.version>
+    <cron-utils.version>9.2.1</cron-utils.version>
+    <java-diff-utils.version>4.16</java-diff-utils.version>
     <jna.version>5.19.1</jna.version>
     <jetcd.version>0.8.5</jetcd.version>
     <preact.version>10.28.0</preact.version>
@@ -242,6 +244,16 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcutil-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.cronutils</groupId>
+        <artifactId>cron-utils</artifactId>
+        <version>${cron-utils.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.java-diff-utils</groupId>
+        <artifactId>java-diff-utils</artifactId>
+        <version>${java-diff-utils.version}</version>
       </dependency>
       <dependency>
         <groupId>io.metastore</groupId>

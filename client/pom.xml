@@ -25,6 +25,11 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
+      <!-- Reads the byte order mark of a PEM file. -->
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
+    <dependency>
       <!-- For applications that use it anyway. -->
       <groupId>io.etcd</groupId>
       <artifactId>jetcd-core</artifactId>
