@@ -1,7 +1,7 @@
 package io.metastore.operator.api;
 
 /** The pattern with which the schema checks the five fields of a schedule. */
-final class CronFields {
+public final class CronFields {
     private static final String MINUTE = "[0-5]?[0-9]";
     private static final String HOUR = "([01]?[0-9]|2[0-3])";
     private static final String DAY = "(0?[1-9]|[12][0-9]|3[01])";
@@ -15,7 +15,7 @@ final class CronFields {
     private static final String MONTHS = "(\\*|" + MONTH + "(-" + MONTH + ")?)" + STEP;
     private static final String WEEKDAYS = "(\\*|" + WEEKDAY + "(-" + WEEKDAY + ")?)" + STEP;
 
-    static final String PATTERN =
+    public static final String PATTERN =
             "^"
                     + (MINUTES + "(," + MINUTES + ")* ")
                     + (HOURS + "(," + HOURS + ")* ")
