@@ -1,21 +1,20 @@
 package io.metastore.cli.etcdctl.kv;
 
+import com.github.difflib.DiffUtils;
+import com.github.difflib.algorithm.DiffAlgorithmListener;
+import com.github.difflib.patch.AbstractDelta;
+import com.github.difflib.patch.ChangeDelta;
+import com.github.difflib.patch.Chunk;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 
 /** The lines that differ between two texts. */
 public final class LineDiff {
-    /** Above this product of lines, finding what two texts have in common takes too long. */
-    private static final long COMPARISONS_MAX = 4_000_000;
+    /** The time of the search grows with the square of the number of lines that differ. */
+    private static final int DIFFERENCES_MAX = 4000;
 
-    private final List<String> before;
-    private final List<String> after;
-    private final List<String> differences = new ArrayList<>();
-
-    private LineDiff(List<String> before, List<String> after) {
-        this.before = before;
-        this.after = after;
-    }
+    private LineDiff() {}
 
     /** Returns removed lines with a minus sign and added ones with a plus sign, in order. */
     static List<String> of(String before, String after) {
@@ -24,61 +23,57 @@ public final class LineDiff {
 
     /** The same with the common lines between them, each after a space. */
     public static List<String> aligned(String before, String after) {
-        LineDiff diff = new LineDiff(before.lines().toList(), after.lines().toList());
-        diff.compare();
-        return diff.differences;
+        List<String> old = before.lines().toList();
+        List<String> lines = new ArrayList<>();
+        int shown = 0;
+        for (AbstractDelta<String> change : changes(old, after.lines().toList())) {
+            Chunk<String> removed = change.getSource();
+            old.subList(shown, removed.getPosition()).forEach(line -> lines.add(" " + line));
+            removed.getLines().forEach(line -> lines.add("-" + line));
+            change.getTarget().getLines().forEach(line -> lines.add("+" + line));
+            shown = removed.getPosition() + removed.size();
+        }
+        old.subList(shown, old.size()).forEach(line -> lines.add(" " + line));
+        return lines;
     }
 
-    private void compare() {
+    private static List<AbstractDelta<String>> changes(List<String> old, List<String> changed) {
+        try {
+            return DiffUtils.diff(old, changed, new Limit()).getDeltas();
+        } catch (CancellationException tooDifferent) {
+            return List.of(allBetweenCommonEnds(old, changed));
+        }
+    }
+
+    private static AbstractDelta<String> allBetweenCommonEnds(
+            List<String> old, List<String> changed) {
+        int common = Math.min(old.size(), changed.size());
         int start = 0;
-        while (start < Math.min(before.size(), after.size())
-                && before.get(start).equals(after.get(start))) {
-            differences.add(" " + before.get(start++));
+        while (start < common && old.get(start).equals(changed.get(start))) {
+            start++;
         }
         int end = 0;
-        while (end < Math.min(before.size(), after.size()) - start
-                && before.get(before.size() - 1 - end).equals(after.get(after.size() - 1 - end))) {
+        while (start + end < common
+                && old.get(old.size() - 1 - end).equals(changed.get(changed.size() - 1 - end))) {
             end++;
         }
-        List<String> old = before.subList(start, before.size() - end);
-        List<String> changed = after.subList(start, after.size() - end);
-        if ((long) old.size() * changed.size() > COMPARISONS_MAX) {
-            old.forEach(line -> differences.add("-" + line));
-            changed.forEach(line -> differences.add("+" + line));
-        } else {
-            compare(old, changed, common(old, changed));
-        }
-        before.subList(before.size() - end, before.size())
-                .forEach(line -> differences.add(" " + line));
+        return new ChangeDelta<>(
+                new Chunk<>(start, old.subList(start, old.size() - end)),
+                new Chunk<>(start, changed.subList(start, changed.size() - end)));
     }
 
-    /** For each pair of positions, how many lines the rests of the texts have in common. */
-    private static int[][] common(List<String> old, List<String> changed) {
-        int[][] common = new int[old.size() + 1][changed.size() + 1];
-        for (int i = old.size() - 1; i >= 0; i--) {
-            for (int j = changed.size() - 1; j >= 0; j--) {
-                common[i][j] =
-                        old.get(i).equals(changed.get(j))
-                                ? common[i + 1][j + 1] + 1
-                                : Math.max(common[i + 1][j], common[i][j + 1]);
-            }
-        }
-        return common;
-    }
+    private static final class Limit implements DiffAlgorithmListener {
+        @Override
+        public void diffStart() {}
 
-    private void compare(List<String> old, List<String> changed, int[][] common) {
-        int i = 0;
-        int j = 0;
-        while (i < old.size() || j < changed.size()) {
-            boolean both = i < old.size() && j < changed.size();
-            if (both && old.get(i).equals(changed.get(j))) {
-                differences.add(" " + old.get(i++));
-                j++;
-            } else if (j == changed.size() || (both && common[i + 1][j] >= common[i][j + 1])) {
-                differences.add("-" + old.get(i++));
-            } else {
-                differences.add("+" + changed.get(j++));
+        @Override
+        public void diffStep(int differences, int max) {
+            if (differences > DIFFERENCES_MAX) {
+                throw new CancellationException();
             }
         }
+
+        @Override
+        public void diffEnd() {}
     }
 }

@@ -32,6 +32,21 @@ class LineDiffTest {
         return expected.isEmpty() ? new String[0] : expected.split(" ", -1);
     }
 
+    @Test
+    void changes_at_both_ends_of_a_long_text_are_found() {
+        String middle = "a\n".repeat(100_000);
+
+        assertThat(LineDiff.of("b\n" + middle + "c", middle + "d"))
+                .containsExactly("-b", "-c", "+d");
+    }
+
+    @Test
+    void a_very_long_insertion_is_shown_without_the_lines_around_it() {
+        assertThat(LineDiff.of("a\nc", "a\n" + "b\n".repeat(5000) + "c"))
+                .hasSize(5000)
+                .containsOnly("+b");
+    }
+
     /** Comparing each line with each other one would take more than the whole heap. */
     @Test
     void texts_with_very_many_lines_are_not_compared_line_by_line() {
