@@ -11,9 +11,6 @@ public final class GoDuration {
     private static final Pattern PART =
             Pattern.compile("(\\d+(?:\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h)");
 
-    /** The µ of a terminal without UTF-8, as Java reads its two bytes. */
-    private static final Pattern UNREADABLE_MICRO = Pattern.compile("[?\\uFFFD]{1,2}s");
-
     private static final Pattern WHOLE = Pattern.compile("[+-]?(?:" + PART.pattern() + ")+");
     private static final Map<String, Long> NANOS =
             Map.of(
@@ -35,8 +32,7 @@ public final class GoDuration {
      *
      * @throws IllegalArgumentException saying what is missing
      */
-    public static Duration parse(String written) {
-        String text = UNREADABLE_MICRO.matcher(written).replaceAll("us");
+    public static Duration parse(String text) {
         if (text.equals("0")) {
             return Duration.ZERO;
         }

@@ -173,8 +173,7 @@ class SettingsTableTest {
         "0,PT0S",
         "2us,PT0.000002S",
         "2µs,PT0.000002S",
-        "2μs,PT0.000002S",
-        "2??s,PT0.000002S"
+        "2μs,PT0.000002S"
     })
     void durations_are_read_as_go_writes_them(String go, String iso) {
         assertThat(GoDuration.parse(go)).hasToString(iso);
