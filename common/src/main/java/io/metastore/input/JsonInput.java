@@ -71,19 +71,24 @@ public final class JsonInput {
         try {
             return new JsonInput("", MAPPER.readTree(text.newInput()));
         } catch (JsonProcessingException e) {
-            var at = e.getLocation();
-            String place =
-                    at == null ? "" : " (line " + at.getLineNr() + ":" + at.getColumnNr() + ")";
-            throw new InvalidInputException(
-                    "the body is not valid JSON%s: %s".formatted(place, reason(e)));
+            throw new InvalidInputException(syntaxError(e));
         } catch (IOException e) {
             throw new IllegalStateException("memory cannot fail to be read", e);
         }
     }
 
-    /** Without what the parser says about itself where it names a second place. */
-    private static String reason(JsonProcessingException e) {
-        return e.getOriginalMessage().replaceAll("\\[Source: .*?; (line: [^]]*)]", "$1");
+    /** Says where and why the body of a request is not JSON. */
+    public static String syntaxError(JsonProcessingException e) {
+        var at = e.getLocation();
+        String place = at == null ? "" : " (line " + at.getLineNr() + ":" + at.getColumnNr() + ")";
+        return "the body is not valid JSON%s: %s".formatted(place, reason(e));
+    }
+
+    /** Without what the parser says about its source and its settings. */
+    public static String reason(JsonProcessingException e) {
+        return e.getOriginalMessage()
+                .replaceAll("\\[Source: .*?; (line: [^]]*)]", "$1")
+                .replaceAll("( \\(not recognized as|: enable) .*", "");
     }
 
     /** Bytes from the field itself as text, or in base64 from the one with the suffix 64. */

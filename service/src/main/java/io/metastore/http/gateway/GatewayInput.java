@@ -1,8 +1,10 @@
 package io.metastore.http.gateway;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.google.protobuf.Message;
 import io.grpc.Status;
 import io.grpc.StatusException;
+import io.metastore.input.JsonInput;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -142,24 +144,18 @@ final class GatewayInput {
                                             .formatted(bytes, limits.messageBytesMax()));
                 }
             } catch (JsonRefusedException e) {
-                refusal = refusal("proto: " + e.getMessage());
+                refusal = invalid("proto: " + e.getMessage());
+            } catch (JsonProcessingException e) {
+                refusal = invalid(JsonInput.syntaxError(e));
             } catch (IOException e) {
-                char first = (char) json.get(json.position());
-                refusal =
-                        refusal(
-                                first == '{'
-                                        ? "proto: syntax error: invalid UTF-8 in string"
-                                        : "proto: syntax error (line 1:1): unexpected token "
-                                                + first);
+                refusal = invalid("the body is not valid JSON: " + e.getMessage());
             } catch (RuntimeException e) {
                 LOG.error("a JSON message could not be read", e);
             }
         }
 
-        /** As in etcd, an error in the syntax comes before any other. */
-        private Status refusal(String otherwise) {
-            String fault = JsonSyntax.errorIn(json);
-            return Status.INVALID_ARGUMENT.withDescription(fault == null ? otherwise : fault);
+        private static Status invalid(String reason) {
+            return Status.INVALID_ARGUMENT.withDescription(reason);
         }
 
         void passOn() {

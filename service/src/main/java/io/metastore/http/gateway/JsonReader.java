@@ -18,10 +18,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts JSON to a message and rejects the same input as etcd, with the same errors. protobuf's
- * own parser accepts duplicate fields and strings as booleans, and a few bytes such as {@code
- * 1e30000000} keep it busy for minutes. This class takes time proportional to the length of the
- * text. Used by one thread.
+ * Converts JSON to a message and rejects the same input as etcd, with the same errors if it is
+ * JSON. protobuf's own parser accepts duplicate fields and strings as booleans, and a few bytes
+ * such as {@code 1e30000000} keep it busy for minutes. This class takes time proportional to the
+ * length of the text. Used by one thread.
  */
 final class JsonReader {
     /** Fields by both forms of their name. */
@@ -54,12 +54,12 @@ final class JsonReader {
     /**
      * @param json one JSON value, in an array
      * @throws JsonRefusedException if it does not match the message type
-     * @throws IOException if it is not JSON; {@link JsonSyntax} says why
+     * @throws IOException if it is not JSON
      */
     static Message read(Message prototype, ByteBuffer json)
             throws IOException, JsonRefusedException {
         if (!isUtf8(json)) {
-            throw new IOException("not UTF-8");
+            throw new IOException("expected UTF-8 without a byte order mark");
         }
         int start = json.arrayOffset() + json.position();
         // A factory remembers all names that its parsers have read, and clients choose them.

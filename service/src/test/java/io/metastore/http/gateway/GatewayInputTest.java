@@ -13,6 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class GatewayInputTest {
+    private static final String NO_JSON = "INVALID_ARGUMENT the body is not valid JSON";
+
     private final List<String> received = new ArrayList<>();
     private final List<Runnable> aside = new ArrayList<>();
     private final GatewayInput input = input(100);
@@ -74,7 +76,37 @@ final class GatewayInputTest {
         send("{\"limit\":1}{\"lim");
         input.end();
 
-        assertThat(received).containsExactly("limit: 1", "INVALID_ARGUMENT unexpected EOF");
+        assertThat(received).hasSize(2).first().isEqualTo("limit: 1");
+        assertThat(received.get(1)).startsWith(NO_JSON).contains("end-of-input");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "x",
+                "trux",
+                "{'a'}",
+                "{a:1}",
+                "{'a':1,}",
+                "{'a':01}",
+                "{'a':+1}",
+                "{'a':NaN}",
+                "{'a':1.}",
+                "{'a':'\\x'}",
+                "{'a':'\t'}",
+                "{/**/}",
+                "{'a':[}}",
+                "{'a':["
+            })
+    void an_error_in_the_syntax_has_its_place_and_no_word_of_the_parser(String json) {
+        send(json.replace('\'', '"'));
+        input.end();
+
+        assertThat(received)
+                .singleElement()
+                .asString()
+                .startsWith(NO_JSON + " (line 1:")
+                .doesNotContain("Feature", "Source");
     }
 
     @ParameterizedTest
@@ -83,10 +115,7 @@ final class GatewayInputTest {
         input.piece(Buffer.buffer("{\"limit\":{}}".getBytes(encoding)));
         input.end();
 
-        assertThat(received)
-                .singleElement()
-                .asString()
-                .startsWith("INVALID_ARGUMENT invalid character '");
+        assertThat(received).singleElement().asString().startsWith(NO_JSON);
     }
 
     @Test
