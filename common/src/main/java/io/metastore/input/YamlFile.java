@@ -1,7 +1,10 @@
 package io.metastore.input;
 
-import io.metastore.disk.UserText;
+import io.metastore.text.TextInput;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.LineNumberReader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,12 +68,13 @@ public final class YamlFile {
     }
 
     /** Like {@link #readUnique(Path)}, for a text that may be longer than settings are. */
-    public static @Nullable Object readUnique(UserText in, int charactersMax) throws IOException {
+    public static @Nullable Object readUnique(InputStream in, int charactersMax)
+            throws IOException {
         return read(text(in, charactersMax), false);
     }
 
     private static @Nullable Object read(Path file, boolean repeats) throws IOException {
-        try (UserText in = UserText.open(file)) {
+        try (InputStream in = Files.newInputStream(file)) {
             return read(text(in, CHARACTERS_MAX), repeats);
         }
     }
@@ -98,7 +102,9 @@ public final class YamlFile {
         return map.get(new Scalar(key, true, 0));
     }
 
-    private static StringBuilder text(UserText in, int charactersMax) throws IOException {
+    private static StringBuilder text(InputStream bytes, int charactersMax) throws IOException {
+        // Gives a line feed for each line end.
+        var in = new LineNumberReader(new TextInput(bytes));
         var text = new StringBuilder();
         for (int next = in.read(); next >= 0; next = in.read()) {
             if (text.append((char) next).length() > charactersMax) {

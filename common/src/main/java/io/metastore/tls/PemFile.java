@@ -1,9 +1,10 @@
 package io.metastore.tls;
 
+import io.metastore.text.TextInput;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
@@ -13,8 +14,6 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
@@ -23,6 +22,8 @@ import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 import org.bouncycastle.pkcs.PKCS8EncryptedPrivateKeyInfo;
+import org.bouncycastle.util.io.pem.PemObject;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The content of a file in PEM format. Ignores what it is not asked for, because certificates and
@@ -44,24 +45,40 @@ public record PemFile(Path path, List<Object> objects) {
     /**
      * Skips sections of unknown types.
      *
-     * @throws UnusableCertificateException naming the line of a malformed section
+     * @throws UnusableCertificateException naming a malformed section
      */
     public static PemFile parse(Path path, byte[] content) {
-        List<Object> objects = new ArrayList<>();
-        for (PemSection section : PemSection.all(path, content)) {
-            try (var parser = new PEMParser(new StringReader(section.text()))) {
-                if (parser.getSupportedTypes().contains(section.label())) {
-                    Optional.ofNullable(parser.readObject()).ifPresent(objects::add);
-                }
-            } catch (IOException | IllegalArgumentException | IllegalStateException malformed) {
-                throw unusable(
-                        path,
-                        "is not a valid PEM file: the section in line %d is damaged"
-                                .formatted(section.line()),
-                        malformed);
-            }
+        return new PemFile(path, sections(path, content, PEMParser::readObject));
+    }
+
+    private interface Section<T> {
+        /** Null at the end of the file. */
+        @Nullable T next(PEMParser parser) throws IOException;
+    }
+
+    private static <T> List<T> sections(Path path, byte[] content, Section<T> section) {
+        String text = TextInput.lenient(content);
+        if (text.indexOf(0) >= 0) {
+            throw new UnusableCertificateException(
+                    path + " is not a valid PEM file: " + TextInput.HAS_NUL);
         }
-        return new PemFile(path, objects);
+        List<T> found = new ArrayList<>();
+        var parser = new KnownSections(text);
+        try (parser) {
+            for (T next = section.next(parser); next != null; next = section.next(parser)) {
+                found.add(next);
+            }
+            if (parser.readLine() != null) {
+                throw new IOException("the parser has stopped at a BEGIN line that it cannot read");
+            }
+            return found;
+        } catch (IOException | IllegalArgumentException | IllegalStateException malformed) {
+            throw unusable(
+                    path,
+                    "is not a valid PEM file: its section %d is damaged or has no END line"
+                            .formatted(parser.number),
+                    malformed);
+        }
     }
 
     /** All certificates in the order of the file, at least one. */
@@ -142,11 +159,40 @@ public record PemFile(Path path, List<Object> objects) {
     }
 
     private static byte[] revocationSections(Path path, byte[] content) {
-        return PemSection.all(path, content).stream()
-                .filter(section -> section.label().matches(".*CRL|PKCS7"))
-                .map(PemSection::text)
-                .collect(Collectors.joining())
-                .getBytes(StandardCharsets.UTF_8);
+        var encoded = new ByteArrayOutputStream();
+        sections(path, content, PEMParser::readPemObject).stream()
+                .filter(section -> section.getType().matches(".*CRL|PKCS7"))
+                .forEach(section -> encoded.writeBytes(section.getContent()));
+        return encoded.toByteArray();
+    }
+
+    /** Skips the sections of unknown types, at which the library would fail. */
+    private static final class KnownSections extends PEMParser {
+        /** Of the section that is being read, from 1 on. */
+        private int number;
+
+        /**
+         * The library silently overlooks a section that does not begin its line: one that is
+         * indented, or that follows a byte order mark or a missing line feed in joined files.
+         */
+        KnownSections(String text) {
+            super(
+                    new StringReader(
+                            text.replaceAll("(?m)^[\\h\\uFEFF]+", "")
+                                    .replaceAll(
+                                            "-----[\\h\\uFEFF]*+-----BEGIN ",
+                                            "-----\n-----BEGIN ")));
+        }
+
+        @Override
+        public @Nullable PemObject readPemObject() throws IOException {
+            PemObject section;
+            do {
+                number++;
+                section = super.readPemObject();
+            } while (section != null && !getSupportedTypes().contains(section.getType()));
+            return section;
+        }
     }
 
     private static UnusableCertificateException unusable(Path path, String why, Exception cause) {

@@ -2,7 +2,7 @@ package io.metastore.continuous;
 
 import com.google.crypto.tink.StreamingAead;
 import com.google.crypto.tink.subtle.AesGcmHkdfStreaming;
-import io.metastore.disk.UserText;
+import io.metastore.text.TextInput;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,8 +39,9 @@ public final class BackupKey {
         String text;
         try (InputStream in = Files.newInputStream(file)) {
             text =
-                    UserText.lenientLines(in.readNBytes(FILE_BYTES_MAX)).stream()
-                            .map(line -> line.replaceAll("[\\h\\v]", ""))
+                    TextInput.lenient(in.readNBytes(FILE_BYTES_MAX))
+                            .lines()
+                            .map(line -> line.replaceAll("[\\h\\v\\uFEFF]", ""))
                             .filter(line -> !line.startsWith("#"))
                             .collect(Collectors.joining());
         }
@@ -49,6 +50,11 @@ public final class BackupKey {
         }
         if (text.matches("[A-Za-z0-9+/]{43}=?")) {
             return new BackupKey(Base64.getDecoder().decode(text));
+        }
+        if (text.indexOf(0) >= 0) {
+            throw new LocationException(
+                    "%s is no key file: %s. If it is the key of a backup, do not make a new one: the key stays the same in the output of: iconv -f UTF-16LE -t UTF-8 FILE (or -f UTF-16BE)"
+                            .formatted(file, TextInput.HAS_NUL));
         }
         throw new LocationException(
                 file

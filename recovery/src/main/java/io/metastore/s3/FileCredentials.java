@@ -1,7 +1,7 @@
 package io.metastore.s3;
 
-import io.metastore.disk.UserText;
 import io.metastore.text.Reasons;
+import io.metastore.text.TextInput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,8 +74,9 @@ final class FileCredentials implements AwsCredentialsProvider {
     }
 
     private static String value(Path file) {
-        try (UserText text = UserText.open(file)) {
-            List<String> lines = text.lines().stream().filter(line -> !line.isBlank()).toList();
+        try {
+            List<String> lines =
+                    TextInput.lines(file).stream().filter(line -> !line.isBlank()).toList();
             // Java would refuse such a header, with a message that shows it.
             if (lines.size() > 1) {
                 throw new ObjectStoreException(

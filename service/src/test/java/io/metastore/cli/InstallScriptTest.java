@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.SavedAs;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,12 +53,20 @@ final class InstallScriptTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"POWERSHELL, only UTF-8", "UNMARKED_UTF_16, only UTF-8", "MARKED, byte order mark"})
+    @CsvSource({"POWERSHELL, only UTF-8", "MARKED, byte order mark"})
     void file_that_systemd_would_misread_changes_nothing(SavedAs form, String cause)
             throws Exception {
         assertThat(install(form.bytes(SETTINGS))).isOne();
 
         assertThat(Files.readString(directory.resolve("log"))).contains(cause);
+        assertThat(directory.resolve("etc/ca.crt")).doesNotExist();
+    }
+
+    @Test
+    void file_in_unmarked_utf_16_changes_nothing() throws Exception {
+        assertThat(install(SETTINGS.getBytes(StandardCharsets.UTF_16LE))).isOne();
+
+        assertThat(Files.readString(directory.resolve("log"))).contains("only UTF-8");
         assertThat(directory.resolve("etc/ca.crt")).doesNotExist();
     }
 

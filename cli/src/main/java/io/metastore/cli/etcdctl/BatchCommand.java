@@ -6,8 +6,8 @@ import io.metastore.cli.etcdctl.kv.QuotedWords;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
-import io.metastore.disk.UserText;
 import io.metastore.text.Reasons;
+import io.metastore.text.TextInput;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,13 +55,14 @@ final class BatchCommand {
 
     /** Reads the whole file, so that no command runs if a line is unreadable. */
     private static List<Line> commands(Path file) {
-        try (UserText text = UserText.open(file)) {
+        try {
             List<Line> commands = new ArrayList<>();
-            for (String line = text.readLine(); line != null; line = text.readLine()) {
+            for (String line : TextInput.lines(file)) {
+                int number = commands.size() + 1;
                 try {
-                    commands.add(new Line(text.line(), line, QuotedWords.ofCommand(line)));
+                    commands.add(new Line(number, line, QuotedWords.ofCommand(line)));
                 } catch (CommandFailure invalid) {
-                    throw invalid.at(file.toString(), text.line());
+                    throw invalid.at(file.toString(), number);
                 }
             }
             return commands.stream().filter(line -> !line.words().isEmpty()).toList();

@@ -1,6 +1,5 @@
 package io.metastore.cli.flags;
 
-import io.metastore.disk.UserText;
 import io.metastore.text.ControlCharacters;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  * @param err errors, notes and questions
  */
 public record Terminal(
-        UserText in,
+        StandardInput in,
         PrintStream out,
         PrintStream err,
         Map<String, String> environment,
         Interaction interaction,
         Dialect dialect) {
-    private static final UserText STANDARD_INPUT = new UserText(System.in);
+    private static final StandardInput STANDARD_INPUT = new StandardInput(System.in);
 
     public Terminal {
         environment = Map.copyOf(environment);
@@ -38,7 +37,7 @@ public record Terminal(
             PrintStream err,
             Map<String, String> environment,
             Interaction interaction) {
-        this(new UserText(in), out, err, environment, interaction, Dialect.ETCDCTL);
+        this(new StandardInput(in), out, err, environment, interaction, Dialect.ETCDCTL);
     }
 
     /** The streams of this process, for people. */
@@ -131,7 +130,7 @@ public record Terminal(
     /** Reads the rest of the input as bytes. */
     public byte[] readAll() {
         try {
-            return in.rest();
+            return in.readAll();
         } catch (IOException e) {
             throw unreadable(e);
         }

@@ -36,20 +36,30 @@ import io.metastore.client.spi.Lease;
 import io.metastore.client.spi.Watch;
 import io.metastore.client.spi.WatchListener;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.input.BOMInputStream;
 
 /**
  * A connection to all members of a cluster. Requests go to them in turn. Members that cannot be
  * reached, or that know no leader, are left out.
  */
 public final class GrpcConnection implements Connection {
+    /** The first byte of a file in DER format. */
+    private static final String DER_SEQUENCE = "0";
+
     /** How long a connection is silent before the client checks it. */
     private static final Duration SILENCE_MAX = Duration.ofSeconds(10);
 
@@ -102,6 +112,32 @@ public final class GrpcConnection implements Connection {
         return calls.options().withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS);
     }
 
+    /**
+     * A file for parsers that know no byte order mark. Without one, its bytes stay as they are, so
+     * it can be in DER. The stream need not be closed.
+     */
+    static InputStream pem(Path file) throws IOException {
+        try (BOMInputStream in =
+                BOMInputStream.builder()
+                        .setPath(file)
+                        .setByteOrderMarks(
+                                ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
+                        .get()) {
+            String text =
+                    IOUtils.toString(
+                            in, Objects.requireNonNullElse(in.getBOMCharsetName(), "ISO-8859-1"));
+            if (text.indexOf(0) >= 0 && !text.startsWith(DER_SEQUENCE)) {
+                throw new IOException(
+                        file
+                                + " contains NUL, so it is no PEM file, or is in UTF-16 without a byte order mark; convert it to UTF-8");
+            }
+            // In joined files, the parsers would overlook each section that follows a mark.
+            return IOUtils.toInputStream(
+                    text.replaceAll("(\\uFEFF|\\xEF\\xBB\\xBF)-----", "-----"),
+                    StandardCharsets.ISO_8859_1);
+        }
+    }
+
     private static ManagedChannelBuilder<?> channelTo(ConnectionOptions options) {
         String target = EndpointResolverProvider.target(options.endpoints());
         if (!Endpoint.areSecure(options.endpoints())) {
@@ -113,7 +149,7 @@ public final class GrpcConnection implements Connection {
                 ConnectionOptions.Tls tls = options.tls().get();
                 if (tls.own().isPresent()) {
                     ConnectionOptions.KeyPair own = tls.own().get();
-                    credentials.keyManager(PemInput.of(own.certificate()), PemInput.of(own.key()));
+                    credentials.keyManager(pem(own.certificate()), pem(own.key()));
                 }
             }
             List<Endpoint> unusual =

@@ -38,7 +38,7 @@ final class UnusualNameTrust extends X509ExtendedTrustManager {
         try {
             return new UnusualNameTrust(
                     authorities.isPresent()
-                            ? DatedTrust.of(PemInput.of(authorities.get()))
+                            ? DatedTrust.of(GrpcConnection.pem(authorities.get()))
                             : DatedTrust.ofSystem(),
                     unusual);
         } catch (GeneralSecurityException e) {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
@@ -61,6 +62,17 @@ final class UnusualNameTrustTest {
         verify("etcd_a", Optional.of(file));
         // Reads the file, and connects only for a request.
         new GrpcConnection(ConnectionOptions.of("https://127.0.0.1:1").withTrusted(file)).close();
+    }
+
+    @Test
+    void authorities_in_der_are_read_and_those_in_unmarked_utf_16_are_refused() throws Exception {
+        byte[] der = Base64.getMimeDecoder().decode(CERTIFICATE.replaceAll("-----.*", ""));
+        Path file = Files.write(directory.resolve("ca.crt"), der);
+        verify("etcd_a", Optional.of(file));
+
+        Files.writeString(file, CERTIFICATE, StandardCharsets.UTF_16LE);
+        assertThatThrownBy(() -> verify("etcd_a", Optional.of(file)))
+                .hasMessageContainingAll("ca.crt", "contains NUL");
     }
 
     private static void verify(String host, Optional<Path> trusted) throws Exception {

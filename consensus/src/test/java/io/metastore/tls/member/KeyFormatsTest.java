@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Keys in the forms that openssl, cfssl and cert-manager write. */
 final class KeyFormatsTest {
@@ -137,13 +138,24 @@ final class KeyFormatsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"-----END.*, has no END line", "(?m)^MI, is damaged"})
-    void a_broken_section_is_rejected_with_its_line(String lost, String cause) throws Exception {
-        String text = "\n" + certificate().replaceFirst(lost, "") + certificate();
+    @ValueSource(strings = {"-----END.*", "(?m)^MI", "(?m)-$"})
+    void a_broken_section_is_rejected_with_its_number(String lost) throws Exception {
+        String text = certificate() + certificate().replaceFirst(lost, "") + certificate();
         byte[] content = text.getBytes(StandardCharsets.UTF_8);
 
         assertThatThrownBy(() -> PemFile.parse(Path.of("ca.crt"), content))
-                .hasMessage("ca.crt is not a valid PEM file: the section in line 2 " + cause);
+                .hasMessage(
+                        "ca.crt is not a valid PEM file: its section 2 is damaged or has no END line");
+    }
+
+    @Test
+    void a_part_in_another_encoding_is_not_overlooked() throws Exception {
+        var joined = new ByteArrayOutputStream();
+        joined.writeBytes(SavedAs.CLEAN.bytes(certificate()));
+        joined.writeBytes(SavedAs.POWERSHELL.bytes(certificate()));
+
+        assertThatThrownBy(() -> PemFile.parse(Path.of("ca.crt"), joined.toByteArray()))
+                .hasMessageContainingAll("ca.crt", "contains NUL");
     }
 
     @ParameterizedTest

@@ -38,7 +38,7 @@ final class ConfigurationPage {
 
             ## The configuration file
 
-            The file is one document in YAML or JSON, in UTF-8 or UTF-16. If a key occurs twice, the last one counts. The
+            The file is one document in YAML or JSON, in UTF-8, or in UTF-16 with a byte order mark. If a key occurs twice, the last one counts. The
             type of a setting decides how its value is read:
 
             | Type | Values |

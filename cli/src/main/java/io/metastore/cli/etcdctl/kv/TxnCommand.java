@@ -10,10 +10,10 @@ import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Terminal;
-import io.metastore.disk.UserText;
 import io.metastore.input.InvalidInputException;
 import io.metastore.input.TxnInput;
 import io.metastore.text.Reasons;
+import io.metastore.text.TextInput;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -62,12 +62,10 @@ public final class TxnCommand {
 
     private static TxnRequest read(Path file, Terminal terminal) {
         try {
-            if (file.toString().equals("-")) {
-                return parse(terminal.in());
-            }
-            try (UserText text = UserText.open(file)) {
-                return parse(text);
-            }
+            return parse(
+                    file.toString().equals("-")
+                            ? TextInput.lines(terminal.in().bytes())
+                            : TextInput.lines(file));
         } catch (IOException e) {
             throw new CommandFailure("cannot read " + Reasons.of(file, e));
         } catch (InvalidInputException invalid) {
@@ -75,8 +73,8 @@ public final class TxnCommand {
         }
     }
 
-    private static TxnRequest parse(UserText json) throws IOException {
-        String document = String.join("\n", json.lines());
+    private static TxnRequest parse(List<String> lines) {
+        String document = String.join("\n", lines);
         if (document.isBlank()) {
             throw new InvalidInputException(EMPTY);
         }

@@ -10,10 +10,11 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.protobuf.ByteString;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
-import io.metastore.disk.UserText;
 import io.metastore.input.InvalidInputException;
 import io.metastore.input.JsonInput;
+import io.metastore.text.TextInput;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.Base64;
 import java.util.function.Consumer;
 
@@ -33,7 +34,7 @@ final class ExportedKeys {
                     .disable(StreamReadFeature.AUTO_CLOSE_SOURCE)
                     .build();
 
-    private final UserText text;
+    private final InputStream in;
     private final boolean ignoresFlags;
     private final boolean allowsEmpty;
 
@@ -51,8 +52,8 @@ final class ExportedKeys {
         }
     }
 
-    ExportedKeys(UserText text, boolean ignoresFlags, boolean allowsEmpty) {
-        this.text = text;
+    ExportedKeys(InputStream in, boolean ignoresFlags, boolean allowsEmpty) {
+        this.in = in;
         this.ignoresFlags = ignoresFlags;
         this.allowsEmpty = allowsEmpty;
     }
@@ -63,7 +64,17 @@ final class ExportedKeys {
      * @throws CommandFailure with the line and the cause, at the first thing that is wrong
      */
     void forEach(Consumer<Entry> receiver) {
-        try (JsonParser json = JSON.createParser(text)) {
+        // The parser's own decoders replace invalid bytes, and reject a file that has only a mark.
+        try (JsonParser json = JSON.createParser(new TextInput(in))) {
+            readAll(json, receiver);
+        } catch (IOException e) {
+            throw new CommandFailure(
+                    ExitCode.INVALID_INPUT, "cannot read %s: %s".formatted(SOURCE, e.getMessage()));
+        }
+    }
+
+    private void readAll(JsonParser json, Consumer<Entry> receiver) {
+        try {
             if (json.nextToken() == null && !allowsEmpty) {
                 throw new CommandFailure(
                         ExitCode.INVALID_INPUT,
@@ -79,18 +90,17 @@ final class ExportedKeys {
                 }
             }
         } catch (JsonProcessingException e) {
-            throw invalid("not valid JSON: " + reason(e));
+            throw invalid(json, "not valid JSON: " + JsonInput.reason(e));
         } catch (InvalidInputException e) {
             throw invalid(e.reason());
         } catch (IOException e) {
-            throw new CommandFailure(
-                    ExitCode.INVALID_INPUT, "cannot read %s: %s".formatted(SOURCE, e.getMessage()));
+            throw invalid(json, String.valueOf(e.getMessage()));
         }
     }
 
     private void read(JsonParser json, boolean inArray, Consumer<Entry> receiver)
             throws IOException {
-        line = text.line();
+        line = json.currentTokenLocation().getLineNr();
         if (!json.isExpectedStartObjectToken()) {
             throw invalid(EXPECTED);
         }
@@ -131,16 +141,14 @@ final class ExportedKeys {
         }
     }
 
-    /** Without the parser's words about itself. */
-    private static String reason(JsonProcessingException failure) {
-        return failure.getOriginalMessage()
-                .replaceAll(
-                        "( \\((start marker at|for \\w+ starting at|not recognized as)|: enable) .*",
-                        "");
+    private CommandFailure invalid(JsonParser json, String reason) {
+        if (line == 0) {
+            line = json.currentLocation().getLineNr();
+        }
+        return invalid(reason);
     }
 
     private CommandFailure invalid(String reason) {
-        return new CommandFailure(ExitCode.INVALID_INPUT, reason)
-                .at(SOURCE, line > 0 ? line : text.line());
+        return new CommandFailure(ExitCode.INVALID_INPUT, reason).at(SOURCE, line);
     }
 }

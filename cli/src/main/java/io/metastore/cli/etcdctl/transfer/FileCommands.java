@@ -100,7 +100,7 @@ public final class FileCommands {
         }
         var keys =
                 new ExportedKeys(
-                        call.terminal().in(),
+                        call.terminal().in().bytes(),
                         call.arguments().isOn("ignore-flags"),
                         call.arguments().isOn("allow-empty"));
         boolean overwrite = call.arguments().isOn("overwrite");

@@ -2,13 +2,12 @@ package io.metastore.cli.tool.connection;
 
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.client.grpc.ConnectionOptions.User;
-import io.metastore.disk.UserText;
 import io.metastore.text.ExplainedFailure;
 import io.metastore.text.Reasons;
+import io.metastore.text.TextInput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -67,9 +66,8 @@ final class UserOptions {
     /** A pipe can be read only once. */
     private synchronized String read(Path file) {
         if (lastRead.isEmpty() || Files.isRegularFile(file)) {
-            try (UserText text = UserText.open(file)) {
-                String line =
-                        Objects.requireNonNullElse(text.readLine(), "").replaceFirst("\r$", "");
+            try {
+                String line = TextInput.firstLine(file);
                 if (!lastRead.isEmpty() && !lastRead.equals(line)) {
                     replaced = lastRead;
                 }

@@ -2,8 +2,8 @@ package io.metastore.cli.tool.pool;
 
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.tool.connection.PoolFile;
-import io.metastore.disk.UserText;
 import io.metastore.text.Reasons;
+import io.metastore.text.TextInput;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
@@ -36,9 +36,10 @@ record HaproxyMap(PoolFile.Proxy proxy) {
         if (!Files.exists(proxy.map())) {
             return entries;
         }
-        try (UserText text = UserText.open(proxy.map())) {
-            int number = 1;
-            for (String line = text.readLine(); line != null; line = text.readLine(), number++) {
+        try {
+            int number = 0;
+            for (String line : TextInput.lines(proxy.map())) {
+                number++;
                 String[] words = line.strip().split("\\s+", -1);
                 if (words[0].isEmpty() || words[0].startsWith("#")) {
                     continue;

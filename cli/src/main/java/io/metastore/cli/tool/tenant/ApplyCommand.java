@@ -26,10 +26,11 @@ import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.cli.tool.connection.Pool;
 import io.metastore.cli.tool.tenant.ApplyStep.Action;
 import io.metastore.cli.tool.tenant.ApplyStep.Change;
-import io.metastore.disk.UserText;
 import io.metastore.text.Reasons;
 import io.metastore.text.UnsupportedCluster;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -112,8 +113,11 @@ final class ApplyCommand implements StepOrder.Sender {
         if (file.isEmpty()) {
             throw new ToolUsageException("name the file with -f, or standard input with -f -");
         }
-        try (UserText text = file.equals("-") ? null : UserText.open(Path.of(file))) {
-            return ListedTenant.read(text == null ? call.terminal().in() : text);
+        try (InputStream in =
+                file.equals("-")
+                        ? call.terminal().in().bytes()
+                        : Files.newInputStream(Path.of(file))) {
+            return ListedTenant.read(in);
         } catch (IOException e) {
             throw new ToolUsageException(
                     "cannot read "

@@ -8,13 +8,13 @@ import io.metastore.api.TenantNames;
 import io.metastore.api.tenant.TenantLimits;
 import io.metastore.api.tenant.TenantSettings;
 import io.metastore.api.tenant.Texts;
-import io.metastore.disk.UserText;
 import io.metastore.input.YamlFile;
 import io.metastore.input.YamlFile.Scalar;
 import io.metastore.input.YamlSection;
 import io.metastore.result.TenantJson;
 import io.metastore.tls.UnusableCertificateException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -37,10 +37,10 @@ record ListedTenant(String name, int line, TenantSettings settings, boolean hasD
     private static final int CHARACTERS_MAX = 32 << 20;
 
     /** Leaves out the copies of restores and moves. An exception names the line. */
-    static List<ListedTenant> read(UserText text) throws IOException {
+    static List<ListedTenant> read(InputStream in) throws IOException {
         var file =
                 YamlSection.of(
-                        new Scalar("the file", true, 1), YamlFile.readUnique(text, CHARACTERS_MAX));
+                        new Scalar("the file", true, 1), YamlFile.readUnique(in, CHARACTERS_MAX));
 
         file.allow(fields(TenantJson.TenantList.class));
         Map<String, ListedTenant> tenants = new LinkedHashMap<>();

@@ -6,11 +6,11 @@ import io.metastore.api.tenant.TenantSettings;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.ToolUsageException;
-import io.metastore.disk.UserText;
 import io.metastore.text.ByteSize;
 import io.metastore.text.ControlCharacters;
 import io.metastore.text.GoDuration;
 import io.metastore.text.Reasons;
+import io.metastore.text.TextInput;
 import io.metastore.tls.PemFile;
 import io.metastore.tls.UnusableCertificateException;
 import java.io.IOException;
@@ -152,8 +152,8 @@ final class TenantFlags {
         if (file == null) {
             return "";
         }
-        try (UserText text = UserText.open(file)) {
-            String password = Objects.requireNonNullElse(text.readLine(), "");
+        try {
+            String password = TextInput.firstLine(file);
             if (password.isBlank()) {
                 throw new ToolUsageException(
                         "--%s: the first line of %s has no password".formatted(flag, file));

@@ -1,0 +1,118 @@
+package io.metastore.text;
+
+import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.io.SequenceInputStream;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.CodingErrorAction;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.input.BOMInputStream;
+
+/**
+ * A user's text: UTF-8, or UTF-16 with its byte order mark. Reading fails at other bytes, and at
+ * NUL, which is valid UTF-8 but is how unmarked UTF-16 and damaged files look. Used by one thread.
+ */
+public final class TextInput extends Reader {
+    /** Why a text with NUL is refused. */
+    public static final String HAS_NUL =
+            "it contains NUL, so it is damaged, no text, or UTF-16 without a byte order mark; convert it to UTF-8";
+
+    private final Reader decoded;
+
+    public TextInput(InputStream in) throws IOException {
+        this(in, InputStream.nullInputStream());
+    }
+
+    /** Looks for the mark only in the start, and so does not wait for any of the rest. */
+    public TextInput(InputStream start, InputStream rest) throws IOException {
+        decoded = decode(start, rest, CodingErrorAction.REPORT);
+    }
+
+    private static Reader decode(InputStream start, InputStream rest, CodingErrorAction onMalformed)
+            throws IOException {
+        BOMInputStream marked =
+                BOMInputStream.builder()
+                        .setInputStream(start)
+                        .setByteOrderMarks(
+                                ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
+                        .get();
+        Charset charset =
+                Charset.forName(Objects.requireNonNullElse(marked.getBOMCharsetName(), "UTF-8"));
+        return new InputStreamReader(
+                new SequenceInputStream(marked, rest),
+                charset.newDecoder().onMalformedInput(onMalformed));
+    }
+
+    /** The lines of a file, without their ends. */
+    public static List<String> lines(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return lines(in);
+        }
+    }
+
+    /** The remaining lines of a stream, without their ends. */
+    public static List<String> lines(InputStream in) throws IOException {
+        try {
+            return new BufferedReader(new TextInput(in)).lines().toList();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    /** Empty if the file is. Does not wait for the end of a pipe. */
+    public static String firstLine(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return Objects.requireNonNullElse(new BufferedReader(new TextInput(in)).readLine(), "");
+        }
+    }
+
+    /**
+     * For formats whose content is ASCII, and whose comments may be in any encoding. Refuses
+     * nothing: other bytes become U+FFFD.
+     */
+    public static String lenient(byte[] content) {
+        var text = new StringWriter();
+        try {
+            decode(
+                            new ByteArrayInputStream(content),
+                            InputStream.nullInputStream(),
+                            CodingErrorAction.REPLACE)
+                    .transferTo(text);
+        } catch (IOException e) {
+            throw new IllegalStateException("memory cannot fail to be read", e);
+        }
+        return text.toString();
+    }
+
+    @Override
+    public int read(char[] target, int offset, int length) throws IOException {
+        try {
+            int count = decoded.read(target, offset, length);
+            for (int i = offset; i < offset + count; i++) {
+                if (target[i] == 0) {
+                    throw new IOException(HAS_NUL);
+                }
+            }
+            return count;
+        } catch (CharacterCodingException e) {
+            throw new IOException(
+                    "it is not UTF-8, nor UTF-16 with a byte order mark; convert it to UTF-8", e);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        decoded.close();
+    }
+}
