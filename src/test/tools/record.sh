@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Lets a released MetaStore write the stored data that StoredDataIT opens, into src/test/releases. Also writes the
-# list for SurfaceTest, which is always that of the last release.
+# Lets a released MetaStore write the stored data that StoredDataIT and StoredClusterIT open, into src/test/releases.
+# Also writes the list for SurfaceTest, which is always that of the last release.
 #
 # usage: record.sh [COMMIT]     the last one in src/test/releases/commits.txt by default
 set -euo pipefail
@@ -19,7 +19,7 @@ src/test/tools/record-surface.sh
 # RocksDB writes the name of the host into its tables, so the members get another one in a namespace.
 if ! unshare --map-current-user --keep-caps --uts sh -c 'hostname localhost && exec "$@"' record \
     ./mvnw -B -ntp verify -pl src/test -am -DskipUnitTests -Dfailsafe.failIfNoSpecifiedTests=false \
-    -Pupgrades -Dit.test=Recorder "-De2e.release=$release" "-De2e.commit=$commit"; then
+    -Pupgrades -Dit.test=Recorder,ClusterRecorder "-De2e.release=$release" "-De2e.commit=$commit"; then
     rm -rf "$recording"
     exit 1
 fi

@@ -90,6 +90,13 @@ public final class Launcher implements AutoCloseable {
         return prepare(Place.anywhere(newDirectory()), moreFlags);
     }
 
+    /** The same with these ports in the members' peer URLs, for data that has them already. */
+    public Cluster prepareAt(List<Integer> peerPorts, String... moreFlags) {
+        List<Endpoints> endpoints =
+                peerPorts.stream().map(port -> new Endpoints(Ports.next(), port, false)).toList();
+        return prepare(Place.anywhere(newDirectory()), endpoints, moreFlags);
+    }
+
     /** Creates a cluster without starting it. Its members communicate through a network. */
     public Cluster prepareInNetwork(String... moreFlags) {
         return prepare(Place.anywhere(newDirectory()).withNetwork(newNetwork()), moreFlags);
@@ -147,13 +154,27 @@ public final class Launcher implements AutoCloseable {
     }
 
     private Cluster prepare(Place place, String... moreFlags) {
+        boolean securePeers = hasPeerTls(List.of(moreFlags));
+        return prepare(
+                place,
+                names().stream()
+                        .map(name -> endpoints(name, place.network(), securePeers))
+                        .toList(),
+                moreFlags);
+    }
+
+    private List<String> names() {
+        return IntStream.range(0, setup.size()).mapToObj(i -> "m" + i).toList();
+    }
+
+    private Cluster prepare(Place place, List<Endpoints> endpoints, String... moreFlags) {
         try {
             int number = clusters.size() + 1;
             Files.createDirectories(logs);
             Cluster cluster =
                     new Cluster(
                             setup,
-                            configs(place, number, List.of(moreFlags)).stream()
+                            configs(place, endpoints, number, List.of(moreFlags)).stream()
                                     .map(config -> new Member(setup.product(), config))
                                     .toList(),
                             place.network());
@@ -195,13 +216,10 @@ public final class Launcher implements AutoCloseable {
         }
     }
 
-    private List<MemberConfig> configs(Place place, int number, List<String> moreFlags)
+    private List<MemberConfig> configs(
+            Place place, List<Endpoints> endpoints, int number, List<String> moreFlags)
             throws IOException {
-        List<String> names = IntStream.range(0, setup.size()).mapToObj(i -> "m" + i).toList();
-        List<Endpoints> endpoints =
-                names.stream()
-                        .map(name -> endpoints(name, place.network(), hasPeerTls(moreFlags)))
-                        .toList();
+        List<String> names = names();
         String initialCluster =
                 IntStream.range(0, setup.size())
                         .mapToObj(i -> names.get(i) + "=" + endpoints.get(i).peerUrl())

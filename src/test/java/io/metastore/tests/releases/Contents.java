@@ -59,7 +59,12 @@ final class Contents {
      * @param client that of root, for a member that has been compacted and gets no writes
      */
     static List<String> of(Client client, Recording recording) {
-        Contents contents = ofOne(client, recording);
+        return upTo(client.revision(), client, recording);
+    }
+
+    /** The same without the keys that "default" has got after a revision. */
+    static List<String> upTo(long last, Client client, Recording recording) {
+        Contents contents = ofOne(client, last, recording);
         contents.addCluster();
         if (recording.hasTenants()) {
             new Tenants(client).list().forEach(tenant -> contents.addTenant(tenant, recording));
@@ -67,12 +72,12 @@ final class Contents {
         return contents.lines;
     }
 
-    private static Contents ofOne(Client client, Recording recording) {
+    private static Contents ofOne(Client client, long last, Recording recording) {
         Contents contents = new Contents(client);
-        contents.addHistory();
+        contents.addHistory(last);
         contents.addLeases();
         if (recording.hasLevelSix()) {
-            contents.addTimes();
+            contents.addTimes(last);
         }
         if (recording.hasUsers()) {
             contents.addUsers();
@@ -91,6 +96,18 @@ final class Contents {
                 .filter(line -> line.startsWith(start))
                 .map(line -> line.substring(start.length()))
                 .toList();
+    }
+
+    /** Without the cluster's level, which rises when a later program opens the data. */
+    static List<String> withoutLevel(List<String> lines) {
+        return lines.stream()
+                .map(line -> line.startsWith(CLUSTER) ? line.replaceFirst(" level=.*", "") : line)
+                .toList();
+    }
+
+    /** The last revision of "default" in the lines of {@link #of}. */
+    static long revision(List<String> lines) {
+        return Long.parseLong(lines.get(0).replaceFirst(".* revision=([0-9]+) .*", "$1"));
     }
 
     static List<String> withoutCluster(List<String> lines) {
@@ -117,13 +134,16 @@ final class Contents {
 
     /** The current keys and values, which are all that an export contains. */
     static List<String> values(Client client) {
-        return Dump.keys(client, client.revision()).stream()
+        return values(client, client.revision());
+    }
+
+    private static List<String> values(Client client, long revision) {
+        return Dump.keys(client, revision).stream()
                 .map(kv -> "value " + text(kv.getKey()) + " " + text(kv.getValue()))
                 .toList();
     }
 
-    private void addHistory() {
-        long last = client.revision();
+    private void addHistory(long last) {
         HashKVResponse hash =
                 client.maintenance().hashKV(HashKVRequest.newBuilder().setRevision(last).build());
         long first = hash.getCompactRevision();
@@ -131,9 +151,10 @@ final class Contents {
         for (long revision : List.of(first, last)) {
             Dump.keys(client, revision).forEach(kv -> add("key at=%d %s", revision, text(kv)));
         }
-        Dump.events(client, first + 1, last)
+        Dump.events(client, first + 1, last).stream()
+                .filter(event -> event.getKv().getModRevision() <= last)
                 .forEach(event -> add("event %s %s", event.getType(), text(event.getKv())));
-        lines.addAll(values(client));
+        lines.addAll(values(client, last));
     }
 
     private void addLeases() {
@@ -144,11 +165,10 @@ final class Contents {
         }
     }
 
-    private void addTimes() {
+    private void addTimes(long last) {
         HashKVResponse hash = client.maintenance().hashKV(HashKVRequest.getDefaultInstance());
         var request = RevisionTimesRequest.newBuilder();
-        LongStream.rangeClosed(hash.getCompactRevision(), client.revision())
-                .forEach(request::addRevisions);
+        LongStream.rangeClosed(hash.getCompactRevision(), last).forEach(request::addRevisions);
         add("times %s", client.admin().revisionTimes(request.build()).getUnixSecondsList());
     }
 
@@ -188,7 +208,8 @@ final class Contents {
 
     private void addTenant(TenantInfo tenant, Recording recording) {
         add(CLUSTER + TENANT + "%s id=%x", tenant.getName(), tenant.getClusterId());
-        Contents own = ofOne(client.inTenant(tenant.getName()), recording);
+        Client inTenant = client.inTenant(tenant.getName());
+        Contents own = ofOne(inTenant, inTenant.revision(), recording);
         own.lines.addAll(settings(tenant));
         own.add("state mode=%s place=%s", tenant.getMode(), tenant.getPlace());
         own.lines.forEach(line -> add(TENANT + "%s %s", tenant.getName(), line));

@@ -217,8 +217,13 @@ final class Recorder {
         return arguments;
     }
 
-    /** Leaves out RocksDB's messages, which name the machine and are never read. */
     private static void pack(Path directory, Path archive) throws IOException {
+        removeTraces(directory);
+        Zip.pack(directory, archive);
+    }
+
+    /** Deletes RocksDB's messages, which name the machine and are never read. */
+    static void removeTraces(Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 if (file.getFileName().toString().matches("LOG([.]old[.][0-9]+)?")) {
@@ -231,6 +236,5 @@ final class Recorder {
                 }
             }
         }
-        Zip.pack(directory, archive);
     }
 }

@@ -90,7 +90,8 @@ final class StoredDataIT {
 
         Client root = start(member, recording, tenants.flags(member));
 
-        assertThat(Contents.of(root, recording)).containsExactlyElementsOf(recorded);
+        assertThat(Contents.withoutLevel(Contents.of(root, recording)))
+                .containsExactlyElementsOf(Contents.withoutLevel(recorded));
         assertThatWorkContinues(member, root, recording);
         tenants.assertThatClientsAreServed(member, root);
     }
