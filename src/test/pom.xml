@@ -99,8 +99,8 @@
     <!-- These need only a JDK, but more time than a standard run has. -->
     <e2e.without.operations>operations</e2e.without.operations>
     <e2e.without.long>long,stored-data</e2e.without.long>
-    <!-- All that a standard run leaves out. The last two need root. -->
-    <e2e.without>${tests.without},${e2e.without.small-disk},${e2e.without.faults},${e2e.without.s3},${e2e.without.examples},${e2e.without.release},${e2e.without.operations},${e2e.without.long},sick-member,stalls,power-loss,restored-release,last-release</e2e.without>
+    <!-- All that a standard run leaves out. Those named here need root or a release. -->
+    <e2e.without>${tests.without},${e2e.without.small-disk},${e2e.without.faults},${e2e.without.s3},${e2e.without.examples},${e2e.without.release},${e2e.without.operations},${e2e.without.long},sick-member,stalls,power-loss,upgrade-long</e2e.without>
     <e2e.tags />
   </properties>
 

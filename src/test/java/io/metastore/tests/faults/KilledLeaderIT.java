@@ -46,10 +46,16 @@ final class KilledLeaderIT {
         assertThat(isReplacedEarly()).isFalse();
     }
 
-    /** Release 0.6.0 does not say how it reads. */
     @Test
-    void they_wait_for_a_leader_of_the_release() {
+    void they_replace_a_leader_of_the_release_at_once() {
         leader.stayOnRelease();
+
+        Await.once("a write succeeds long before the election timeout", this::isReplacedEarly);
+    }
+
+    @Test
+    void they_wait_for_a_leader_of_the_release_that_reads_by_lease() {
+        leader.startRelease("--read-mode", "lease");
 
         assertThat(isReplacedEarly()).isFalse();
     }

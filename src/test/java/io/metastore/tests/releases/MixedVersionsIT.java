@@ -1,6 +1,5 @@
 package io.metastore.tests.releases;
 
-import static io.metastore.tests.client.Refusal.assertRefused;
 import static io.metastore.tests.client.Requests.bytes;
 import static io.metastore.tests.client.Requests.grant;
 import static io.metastore.tests.client.Requests.prefix;
@@ -50,13 +49,12 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Three members go from the last release to this build, back, and forth again, one by one, while
- * clients write and watch. Then the upgrade is finished, and the cluster gains a tenant. If the
- * release has tenants, another one goes through all steps.
+ * clients write and watch. Then the upgrade is finished, and the cluster gains a tenant. Another
+ * tenant goes through all steps.
  */
 @Tag("release")
 @OnCluster(members = 3, products = Product.METASTORE, storages = Storage.MIXED)
 final class MixedVersionsIT {
-    private static final int TENANTS_LEVEL = 7;
     private static final String TENANT = "acme";
     private static final String TENANT_OF_RELEASE = "early";
     private static final int WRITERS = 3;
@@ -112,26 +110,23 @@ final class MixedVersionsIT {
         assertUsersAndLeases();
         SameState.assertSame(cluster.members(), first);
         Await.until("equal hashes of the whole state", STEP_MAX, this::hasOneStateHash);
-        assertTimesBeginWithTheFinish(first);
+        assertEqualTimes(first);
         cluster.members().forEach(MixedVersionsIT::assertThatItServesTheTenant);
-        if (releaseLevel >= TENANTS_LEVEL) {
-            cluster.members().forEach(this::assertThatItHasEachStepInTheTenant);
-        }
+        cluster.members().forEach(this::assertThatItHasEachStepInTheTenant);
         if (Contents.level(cluster.client()) > releaseLevel) {
             assertThatTheReleaseRejectsItsDirectory(cluster.followers().get(0));
             assertThatTheReleaseCannotJoin();
         }
     }
 
-    private void assertTimesBeginWithTheFinish(long first) {
+    private void assertEqualTimes(long first) {
         var request =
                 RevisionTimesRequest.newBuilder()
                         .addRevisions(first)
                         .addRevisions(cluster.client().revision())
                         .build();
         List<Long> seconds = cluster.client().admin().revisionTimes(request).getUnixSecondsList();
-        // Level 4 has brought the times.
-        assertThat(seconds.get(0) > 0).isEqualTo(releaseLevel >= 4);
+        assertThat(seconds.get(0)).isPositive();
         assertThat(Instant.ofEpochSecond(seconds.get(1)))
                 .isBetween(Instant.now().minusSeconds(600), Instant.now());
         for (Member member : cluster.members()) {
@@ -150,9 +145,7 @@ final class MixedVersionsIT {
             member.signIn(token);
         }
         releaseLevel = Contents.level(cluster.client());
-        if (releaseLevel >= TENANTS_LEVEL) {
-            new Tenants(cluster.client()).addOpen(TENANT_OF_RELEASE);
-        }
+        new Tenants(cluster.client()).addOpen(TENANT_OF_RELEASE);
     }
 
     /**
@@ -211,16 +204,9 @@ final class MixedVersionsIT {
         long lasting = root.lease().leaseGrant(grant(LONG_TTL_SECONDS)).getID();
         root.kv().put(put(user + "/lasting", "v", lasting));
         leases.put(user, lasting);
-        if (releaseLevel >= TENANTS_LEVEL) {
-            Client tenant = root.inTenant(TENANT_OF_RELEASE);
-            Users.add(tenant, user);
-            tenant.kv()
-                    .put(
-                            put(
-                                    user,
-                                    "v",
-                                    tenant.lease().leaseGrant(grant(LONG_TTL_SECONDS)).getID()));
-        }
+        Client tenant = root.inTenant(TENANT_OF_RELEASE);
+        Users.add(tenant, user);
+        tenant.kv().put(put(user, "v", tenant.lease().leaseGrant(grant(LONG_TTL_SECONDS)).getID()));
         // The members raise this TTL to their minimum. It runs out during a later step.
         root.kv().put(put("expiring/" + user, "v", root.lease().leaseGrant(grant(1)).getID()));
     }
@@ -235,13 +221,6 @@ final class MixedVersionsIT {
                         member + " names " + old + " as the obstacles",
                         STEP_MAX,
                         () -> namesOnly(old, rejectedFinish(member)));
-            }
-            if (releaseLevel < TENANTS_LEVEL) {
-                assertRefused(
-                        Code.FAILED_PRECONDITION,
-                        "metastore: this feature needs a higher level of the cluster; when all members run"
-                                + " this version, run \"metastore upgrade finish\"",
-                        () -> new Tenants(member.client()).addOpen(TENANT));
             }
             assertThat(Contents.level(member.client()))
                     .as("level of %s", member)
