@@ -9,8 +9,8 @@ public final class AgentMetrics {
     /** 1 while the location is damaged, cannot be read, or awaits a decision. */
     public static final String LOCATION_TROUBLE = "metastore_backup_location_trouble";
 
-    /** 1 while the location holds an earlier history, and nobody has accepted the present one. */
-    public static final String HISTORY_UNDECIDED = "metastore_backup_history_undecided";
+    /** 1 while the location holds an earlier lineage, and nobody has accepted the present one. */
+    public static final String LINEAGE_UNDECIDED = "metastore_backup_history_undecided";
 
     /** 1 if the location has a key. Agents before 0.8.0 lack it. */
     public static final String ENCRYPTED = "metastore_backup_encrypted";

@@ -12,9 +12,9 @@ public final class MemberExitCodes {
     public static final int OUT_OF_MEMORY = 3;
 
     /**
-     * The data belongs to another history than the cluster's. A person must decide which is right.
+     * The data belongs to another lineage than the cluster's. A person must decide which is right.
      */
-    public static final int OTHER_HISTORY = 78;
+    public static final int OTHER_LINEAGE = 78;
 
     private MemberExitCodes() {}
 }

@@ -74,8 +74,8 @@ public final class Decisions {
             return "the tenant was added again or restored from elsewhere after timeline %2$d, which is kept until you decide. If data was lost, run metastore tenant restore with --timeline %2$d. If the tenant is as it should be, run: metastore backup accept %1$s --timeline %3$d (both with your --key-file, if any)"
                     .formatted(quoted, held, newest.getTimeline());
         }
-        // etcd does not tell the agent where it is in its history. Neither does MetaStore before
-        // 0.6.0.
+        // etcd does not tell the agent where it is in its lineage. Backups from before 0.6.0 lack
+        // that too.
         String forEtcd =
                 newest.getPosition().getProvenance().hasPosition()
                         ? ""

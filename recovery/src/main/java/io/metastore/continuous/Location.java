@@ -485,7 +485,7 @@ public final class Location {
         }
     }
 
-    /** How the history of a cluster says that it was restored from this location. */
+    /** How the lineage of a cluster says that it was restored from this location. */
     public String origin() {
         return "continuous backup " + id;
     }

@@ -204,22 +204,22 @@ public final class SegmentWriter {
     }
 
     /** The feed cannot continue at its position. What follows needs a new base. */
-    public void breakOff(boolean otherHistory) throws IOException {
+    public void breakOff(boolean otherLineage) throws IOException {
         seal();
-        beginRun(otherHistory);
+        beginRun(otherLineage);
     }
 
-    private void beginRun(boolean otherHistory) {
-        // What comes after a gap must still have the same history.
+    private void beginRun(boolean otherLineage) {
+        // What comes after a gap must still have the same lineage.
         Position start =
-                otherHistory
+                otherLineage
                         ? Position.getDefaultInstance()
                         : header.getPosition().toBuilder()
                                 .clearRevision()
                                 .clearEventsSha256()
                                 .build();
         nextBase = null;
-        header.setTimeline(header.getTimeline() + (otherHistory ? 1 : 0))
+        header.setTimeline(header.getTimeline() + (otherLineage ? 1 : 0))
                 .setRun(header.getNumber())
                 .setChapter(header.getNumber())
                 .clearBase()

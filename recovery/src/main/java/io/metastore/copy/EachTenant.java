@@ -73,12 +73,12 @@ public final class EachTenant implements Health, AutoCloseable {
     /** The work for all tenants. */
     public interface Work {
         /**
-         * A number for the history that the copy of "default" has; 0 while it has none. Tenants are
-         * copied only from that history.
+         * A number for the lineage that the copy of "default" has; 0 while it has none. Tenants are
+         * copied only from that lineage.
          */
         long timeline();
 
-        /** Fails like a request unless the present member has that history. Any thread. */
+        /** Fails like a request unless the present member has that lineage. Any thread. */
         void confirm(ClusterClient cluster);
 
         /** Learns of each list. Returns false if the tenants are not to be visited now. */

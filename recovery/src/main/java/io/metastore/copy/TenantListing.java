@@ -26,7 +26,7 @@ final class TenantListing {
     /**
      * Returns the tenants whose data is in the cluster.
      *
-     * @param confirm fails unless the member has the history of the timeline
+     * @param confirm fails unless the member has the lineage of the timeline
      */
     TenantRoll next(long timeline, Consumer<ClusterClient> confirm) {
         if (timeline != last.getTimeline()) {

@@ -74,7 +74,7 @@ final class FatalFailure {
             Runtime.getRuntime()
                     .halt(
                             CAUSE.get() instanceof OtherHistoryException
-                                    ? MemberExitCodes.OTHER_HISTORY
+                                    ? MemberExitCodes.OTHER_LINEAGE
                                     : MemberExitCodes.FAILURE);
         }
     }

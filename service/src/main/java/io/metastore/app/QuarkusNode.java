@@ -73,7 +73,7 @@ public final class QuarkusNode {
         boolean otherHistory =
                 StoppedRepair.causes(startFailure.get(), FatalFailure.cause()).stream()
                         .anyMatch(OtherHistoryException.class::isInstance);
-        return otherHistory && !repairPending ? MemberExitCodes.OTHER_HISTORY : exitCode.get();
+        return otherHistory && !repairPending ? MemberExitCodes.OTHER_LINEAGE : exitCode.get();
     }
 
     private static void writeLog(LogSettings settings) {

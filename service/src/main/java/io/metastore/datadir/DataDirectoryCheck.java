@@ -1,6 +1,6 @@
 package io.metastore.datadir;
 
-import io.metastore.api.HistoryText;
+import io.metastore.api.LineageText;
 import io.metastore.command.DataOwner;
 import io.metastore.datadir.CheckReport.Part;
 import io.metastore.disk.DirectoryTree;
@@ -171,7 +171,7 @@ public final class DataDirectoryCheck {
         try {
             var lineage = file.read();
             findings.facts(
-                    HistoryText.of(lineage.getHistory())
+                    LineageText.of(lineage.getHistory())
                             + (lineage.hasFigures()
                                     ? "; last noted: " + new Lineage(lineage).figures()
                                     : "")

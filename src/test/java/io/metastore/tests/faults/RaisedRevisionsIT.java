@@ -92,7 +92,7 @@ final class RaisedRevisionsIT {
         seen = write("lost");
         putBack(copy);
         first.start("--force-new-cluster", "--disk-reserve-bytes=" + (1L << 50));
-        assertThat(first.awaitExit()).isEqualTo(MemberExitCodes.OTHER_HISTORY);
+        assertThat(first.awaitExit()).isEqualTo(MemberExitCodes.OTHER_LINEAGE);
         assertThat(first.log().sinceMark()).contains("cannot save the history of keys");
         start(List.of(first));
         assertStartOver(seen);

@@ -57,7 +57,7 @@ final class Recoveries {
 
     static void assertRefuses(Member member, String... words) {
         assertThat(member.awaitExit(Duration.ofSeconds(90)))
-                .isEqualTo(MemberExitCodes.OTHER_HISTORY);
+                .isEqualTo(MemberExitCodes.OTHER_LINEAGE);
         assertThat(member.log().sinceMark())
                 .contains(words)
                 .doesNotContain("the data belongs to", "\tat ");

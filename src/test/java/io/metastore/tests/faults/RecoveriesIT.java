@@ -54,7 +54,7 @@ final class RecoveriesIT {
         a.start();
         awaitLine(a, "was restored again after it had served");
         start(List.of(b));
-        assertThat(forgotten.awaitExit()).isEqualTo(MemberExitCodes.OTHER_HISTORY);
+        assertThat(forgotten.awaitExit()).isEqualTo(MemberExitCodes.OTHER_LINEAGE);
         assertThat(has(a, "later")).isFalse();
         assertThat(history(a, b, false)).contains("restored at");
 

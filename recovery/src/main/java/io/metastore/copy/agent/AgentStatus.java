@@ -103,7 +103,7 @@ public final class AgentStatus implements Health {
         }
     }
 
-    /** What is stored is of another history. */
+    /** What is stored is of another lineage. */
     void forgetPoint() {
         newest = SegmentHeader.getDefaultInstance();
     }
@@ -253,7 +253,7 @@ public final class AgentStatus implements Health {
                 + metric(
                         "timelines_total", timelines, "Times that the cluster had another history.")
                 + PrometheusText.metric(
-                        AgentMetrics.HISTORY_UNDECIDED,
+                        AgentMetrics.LINEAGE_UNDECIDED,
                         undecided().isEmpty() ? 0 : 1,
                         "1 while the cluster has another history that nobody has accepted.")
                 + PrometheusText.metric(

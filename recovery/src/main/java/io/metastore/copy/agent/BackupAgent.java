@@ -169,9 +169,9 @@ public final class BackupAgent {
     static void breakOff(Feed feed, SegmentWriter writer, FeedBreak cause, AgentStatus status)
             throws IOException {
         feed.cancelSnapshot();
-        writer.breakOff(cause.otherHistory);
-        (cause.otherHistory ? status.timelines : status.gaps).incrementAndGet();
-        String kind = cause.otherHistory ? "new timeline" : "gap";
+        writer.breakOff(cause.otherLineage);
+        (cause.otherLineage ? status.timelines : status.gaps).incrementAndGet();
+        String kind = cause.otherLineage ? "new timeline" : "gap";
         status.log.log("%s: %s; taking a new base".formatted(kind, cause.getMessage()));
     }
 
@@ -270,11 +270,11 @@ public final class BackupAgent {
                             .getHeader()
                             .getClusterId();
         }
-        return stored == clusterId && isOfThisHistory(header.getPosition().getProvenance());
+        return stored == clusterId && isOfThisLineage(header.getPosition().getProvenance());
     }
 
     /** Two clusters with the same flags have the same ID. Asks once for each term of the source. */
-    private boolean isOfThisHistory(Provenance stored) {
+    private boolean isOfThisLineage(Provenance stored) {
         HistoryPosition term = stored.getPosition().toBuilder().clearIndex().build();
         if (!stored.hasPosition() || term.equals(ownTerm)) {
             return true;
@@ -364,7 +364,7 @@ public final class BackupAgent {
                 }
             } catch (FeedBreak e) {
                 long held =
-                        e.otherHistory
+                        e.otherLineage
                                 ? Succession.timelineToHold(cluster, location, writer.state(), work)
                                 : writer.state().getHeldTimeline();
                 breakOff(feed, writer, e, status);

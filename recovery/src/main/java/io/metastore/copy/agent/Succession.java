@@ -21,7 +21,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Tells a new history that somebody has brought about on purpose from one that needs a {@linkplain
+ * Tells a new lineage that somebody has brought about on purpose from one that needs a {@linkplain
  * Decisions decision}.
  */
 final class Succession {

@@ -151,7 +151,7 @@ final class TenantAgent implements EachTenant.Job, Feed.Receiver {
             long held = timelineToHold(e, sameCluster, writer.state());
             BackupAgent.breakOff(feed, writer, e, status);
             writer.hold(held);
-            if (e.otherHistory) {
+            if (e.otherLineage) {
                 status.forgetPoint();
             }
         } finally {
@@ -164,10 +164,10 @@ final class TenantAgent implements EachTenant.Job, Feed.Receiver {
         }
     }
 
-    /** If the whole cluster has another history, the backup of "default" holds for all tenants. */
+    /** If the whole cluster has another lineage, the backup of "default" holds for all tenants. */
     private long timelineToHold(FeedBreak cause, boolean sameCluster, SegmentHeaderOrBuilder last)
             throws IOException {
-        return cause.otherHistory
+        return cause.otherLineage
                         && sameCluster
                         && hasAnotherLife(last.getPosition().getProvenance())
                 ? Succession.timelineToHold(site, open().location(), last, all.work)
@@ -186,7 +186,7 @@ final class TenantAgent implements EachTenant.Job, Feed.Receiver {
     }
 
     /**
-     * Each timeline of the cluster has its own bases, so that a restore cannot mix two histories.
+     * Each timeline of the cluster has its own bases, so that a restore cannot mix two lineages.
      */
     private void joinTimeline(SegmentWriter writer) throws FeedBreak {
         long timeline = all.timeline();

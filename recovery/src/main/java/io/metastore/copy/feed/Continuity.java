@@ -27,12 +27,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether the present member of a site continues the history of a copy. Its ID and
+ * Finds out whether the present member of a site continues the lineage of a copy. Its ID and
  * revision do not tell: a cluster that has lost its disks starts again with the same ID, and
  * perhaps nobody has ever written to "default".
  *
  * <p>MetaStore answers the question itself. With etcd, a number that has fallen gives another
- * history away. A connection can be replaced unnoticed, so ask <em>after</em> reading what is to
+ * lineage away. A connection can be replaced unnoticed, so ask <em>after</em> reading what is to
  * count. Used by one thread. A request that fails throws a {@link StatusRuntimeException}.
  */
 public final class Continuity {
@@ -42,13 +42,13 @@ public final class Continuity {
     private final ClusterClient site;
 
     /** Until the member turns out not to know the request. */
-    private boolean asksForHistory = true;
+    private boolean asksForLineage = true;
 
     public Continuity(ClusterClient site) {
         this.site = site;
     }
 
-    /** A position with what is known of its history, if an earlier release has recorded none. */
+    /** A position with what is known of its lineage, if an earlier release has recorded none. */
     public static Position withProvenance(Position position, AccessVersion users, long seenMillis) {
         if (position.hasProvenance() || position.getRevision() == 0) {
             return position;
@@ -61,7 +61,7 @@ public final class Continuity {
         return position.toBuilder().setProvenance(provenance).build();
     }
 
-    /** Like {@link #confirm}, for callers to whom another history is a failure of this member. */
+    /** Like {@link #confirm}, for callers to whom another lineage is a failure of this member. */
     @CanIgnoreReturnValue
     public Position require(Position known) {
         try {
@@ -88,12 +88,12 @@ public final class Continuity {
         checkIdAndRevision(known, now);
         Provenance before = known.getProvenance();
         Provenance.Builder next = before.toBuilder();
-        HistoryResponse history = ask(before);
-        if (history != null) {
-            checkIdentity(known, history);
-            next.setPosition(history.getPosition());
+        HistoryResponse lineage = ask(before);
+        if (lineage != null) {
+            checkIdentity(known, lineage);
+            next.setPosition(lineage.getPosition());
         }
-        if (history == null || history.getRelation() != Relation.CONTINUES) {
+        if (lineage == null || lineage.getRelation() != Relation.CONTINUES) {
             next.setRaftIndex(checkedIndex(before, now));
             checkNotFallen("the term of Raft", before.getRaftTerm(), now.getRaftTerm());
             if (Users.isOlder(
@@ -108,9 +108,9 @@ public final class Continuity {
                 .build();
     }
 
-    /** What the member says of its history; null if it knows none. */
+    /** What the member says of its lineage; null if it knows none. */
     public @Nullable HistoryResponse ask(Provenance since) {
-        if (!asksForHistory) {
+        if (!asksForLineage) {
             return null;
         }
         var request = HistoryRequest.newBuilder();
@@ -119,7 +119,7 @@ public final class Continuity {
         }
         Optional<HistoryResponse> response =
                 site.askIfKnown(AdminGrpc.getHistoryMethod(), request.build());
-        asksForHistory = response.isPresent();
+        asksForLineage = response.isPresent();
         return response.filter(known -> known.getPosition().getRootId() != 0).orElse(null);
     }
 
@@ -170,11 +170,11 @@ public final class Continuity {
     }
 
     /** For a copy that has no position to ask about. */
-    private static boolean hasBegunSince(Provenance before, HistoryInfo history) {
+    private static boolean hasBegunSince(Provenance before, HistoryInfo lineage) {
         return !before.hasPosition()
                 && before.getUnixMillis() > 0
-                && (history.getCause() == Cause.FOUNDED || history.getCause() == Cause.RESTORED)
-                && history.getUnixSeconds() * 1000 > before.getUnixMillis() + SKEW_MILLIS;
+                && (lineage.getCause() == Cause.FOUNDED || lineage.getCause() == Cause.RESTORED)
+                && lineage.getUnixSeconds() * 1000 > before.getUnixMillis() + SKEW_MILLIS;
     }
 
     private long checkedIndex(Provenance before, ResponseHeader read) throws FeedBreak {

@@ -5,7 +5,7 @@ import io.metastore.api.mvccpb.Event;
 import io.metastore.jdk.Digests;
 import java.security.MessageDigest;
 
-/** Tells the events of a revision from those that another history has at the same revision. */
+/** Tells the events of a revision from those that another lineage has at the same revision. */
 public final class EventDigest {
     private final MessageDigest digest = Digests.sha256();
     private boolean empty = true;

@@ -4,11 +4,11 @@ package io.metastore.copy.feed;
 public final class FeedBreak extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** Whether the cluster has another history, and not only a gap. */
-    public final boolean otherHistory;
+    /** Whether the cluster has another lineage, and not only a gap. */
+    public final boolean otherLineage;
 
-    public FeedBreak(boolean otherHistory, String reason) {
+    public FeedBreak(boolean otherLineage, String reason) {
         super(reason);
-        this.otherHistory = otherHistory;
+        this.otherLineage = otherLineage;
     }
 }

@@ -81,7 +81,7 @@ final class FeedReader implements AutoCloseable {
     private final long periodMillis;
     private final Receiver receiver;
     private final LeaseFeed leases;
-    private final Continuity history;
+    private final Continuity continuity;
     private final EventDigest digest = new EventDigest();
 
     private Watch watch;
@@ -112,13 +112,13 @@ final class FeedReader implements AutoCloseable {
         this.periodMillis = periodMillis;
         this.receiver = receiver;
         this.leases = new LeaseFeed(site);
-        this.history = new Continuity(site);
+        this.continuity = new Continuity(site);
         this.asksForIndexes = !source.isEtcd();
         this.markDueMillis = platform.steadyMillis();
         ResponseHeader now = current();
         position =
                 from.toBuilder()
-                        .setProvenance(history.confirm(from, now))
+                        .setProvenance(continuity.confirm(from, now))
                         .setClusterId(now.getClusterId())
                         .setRevision(
                                 from.getRevision() == 0 ? now.getRevision() : from.getRevision())
@@ -332,7 +332,7 @@ final class FeedReader implements AutoCloseable {
             AccessVersion users = Users.version(auth.getAuthRevision(), auth.getEnabled());
             position =
                     position.toBuilder()
-                            .setProvenance(history.confirm(position, now, users))
+                            .setProvenance(continuity.confirm(position, now, users))
                             .build();
             long time = platform.wallMillis();
             long end = platform.steadyMillis();

@@ -41,7 +41,7 @@ final class SnapshotJob {
 
     /**
      * The cluster may have been restored to this revision, while the snapshot has later ones of the
-     * history before.
+     * lineage before.
      */
     long provenRevision = Long.MAX_VALUE;
 
@@ -62,16 +62,16 @@ final class SnapshotJob {
             ClusterClient site, FeedReader.Sight after, Path file, Feed.@Nullable Keeper keeper)
             throws IOException {
         try {
-            var history = new Continuity(site);
+            var continuity = new Continuity(site);
             Position confirmed;
             try {
                 site.inTurn(
                         () -> {
                             // A member that responds has caught up.
-                            history.require(after.confirmed());
+                            continuity.require(after.confirmed());
                             Snapshots.save(site, file);
                         });
-                confirmed = history.require(after.confirmed());
+                confirmed = continuity.require(after.confirmed());
             } catch (StatusRuntimeException e) {
                 throw site.failed(e);
             } finally {

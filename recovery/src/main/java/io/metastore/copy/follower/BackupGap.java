@@ -26,7 +26,7 @@ final class BackupGap {
      * Sends all that the newest run of the backup has after the position of the standby. Returns
      * whether it has any.
      *
-     * @throws FeedBreak if that run has another history than the standby
+     * @throws FeedBreak if that run has another lineage than the standby
      */
     static boolean fill(Location location, ClusterClient source, Epoch epoch, Position standby)
             throws FeedBreak, IOException {
@@ -51,7 +51,7 @@ final class BackupGap {
             return false;
         }
         try {
-            // The backup may have gone on with a history that has branched off after that revision.
+            // The backup may have gone on with a lineage that has branched off after that revision.
             epoch.send(new Continuity(source).confirm(head.getPosition()));
         } catch (FeedBreak ofBackup) {
             return false;

@@ -193,7 +193,7 @@ public final class Epoch implements AutoCloseable {
         send(ImportStep.newBuilder().setChanges(step).build());
     }
 
-    /** Names the history of the steps that follow. */
+    /** Names the lineage of the steps that follow. */
     void send(Provenance provenance) {
         send(Changes.newBuilder().setProvenance(provenance).build());
     }

@@ -77,7 +77,7 @@ public final class Follower {
     private int breaks;
 
     /**
-     * Whether it has given up, and the source has not been seen with another history or away since.
+     * Whether it has given up, and the source has not been seen with another lineage or away since.
      */
     private boolean hasJustGivenUp;
 
@@ -185,7 +185,7 @@ public final class Follower {
                 return End.PROMOTED;
             }
             wasStandby = state.getMode() != Mode.PRIMARY;
-            if (Obstacles.hasOtherHistory(state) && !isHistoryBack(state)) {
+            if (Obstacles.hasOtherHistory(state) && !isLineageBack(state)) {
                 log.failed("follow any more", new ExplainedFailure(state.getObstacle()));
                 return End.BROKEN;
             }
@@ -210,7 +210,7 @@ public final class Follower {
     }
 
     /** As when the primary has got its right disks again. */
-    private boolean isHistoryBack(StandbyState state) {
+    private boolean isLineageBack(StandbyState state) {
         boolean proven = Pairing.isProven(source, state);
         // It can also differ in the revisions after its last mark, which only their events show.
         hasJustGivenUp &= proven;
@@ -314,7 +314,7 @@ public final class Follower {
                 forget();
                 if (epoch.flush().getState().getMode() == Mode.LOADING) {
                     log.failed("finish the first copy", e);
-                } else if (!e.otherHistory && fillGap(epoch)) {
+                } else if (!e.otherLineage && fillGap(epoch)) {
                     breaks = 0;
                     log.log(
                             "the backup has filled a gap up to revision "
@@ -326,10 +326,10 @@ public final class Follower {
             return "";
         } catch (Epoch.Rejected e) {
             boolean differs = String.valueOf(e.getMessage()).contains("does not follow from");
-            return differs ? otherHistory(e) : e.getMessage() + KEPT + remedy;
+            return differs ? otherLineage(e) : e.getMessage() + KEPT + remedy;
         } catch (FeedBreak e) {
-            return e.otherHistory
-                    ? otherHistory(e)
+            return e.otherLineage
+                    ? otherLineage(e)
                     : e.getMessage()
                             + KEPT
                             + remedy
@@ -337,7 +337,7 @@ public final class Follower {
         }
     }
 
-    private String otherHistory(Exception difference) {
+    private String otherLineage(Exception difference) {
         return Obstacles.OTHER_HISTORY + difference.getMessage() + KEPT + ONLY_COPY + remedy;
     }
 

@@ -116,13 +116,13 @@ public final class FollowerStatus implements Health, Epoch.Observer {
 
     /**
      * What the standby has, or had before its promotion. Null without a copy, or if the source has
-     * another history.
+     * another lineage.
      */
     @Nullable Position followed() {
         return followed;
     }
 
-    public boolean hasOtherHistory() {
+    public boolean hasOtherLineage() {
         return Obstacles.hasOtherHistory(standby.getState());
     }
 
@@ -178,7 +178,7 @@ public final class FollowerStatus implements Health, Epoch.Observer {
                 + metric("spool_limit_bytes", spoolBytesMax, "The setting --spool-bytes.")
                 + metric(
                         "other_history",
-                        hasOtherHistory() ? 1 : 0,
+                        hasOtherLineage() ? 1 : 0,
                         "1 while the source has another history than the standby.")
                 + metric("failures_total", log.failures(), "Failures that were tried again.");
     }

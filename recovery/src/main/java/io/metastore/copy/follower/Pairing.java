@@ -90,7 +90,7 @@ final class Pairing {
         return planned && source.getPrimaryClusterId() == standby.getPrimaryClusterId();
     }
 
-    /** Whether the source proves that it has the history of the standby. */
+    /** Whether the source proves that it has the lineage of the standby. */
     static boolean isProven(ClusterClient source, StandbyState standby) {
         if (!standby.getProvenance().hasPosition()) {
             return false;
@@ -98,10 +98,10 @@ final class Pairing {
         try {
             return source.repeat(
                     () -> {
-                        HistoryResponse history =
+                        HistoryResponse lineage =
                                 new Continuity(source).ask(standby.getProvenance());
-                        return history != null
-                                && history.getRelation() == HistoryResponse.Relation.CONTINUES;
+                        return lineage != null
+                                && lineage.getRelation() == HistoryResponse.Relation.CONTINUES;
                     });
         } catch (ExplainedFailure away) {
             return false;

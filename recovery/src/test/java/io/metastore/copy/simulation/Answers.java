@@ -187,8 +187,8 @@ final class Answers {
                     .build();
         } else if (cluster.etcd) {
             throw Status.UNIMPLEMENTED.withDescription("unknown service").asRuntimeException();
-        } else if (request instanceof HistoryRequest history) {
-            return cluster.home.identity.respond(history, cluster.id ^ cluster.home.id);
+        } else if (request instanceof HistoryRequest lineage) {
+            return cluster.home.identity.respond(lineage, cluster.id ^ cluster.home.id);
         } else if (request instanceof ListIndexesRequest) {
             var listed = ListIndexesResponse.newBuilder();
             member.stores

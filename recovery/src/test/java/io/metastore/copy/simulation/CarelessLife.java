@@ -95,7 +95,7 @@ final class CarelessLife {
             work();
             Disks behind = Disks.of(cluster);
             production.protect();
-            // Without an identity, a history that has overtaken in every number cannot be told
+            // Without an identity, a lineage that has overtaken in every number cannot be told
             // apart.
             cluster.identity = cluster.identity.plus(hasIdentity ? 0 : MANY_ENTRIES << (2 * i));
             startServices();

@@ -14,25 +14,25 @@ import java.util.Map;
  *
  * @param ends the last index of each earlier term, by its ID
  */
-record Log(HistoryInfo history, Map<Long, Long> ends, long termId, long index) {
+record Log(HistoryInfo lineage, Map<Long, Long> ends, long termId, long index) {
     static Log begin(long rootId, Cause cause, String source) {
-        var history =
+        var lineage =
                 HistoryInfo.newBuilder()
                         .setId(rootId)
                         .setRootId(rootId)
                         .setCause(cause)
                         .setSource(source);
-        return new Log(history.build(), Map.of(), rootId, 0);
+        return new Log(lineage.build(), Map.of(), rootId, 0);
     }
 
     Log plus(long entries) {
-        return new Log(history, ends, termId, index + entries);
+        return new Log(lineage, ends, termId, index + entries);
     }
 
     Log inNewTerm(long id) {
         Map<Long, Long> all = new HashMap<>(ends);
         all.put(termId, index);
-        return new Log(history, all, id, index + 1);
+        return new Log(lineage, all, id, index + 1);
     }
 
     long term() {
@@ -42,13 +42,13 @@ record Log(HistoryInfo history, Map<Long, Long> ends, long termId, long index) {
     HistoryResponse respond(HistoryRequest request, long life) {
         var position =
                 HistoryPosition.newBuilder()
-                        .setRootId(history.getRootId())
+                        .setRootId(lineage.getRootId())
                         .setIndex(index)
                         .setTerm(term())
                         .setTermId(termId)
                         .setTenantLife(life);
         return HistoryResponse.newBuilder()
-                .setHistory(history)
+                .setHistory(lineage)
                 .setPosition(position)
                 .setRelation(
                         request.hasSince() ? relation(request.getSince(), life) : Relation.UNKNOWN)
@@ -56,7 +56,7 @@ record Log(HistoryInfo history, Map<Long, Long> ends, long termId, long index) {
     }
 
     private Relation relation(HistoryPosition since, long life) {
-        if (since.getRootId() != history.getRootId() || since.getTenantLife() != life) {
+        if (since.getRootId() != lineage.getRootId() || since.getTenantLife() != life) {
             return Relation.UNRELATED;
         }
         long end = since.getTermId() == termId ? index : ends.getOrDefault(since.getTermId(), -1L);

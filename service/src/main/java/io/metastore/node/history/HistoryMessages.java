@@ -1,6 +1,6 @@
 package io.metastore.node.history;
 
-import io.metastore.api.HistoryText;
+import io.metastore.api.LineageText;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.peer.Standing;
 import io.metastore.raft.Lineage;
@@ -34,7 +34,7 @@ final class HistoryMessages {
 
     private static String side(String name, Lineage lineage) {
         return "%s: %s\n    %s"
-                .formatted(name, lineage.contents(), HistoryText.of(lineage.history()));
+                .formatted(name, lineage.contents(), LineageText.of(lineage.history()));
     }
 
     private static String nameOf(Standing member) {

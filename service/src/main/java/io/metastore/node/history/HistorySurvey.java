@@ -1,6 +1,6 @@
 package io.metastore.node.history;
 
-import io.metastore.api.HistoryText;
+import io.metastore.api.LineageText;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.jdk.Background;
 import io.metastore.log.LogLine;
@@ -182,7 +182,7 @@ public final class HistorySurvey {
                                     events.happened(
                                             LogLine.info(
                                                     "the data belongs to "
-                                                            + HistoryText.of(own.history()))));
+                                                            + LineageText.of(own.history()))));
             passed.complete(null);
         }
     }

@@ -2,7 +2,7 @@ package io.metastore.node.membership;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.metastore.address.PeerAddress;
-import io.metastore.api.HistoryText;
+import io.metastore.api.LineageText;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.member.Identity;
 import io.metastore.peer.ClusterRequest;
@@ -115,7 +115,7 @@ public final class ClusterJoin {
                     ("this member has no data, but another one has %s, and waits for a majority. Is --data-dir right?"
                                     + " If the cluster was restored, restore this member from the same backup. If the other disks are lost, start the member that has data with --force-new-cluster."
                                     + " See docs/running/lost.md")
-                            .formatted(HistoryText.of(waiting.get(0).getWaitingHistory())));
+                            .formatted(LineageText.of(waiting.get(0).getWaitingHistory())));
         }
     }
 

@@ -49,7 +49,7 @@ final class OutOfMemoryTest {
         assertThat(Files.readAllLines(Path.of("../deploy/debian/metastore.service")))
                 .filteredOn(line -> line.startsWith("RestartPreventExitStatus="))
                 .flatMap(line -> List.of(line.split("[= ]", -1)))
-                .contains("" + MemberExitCodes.INVALID_SETTINGS, "" + MemberExitCodes.OTHER_HISTORY)
+                .contains("" + MemberExitCodes.INVALID_SETTINGS, "" + MemberExitCodes.OTHER_LINEAGE)
                 .doesNotContain("" + process.exitValue());
     }
 }

@@ -72,7 +72,7 @@ Further columns show a snapshot that is being sent, priorities for the lead othe
                                                 0,
                                                 "Hash the history up to this revision; 0 means each member's latest."))
                                 .examples("endpoint hashkv --cluster --rev 1000 -w table"),
-                        EndpointHistoryCommand.command())
+                        EndpointLineageCommand.command())
                 .with(Members.CLUSTER);
     }
 

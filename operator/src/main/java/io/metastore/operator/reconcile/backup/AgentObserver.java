@@ -135,7 +135,7 @@ public final class AgentObserver {
         if (created == null) {
             return Optional.empty();
         }
-        if (value(metrics, AgentMetrics.HISTORY_UNDECIDED).orElse(0.0) > 0) {
+        if (value(metrics, AgentMetrics.LINEAGE_UNDECIDED).orElse(0.0) > 0) {
             String text =
                     "the backup holds an earlier history, so new tenants wait; see BackupCurrent";
             return Optional.of(Finding.lacks(type, "OtherHistory", text));

@@ -149,7 +149,7 @@ final class MemberTroubles {
                         .filter(
                                 end ->
                                         Objects.equals(
-                                                end.getExitCode(), MemberExitCodes.OTHER_HISTORY))
+                                                end.getExitCode(), MemberExitCodes.OTHER_LINEAGE))
                         .isPresent()
                 || ReleasedWords.hasOtherLineage(JobTroubles.lastOutput(pod));
     }
@@ -192,7 +192,7 @@ final class MemberTroubles {
     /** Code 3 stays unexplained: with a member of 0.6.0, it has two meanings. */
     private static String explained(Integer code) {
         return code
-                + (Objects.equals(code, MemberExitCodes.OTHER_HISTORY)
+                + (Objects.equals(code, MemberExitCodes.OTHER_LINEAGE)
                         ? ", because its data belongs to another history"
                         : "");
     }

@@ -69,7 +69,7 @@ final class HealingTest extends ReconcilerFixture {
         specify("{replicas: 3, replaceAfter: 1s}");
         settle();
         members.stop(address(1));
-        crash(1, MemberExitCodes.OTHER_HISTORY, "in other words");
+        crash(1, MemberExitCodes.OTHER_LINEAGE, "in other words");
         reconcile();
 
         changePod(1, "status: {containerStatuses: []}");
@@ -109,7 +109,7 @@ final class HealingTest extends ReconcilerFixture {
         members.stop(address(0));
         crash(
                 0,
-                MemberExitCodes.OTHER_HISTORY,
+                MemberExitCodes.OTHER_LINEAGE,
                 "2026-01-01T00:00:00.000Z FATAL "
                         + cause
                         + "\n  Another member: revision 7.".repeat(30));

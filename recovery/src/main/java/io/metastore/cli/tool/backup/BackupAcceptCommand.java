@@ -11,7 +11,7 @@ import io.metastore.continuous.Catalog;
 import io.metastore.continuous.Decisions;
 import java.io.IOException;
 
-/** Decides that the present history of a cluster is the right one. */
+/** Decides that the present lineage of a cluster is the right one. */
 public final class BackupAcceptCommand {
     private BackupAcceptCommand() {}
 

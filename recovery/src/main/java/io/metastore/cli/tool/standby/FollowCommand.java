@@ -105,7 +105,7 @@ Exits with 0 after a promotion, and with 3 if revisions are missing for good."""
                     follower.intoTenant();
                 }
                 while (!follower.run()) {
-                    if (server == null || !status.hasOtherHistory()) {
+                    if (server == null || !status.hasOtherLineage()) {
                         return BROKEN;
                     }
                     // Its metric and its readiness have to tell somebody.

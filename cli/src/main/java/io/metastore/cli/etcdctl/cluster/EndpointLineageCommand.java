@@ -1,7 +1,7 @@
 package io.metastore.cli.etcdctl.cluster;
 
 import io.grpc.Channel;
-import io.metastore.api.HistoryText;
+import io.metastore.api.LineageText;
 import io.metastore.api.admin.AdminGrpc;
 import io.metastore.api.admin.HistoryInfo;
 import io.metastore.cli.command.Command;
@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Shows which history the data of each member belongs to. */
-final class EndpointHistoryCommand {
+/** Shows which lineage the data of each member belongs to. */
+final class EndpointLineageCommand {
     private static final String SPLIT =
             "the endpoints are not one cluster: each side takes writes that the other lacks; see docs/running/histories.md";
 
@@ -29,22 +29,22 @@ final class EndpointHistoryCommand {
                             List.of(
                                     report.endpoint(),
                                     id(report),
-                                    HistoryText.origin(report.response())),
+                                    LineageText.origin(report.response())),
                     (report, lines) -> {
                         lines.quotedField("Endpoint", report.endpoint());
                         lines.quotedField("History", id(report));
-                        lines.quotedField("Origin", HistoryText.origin(report.response()));
+                        lines.quotedField("Origin", LineageText.origin(report.response()));
                     },
-                    EndpointHistoryCommand::json);
+                    EndpointLineageCommand::json);
 
-    private EndpointHistoryCommand() {}
+    private EndpointLineageCommand() {}
 
     static Command command() {
         return Command.of(
                         "history",
                         "",
                         "Shows which history each member's data belongs to, and how that began.",
-                        EndpointHistoryCommand::run)
+                        EndpointLineageCommand::run)
                 .explained(
 """
 A history begins when a cluster is founded, restored, forced to be a new one, or promoted. Unlike the cluster ID, it
@@ -54,7 +54,7 @@ metastore check shows the history of its data directory. The command fails if th
     }
 
     private static int run(Invocation call) {
-        var members = new HistoryComparison();
+        var members = new LineageComparison();
         if (!call.isTool()) {
             int code =
                     EndpointCommands.show(
@@ -91,13 +91,13 @@ metastore check shows the history of its data directory. The command fails if th
     }
 
     private static Map<String, @Nullable Object> json(Report<HistoryInfo> report) {
-        HistoryInfo history = report.response();
+        HistoryInfo lineage = report.response();
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("endpoint", report.endpoint());
         fields.put("id", id(report));
-        fields.put("cause", history.getCause().name().toLowerCase(Locale.ROOT));
-        fields.put("unixSeconds", history.getUnixSeconds());
-        fields.put("source", history.getSource());
+        fields.put("cause", lineage.getCause().name().toLowerCase(Locale.ROOT));
+        fields.put("unixSeconds", lineage.getUnixSeconds());
+        fields.put("source", lineage.getSource());
         return fields;
     }
 }

@@ -8,10 +8,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks members for their history, one after the other. Equal IDs do not prove that they are one
+ * Asks members for their lineage, one after the other. Equal IDs do not prove that they are one
  * cluster, so each must also continue the position of the one before. Used by one thread.
  */
-final class HistoryComparison {
+final class LineageComparison {
     private @Nullable HistoryResponse previous;
     private boolean split;
 

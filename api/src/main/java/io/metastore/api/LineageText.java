@@ -3,22 +3,22 @@ package io.metastore.api;
 import io.metastore.api.admin.HistoryInfo;
 import java.time.Instant;
 
-/** Describes a history to people, in the same words in logs, errors and commands. */
-public final class HistoryText {
-    private HistoryText() {}
+/** Describes a lineage to people, in the same words in logs, errors and commands. */
+public final class LineageText {
+    private LineageText() {}
 
     /** The ID and the origin. */
-    public static String of(HistoryInfo history) {
-        return history.getId() == 0
+    public static String of(HistoryInfo lineage) {
+        return lineage.getId() == 0
                 ? "no history yet"
-                : "history %016x, %s".formatted(history.getId(), origin(history));
+                : "history %016x, %s".formatted(lineage.getId(), origin(lineage));
     }
 
     /** How and when it began. */
-    public static String origin(HistoryInfo history) {
-        String when = " at " + Instant.ofEpochSecond(history.getUnixSeconds());
-        String source = history.getSource().isEmpty() ? "" : " [" + history.getSource() + "]";
-        return switch (history.getCause()) {
+    public static String origin(HistoryInfo lineage) {
+        String when = " at " + Instant.ofEpochSecond(lineage.getUnixSeconds());
+        String source = lineage.getSource().isEmpty() ? "" : " [" + lineage.getSource() + "]";
+        return switch (lineage.getCause()) {
             case UPGRADED -> "begun by a release before 0.6.0";
             case FOUNDED -> "founded empty" + when;
             case RESTORED -> "restored%s from a backup%s".formatted(when, source);
