@@ -168,7 +168,11 @@ final class StalledLogTest {
         try (TestGroup group = new TestGroup(directory, 3, 600_000, 100).start()) {
             TestMember leader = group.leader();
             leader.commit("before");
-            group.others(leader).forEach(other -> Eventually.get(other.consensus().readBarrier()));
+            for (TestMember other : group.others(leader)) {
+                Eventually.until(
+                        "the entry at each member",
+                        () -> other.machine().entries().contains("before"));
+            }
 
             leader.consensus().standAside(true);
 
