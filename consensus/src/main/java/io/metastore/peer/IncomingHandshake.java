@@ -89,9 +89,7 @@ final class IncomingHandshake extends ChannelInboundHandlerAdapter {
             Handshake answer = own.agreeWith(handshake);
             context.writeAndFlush(
                     Frame.encode(context.alloc(), Frame.HANDSHAKE, 0, answer.encode()));
-            if (!handshake.sender().isStranger()) {
-                settings.traffic().met(handshake.highestLevel());
-            }
+
             admit(context, handshake.sender().memberId());
         } else {
             LOG.debugf("refused %s: %s", context.channel().remoteAddress(), refusal);

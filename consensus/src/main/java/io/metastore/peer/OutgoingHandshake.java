@@ -54,7 +54,6 @@ final class OutgoingHandshake extends ChannelInboundHandlerAdapter {
             fail(context, new HandshakeException(rejection));
             return;
         }
-        settings.traffic().met(answer.highestLevel());
         context.pipeline().get(FrameReader.class).acceptLargeFrames();
         var connection = new OutgoingConnection(link, receiverId, settings, context.channel());
         context.pipeline().replace(this, null, connection);

@@ -19,7 +19,4 @@ public interface PeerTraffic {
 
     /** A member was rejected because its certificate is for another address. */
     default void connectionRejected() {}
-
-    /** A member has been accepted whose program can run up to this level. */
-    default void met(int highestLevel) {}
 }

@@ -133,11 +133,6 @@ public interface Consensus extends AutoCloseable {
      */
     default void learnFrom(Lineage other) {}
 
-    /** Empty unless the log is open. */
-    default Optional<RefusedMembers> refusedMembers() {
-        return Optional.empty();
-    }
-
     /** The snapshots that this member is sending or receiving. */
     default List<SnapshotTransfer> transfers() {
         return List.of();

@@ -164,23 +164,6 @@ public final class Lineage {
                 && history().getId() != history().getRootId();
     }
 
-    /**
-     * Whether a member may connect although its program shows no history. Raft would take the first
-     * entry of any old log for the restored state, so a restored cluster checks such a member
-     * first.
-     */
-    public boolean admitsOlderProgramAt(long memberId) {
-        boolean wasMixedBeforeUpgrade =
-                record.getMemberId() == 0
-                        || (record.getMetOlderProgram()
-                                && !hasDrawnRestoreId()
-                                && record.getAdmittedIdsCount() == 0);
-        return history().getCause() != HistoryInfo.Cause.RESTORED
-                || wasMixedBeforeUpgrade
-                || record.getAdmittedIdsList().contains(memberId)
-                || record.getServedIdsList().contains(memberId);
-    }
-
     /** The same with these figures, unless they are of a state that still replays its log. */
     public Lineage with(DataFigures figures) {
         return figures.getIndex() > record.getFigures().getIndex()
@@ -217,7 +200,23 @@ public final class Lineage {
     private boolean mayHaveMissedRootOf(Lineage other) {
         return history().getRootId() == record.getUpgradedRootId()
                 && other.record.getMetOlderProgram()
-                && (record.getMemberId() == 0 || other.admitsOlderProgramAt(record.getMemberId()));
+                && (record.getMemberId() == 0 || other.hasAccepted(record.getMemberId()));
+    }
+
+    /**
+     * Whether a member may have taken part with a program that showed no lineage. Releases 0.6.0
+     * and 0.7.0 let such a member into a restored cluster only if it was empty or restored alike.
+     */
+    private boolean hasAccepted(long memberId) {
+        boolean wasMixedBeforeUpgrade =
+                record.getMemberId() == 0
+                        || (record.getMetOlderProgram()
+                                && !hasDrawnRestoreId()
+                                && record.getAdmittedIdsCount() == 0);
+        return history().getCause() != HistoryInfo.Cause.RESTORED
+                || wasMixedBeforeUpgrade
+                || record.getAdmittedIdsList().contains(memberId)
+                || record.getServedIdsList().contains(memberId);
     }
 
     private boolean lacksCommitted(EntryId end, Lineage other) {

@@ -62,7 +62,11 @@ final class VersionsTest {
         var raised = new PeerLevels(2, () -> 2);
 
         assertThat(request(MEMBER, old, raised)).contains("level 2, but the program of member 1");
-        assertThat(request(MEMBER, raised, old)).contains("level 2, but the program of member 2");
+        assertThat(request(MEMBER, raised, old))
+                .contains(
+                        "level 2, but the program of member 2",
+                        "through 0.7.0",
+                        "all members stopped");
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.metastore.log.AuditLog;
 import io.metastore.log.LogLine;
 import io.metastore.node.membership.MemberRemovedException;
 import io.metastore.node.runtime.NodeEvents;
+import io.metastore.node.upgrade.UpgradeService;
 import io.metastore.verification.Inconsistency;
 import org.jboss.logging.Logger;
 
@@ -43,10 +44,7 @@ final class LoggedEvents implements NodeEvents {
     @Override
     public void levelMet(int level) {
         if (directory.raise(level)) {
-            happened(
-                    LogLine.info("the cluster is at level " + level)
-                            .fact("cluster-level", level)
-                            .event("level"));
+            happened(UpgradeService.reached(level));
         }
     }
 

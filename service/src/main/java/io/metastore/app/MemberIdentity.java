@@ -106,7 +106,9 @@ final class MemberIdentity {
                     NodeSettingsMapping.join(
                             config, members, (peer, request) -> ask(calls, peer, request));
             if (config.cluster().existing()) {
-                return cluster.join(MemberIdentity::pause);
+                Identity joining = cluster.join(MemberIdentity::pause);
+                UpgradeGuard.check(joining, config.member().walDirectory(), peers);
+                return joining;
             }
             Identity flags = NodeSettingsMapping.identity(config, members);
             cluster.requireNew(flags.clusterId(), flags.memberId());

@@ -15,6 +15,7 @@ import io.metastore.connection.ClientConnections;
 import io.metastore.datadir.ChangeToMemory;
 import io.metastore.datadir.ClusterFile;
 import io.metastore.datadir.DirectoryLevel;
+import io.metastore.datadir.DirectoryMigration;
 import io.metastore.datadir.EtcdBarrier;
 import io.metastore.datadir.LogPlace;
 import io.metastore.datadir.MemberFiles;
@@ -34,7 +35,6 @@ import io.metastore.node.Tenant;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.peer.PeerLevels;
 import io.metastore.peer.PeerLimits;
-import io.metastore.raft.FeatureLevels;
 import io.metastore.raft.jraft.JRaftConsensus;
 import io.metastore.raft.jraft.network.PeerAccess;
 import io.metastore.settings.SettingException;
@@ -66,7 +66,10 @@ final class NodeProducer {
         NodeConfig config = current.get();
         boolean forceNewCluster = forcedNewCluster(config).isDue();
         var identity = MemberIdentity.of(config, certificates.peers());
-        new LogPlace(config.member().dataDirectory()).remember(config.member().walDirectory());
+        Path wal = config.member().walDirectory();
+        new DirectoryMigration(wal, line -> line.to(LOG))
+                .run(() -> UpgradeGuard.check(identity, wal, certificates.peers()));
+        new LogPlace(config.member().dataDirectory()).remember(wal);
         keepEtcdOut(config.member().dataDirectory());
         // Most machines are too small for the default quota, which is no reason for a warning.
         boolean expected =
@@ -189,8 +192,7 @@ final class NodeProducer {
                 addresses.subList(1, addresses.size()),
                 config.security().peerOrigins(),
                 peerLimits(config),
-                new PeerLevels(Level.HIGHEST.number(), level::current),
-                new FeatureLevels(Level.LOG_SEGMENTS.number(), Level.HISTORIES.number()));
+                new PeerLevels(Level.HIGHEST.number(), level::current));
     }
 
     static PeerLimits peerLimits(NodeConfig config) {

@@ -215,7 +215,7 @@ public final class NodeSettingsMapping {
                         .orElseThrow();
         URI listen = config.urls().listenPeer().get(0);
         return new ConsensusConfig(
-                GROUP_PREFIX + Long.toHexString(identity.clusterId()),
+                group(identity),
                 self,
                 voters,
                 peers,
@@ -242,5 +242,10 @@ public final class NodeSettingsMapping {
 
     private static List<String> texts(List<URI> urls) {
         return urls.stream().map(URI::toString).toList();
+    }
+
+    /** The name by which members know their cluster. */
+    static String group(Identity identity) {
+        return GROUP_PREFIX + Long.toHexString(identity.clusterId());
     }
 }

@@ -75,8 +75,6 @@ public final class StoppedRepair {
             }
             return new ClusterFile(config.member().walDirectory())
                     .read()
-                    // Below that level, a removal cannot have been a repair.
-                    .filter(owner -> damaged || owner.getLayout() >= Level.REPAIR.number())
                     .map(owner -> new StoppedRepair(config, owner).repair())
                     .orElse(false);
         } catch (RuntimeException e) {
@@ -189,7 +187,7 @@ public final class StoppedRepair {
                 DataOwner.newBuilder()
                         .setMemberId(replaced.getSuccessorId())
                         .setJoined(true)
-                        .setLayout(Math.max(old.getLayout(), Level.REPAIR.number()))
+                        .setLayout(Math.max(old.getLayout(), Level.OLDEST.number()))
                         .setForcedNewCluster(forceNewCluster)
                         .setCluster(cluster.addAllMembers(replaced.getMembersList()));
         long second = replaced.getUnixSeconds();

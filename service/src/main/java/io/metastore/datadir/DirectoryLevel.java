@@ -3,9 +3,9 @@ package io.metastore.datadir;
 import io.metastore.command.DataOwner;
 
 /**
- * The highest level of its cluster that a member has met. It is on disk before it takes effect, so
- * that older programs refuse the data directory. It is also known before the log has been applied
- * again after a restart. Any thread.
+ * The highest level of its cluster that a member has met, and at least that of its files. It is on
+ * disk before it takes effect, so that older programs refuse the data directory. It is also known
+ * before the log has been applied again after a restart. Any thread.
  */
 public final class DirectoryLevel {
     private final ClusterFile file;

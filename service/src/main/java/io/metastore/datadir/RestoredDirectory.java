@@ -13,10 +13,7 @@ import io.metastore.engine.Snapshot;
 import io.metastore.engine.SnapshotFile;
 import io.metastore.engine.SnapshotFileFormat;
 import io.metastore.engine.TenantEngine;
-import io.metastore.engine.WriteBatch;
 import io.metastore.engine.rocksdb.RocksDbEngine;
-import io.metastore.level.Level;
-import io.metastore.level.LevelStore;
 import io.metastore.member.Identity;
 import io.metastore.mvcc.HistoryEncoder;
 import io.metastore.mvcc.row.PendingRaise;
@@ -46,9 +43,6 @@ public final class RestoredDirectory {
 
     /** Exists while the directory is incomplete. */
     static final String WORK = "work";
-
-    /** The database has each large value once. The cluster still begins at level 0. */
-    private static final Level CHECKPOINT_LEVEL = Level.LARGE_STORES;
 
     private static final String ROOM = "backup";
 
@@ -302,34 +296,27 @@ public final class RestoredDirectory {
         Path work = Files.createDirectory(PrivateFiles.createDirectory(fresh).resolve(WORK));
         UnpackedLibrary.loadRocksDb(work);
         RestoredState restored;
-        int level;
         // Use an engine on disk to sort the rows, because the backup may be larger than memory.
         try (RocksDbEngine engine = RocksDbEngine.openTemporary(work, MemberFiles.METADATA)) {
             try (StateSource backup = source.open(fresh.resolve(ROOM))) {
                 backup.load(engine, options);
             }
             DirectoryTree.delete(fresh.resolve(ROOM));
-            // Before the row that depends on the engine of this member.
             HistoryInfo history = RestoredHistory.begin(engine, identity, disableAuth);
             noteHighestRevision(engine);
             var encoder = new HistoryEncoder(engine);
             boolean encoded = !checkpoint && encoder.mayGain();
-            Level needed = encoded ? Level.DELTAS : checkpoint ? CHECKPOINT_LEVEL : Level.INITIAL;
-            if (needed != Level.INITIAL) {
-                requireProgram(engine, needed);
-            }
+
             RestoredLog.create(
                     member, voters(), state -> write(engine, encoded ? encoder : null, state));
             RestoredLog.beginHistory(
                     member,
                     history.toBuilder().setSource(history.getSource() + origin).build(),
-                    RestoredHistory.figures(engine),
-                    TenantStore.read(engine).isUsed());
+                    RestoredHistory.figures(engine));
             restored = RestoredState.of(engine, encoder::savedBytes);
-            level = Math.max(new LevelStore(engine).current(), needed.number());
         }
 
-        new ClusterFile(member).write(identity.owner().toBuilder().setLayout(level).build());
+        new ClusterFile(member).write(identity.owner());
         DirectoryTree.delete(work);
         Files.createDirectory(work);
         return restored;
@@ -344,14 +331,6 @@ public final class RestoredDirectory {
         for (TenantRecord tenant : TenantStore.read(engine).all()) {
             var rows = new TenantEngine(engine, tenant.getNumber(), () -> {});
             PendingRaise.exceed(rows, highestRevision);
-        }
-    }
-
-    private static void requireProgram(Engine engine, Level needed) {
-        try (WriteBatch batch = engine.begin()) {
-            LevelStore.requireProgram(batch, needed);
-            batch.applied(RestoredLog.INDEX, RestoredLog.TERM);
-            batch.commit();
         }
     }
 

@@ -1,7 +1,6 @@
 package io.metastore.datadir;
 
 import io.metastore.api.admin.HistoryInfo;
-import io.metastore.command.TenantRecord;
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Engine;
@@ -16,8 +15,6 @@ import io.metastore.mvcc.TimeReader;
 import io.metastore.mvcc.hash.RunningHash;
 import io.metastore.peer.DataFigures;
 import io.metastore.raft.jraft.RestoredLog;
-import io.metastore.tenant.Register;
-import io.metastore.tenant.TenantStore;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -66,23 +63,15 @@ public final class RestoredHistory {
                 .build();
     }
 
-    /** Stores the initial members, as the bootstrap of a cluster does, and the applied index. */
+    /** Stores the level and the initial members, as a new cluster does, and the applied index. */
     private static void bootstrap(Engine engine, Identity identity, boolean disableAuth) {
         try (WriteBatch batch = engine.begin()) {
             if (disableAuth) {
                 batch.put(Keyspace.AUTH, AUTH_ENABLED, OFF);
             }
 
-            // A program below this level would not see the tenants.
-            Register register = TenantStore.read(engine);
-            if (register.isUsed()) {
-                boolean marked =
-                        register.all().stream().anyMatch(TenantRecord::getByHostOnly)
-                                || !RestoredState.awaiting(engine).isEmpty();
-                new LevelStore(engine)
-                        .raise(batch, (marked ? Level.LEDGER : Level.TENANTS).number());
-                RunningHash.begin(batch);
-            }
+            new LevelStore(engine).raise(batch, Level.OLDEST.number());
+            RunningHash.begin(batch);
             new MemberStore(engine).bootstrap(batch, identity.owner().getCluster());
             batch.applied(RestoredLog.INDEX, RestoredLog.TERM);
             batch.commit();

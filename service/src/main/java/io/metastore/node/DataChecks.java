@@ -21,8 +21,7 @@ final class DataChecks {
         var parts =
                 new AutoRepair.Parts(
                         log.proposals(),
-                        () -> data.get().stream().map(Verification.Data::hashes).toList(),
-                        shared.stores.level()::current);
+                        () -> data.get().stream().map(Verification.Data::hashes).toList());
         repair =
                 new AutoRepair(
                         settings.reconfiguration().autoRepair(),

@@ -11,7 +11,6 @@ import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.apply.Applier;
 import io.metastore.engine.StateStorage;
 import io.metastore.jdk.Background;
-import io.metastore.level.Level;
 import io.metastore.member.Identity;
 import io.metastore.metrics.Meters;
 import io.metastore.node.access.UnavailableException;
@@ -42,6 +41,7 @@ import io.metastore.node.state.Replica;
 import io.metastore.node.state.RoleTracker;
 import io.metastore.node.state.StateSnapshots;
 import io.metastore.node.state.Stores;
+import io.metastore.node.upgrade.OldestLevel;
 import io.metastore.peer.ProgressResponse;
 import io.metastore.raft.Consensus;
 import io.metastore.raft.ConsensusStatus;
@@ -100,8 +100,6 @@ public final class Node implements AutoCloseable {
         ready =
                 shared.histories
                         .passed()
-                        .thenCompose(
-                                done -> services.upgrades().raiseNewCluster(environment.timer()))
                         .thenRun(services.revisionTimes()::sample)
                         .whenComplete(Background::reportError);
         listen();
@@ -225,7 +223,8 @@ public final class Node implements AutoCloseable {
                 this::explainRecovery);
         shared.histories.start(publisher.published());
         checks.start();
-        publisher.publish(raise::run);
+        var level = new OldestLevel(shared.stores, proposals(), shared.environment);
+        publisher.publish(() -> level.reach().thenCompose(reached -> raise.run()));
     }
 
     private void explainRecovery(String ofAddress) {
@@ -291,11 +290,6 @@ public final class Node implements AutoCloseable {
                 shared.replication.reads(),
                 new PeerRequestSender(shared.consensus),
                 shared.stores.engine()::appliedIndex);
-    }
-
-    /** Whether the cluster has a level, as far as this member has applied the log. */
-    public boolean isAtLeast(Level level) {
-        return shared.stores.level().isAtLeast(level);
     }
 
     public Tenants tenants() {

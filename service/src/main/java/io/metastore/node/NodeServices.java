@@ -13,7 +13,6 @@ import io.metastore.node.repair.AutoRepair;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.node.state.Stores;
 import io.metastore.node.top.TopService;
-import io.metastore.node.upgrade.LedgerObstacles;
 import io.metastore.node.upgrade.UpgradeService;
 
 /** What a node does for its clients that concerns the whole cluster. Any thread. */
@@ -36,18 +35,14 @@ public record NodeServices(
         Stores stores = shared.stores;
         Identity identity = shared.settings.identity();
         var peers = new PeerRequestSender(shared.consensus);
-        var obstacles =
-                new UpgradeService.Obstacles(
-                        repair::refusal,
-                        () -> LedgerObstacles.of(stores.engine(), stores.tenants().register()));
+
         var upgrades =
                 new UpgradeService(
-                        identity,
                         shared.cluster,
                         stores.level(),
                         shared.consensus,
                         log.proposals(),
-                        obstacles);
+                        repair::refusal);
         var events =
                 new MaintenanceEvents(
                         environment.events().timeline(),

@@ -121,7 +121,7 @@ final class PeerRequestHandler implements PeerHandler {
 
     private static CompletionStage<Message> unknown() {
         return CompletableFuture.failedStage(
-                new UnsupportedOperationException(PeerRequestSender.UNKNOWN_REQUEST));
+                new UnsupportedOperationException("this version does not know the request"));
     }
 
     private static PeerRequest parse(byte[] bytes) {

@@ -4,7 +4,6 @@ import static io.metastore.settings.OwnFlags.MAX_WAITING_READS;
 
 import io.metastore.api.EtcdError;
 import io.metastore.level.CommandFields;
-import io.metastore.level.Level;
 import io.metastore.node.disk.DataDisks;
 import io.metastore.node.disk.DiskSpace;
 import io.metastore.node.disk.LeaderDiskStatus;
@@ -63,11 +62,7 @@ record Replication(
                         List.of(settings.consensus().directory(), settings.stateDirectory()),
                         settings.space().diskReserveBytes());
         LeaderDiskStatus leaderDisk = new LeaderDiskStatus(environment.nanoTime());
-        LongSupplier unixSeconds =
-                () ->
-                        stores.level().isAtLeast(Level.TIMES)
-                                ? environment.wallMillis().getAsLong() / 1000
-                                : 0;
+        LongSupplier unixSeconds = () -> environment.wallMillis().getAsLong() / 1000;
         LeaderLog log = new LeaderLog(consensus, leadership, clock, disk, unixSeconds);
         Proposals proposals =
                 new Proposals(

@@ -5,7 +5,6 @@ import io.metastore.api.TenantPhase;
 import io.metastore.api.tenant.TenantPlace;
 import io.metastore.command.TenantRecord;
 import io.metastore.engine.TenantRows;
-import io.metastore.level.Level;
 import io.metastore.node.maintenance.AutoCompactionSettings;
 import io.metastore.node.state.Stores;
 import io.metastore.tenant.PlaceRules;
@@ -62,9 +61,8 @@ final class TenantProfile {
                 : clusterId();
     }
 
-    /** Below level 8, some members would not count it, and their terms would seem old. */
     long generation() {
-        return stores.level().isAtLeast(Level.LEDGER) ? record.getGeneration() : 0;
+        return record.getGeneration();
     }
 
     /** How much history it keeps. For "default", the settings of the member say so. */

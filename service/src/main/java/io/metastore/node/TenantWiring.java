@@ -229,7 +229,7 @@ final class TenantWiring {
     }
 
     TimeService times() {
-        return new TimeService(reader, stores.level(), environment.wallMillis());
+        return new TimeService(reader, environment.wallMillis());
     }
 
     SpaceService space() {

@@ -23,6 +23,8 @@ final class DirectoryLevelTest {
 
     @Test
     void a_level_outlasts_the_process_and_other_changes_of_the_file() {
+        assertThat(new DirectoryLevel(file).current()).isEqualTo(Level.OLDEST.number());
+        file.update(owner -> owner.setLayout(0));
         assertThat(new DirectoryLevel(file).current()).isZero();
 
         assertThat(new DirectoryLevel(file).raise(1)).isTrue();

@@ -119,17 +119,15 @@ class RestoredDirectoryTest {
 
     /** Members of one cluster may be restored for different engines. */
     @Test
-    void a_checkpoint_has_the_rows_of_a_file_and_keeps_older_programs_out() throws IOException {
+    void a_checkpoint_has_the_rows_of_a_file_and_both_begin_at_the_oldest_level()
+            throws IOException {
         assertThat(restore("b", true, true)).isEqualTo(restore("a"));
 
-        assertThat(rows("b"))
-                .filteredOn(row -> !row.startsWith("META programLevel "))
-                .isEqualTo(rows("a"))
-                .hasSize(rows("b").size() - 1);
+        assertThat(rows("b")).isEqualTo(rows("a")).contains("META level 0000000a");
         assertThat(List.of("a", "b"))
                 .map(name -> new ClusterFile(directory.resolve(name).resolve("member")))
                 .map(file -> new DirectoryLevel(file).current())
-                .containsExactly(0, Level.LARGE_STORES.number());
+                .containsOnly(Level.OLDEST.number());
     }
 
     @Test

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.command.Command;
 import io.metastore.command.LevelRaise;
+import io.metastore.engine.Keyspace;
 import io.metastore.engine.WriteBatch;
 import io.metastore.node.ReplicaFixture;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +66,11 @@ final class LevelStoreTest {
         var restored = new ReplicaFixture(2);
         restored.carryOut(raise(0));
         try (WriteBatch batch = restored.engine.begin()) {
-            LevelStore.requireProgram(batch, Level.LARGE_STORES);
+            // As a restore of a release up to 0.7.0 has written it.
+            batch.put(
+                    Keyspace.META,
+                    "programLevel".getBytes(StandardCharsets.US_ASCII),
+                    new byte[] {0, 0, 0, 2});
             batch.commit();
         }
         restored.storage.writer().begin(snapshot).run();

@@ -17,6 +17,7 @@ import io.metastore.api.etcdserverpb.DeleteRangeRequest;
 import io.metastore.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.metastore.api.etcdserverpb.LeaseRevokeRequest;
 import io.metastore.api.etcdserverpb.PutRequest;
+import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.RequestOp;
 import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.tenant.BeginTenantRestoreRequest;
@@ -33,7 +34,7 @@ import io.metastore.engine.memory.MemoryEngine;
 import io.metastore.engine.rocksdb.RocksDbEngine;
 import io.metastore.mvcc.row.KeyMetadata;
 import io.metastore.node.access.Caller;
-import io.metastore.node.upgrade.LedgerObstacles;
+import io.metastore.node.maintenance.QuotaWarning;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -386,7 +387,7 @@ class LedgerTest {
     }
 
     @Test
-    void a_tenant_of_level_7_is_counted_again_and_is_named_if_that_fills_it() {
+    void a_tenant_of_level_7_is_counted_again_and_stays_readable_if_that_fills_it() {
         start(false, -1);
         Tenant tenant = add("a", 2 * MEBIBYTE);
         IntStream.range(0, 20)
@@ -401,10 +402,7 @@ class LedgerTest {
             batch.commit();
         }
         member.set(tenant, limits -> limits.setQuotaBytes(MEBIBYTE));
-        assertThat(LedgerObstacles.of(engine, member.node.tenants().present().register()))
-                .singleElement()
-                .asString()
-                .contains("still being counted");
+        assertThat(tenant.sizeBytes()).isLessThan(MEBIBYTE / 2);
 
         member = new VirtualMember(engine);
 
@@ -412,13 +410,19 @@ class LedgerTest {
                 .isEqualTo(TenantSizes.recount(engine, 1))
                 .extracting(TenantUsage::bytes)
                 .isEqualTo(counted.bytes());
-        assertThat(LedgerObstacles.of(engine, member.node.tenants().present().register()))
-                .singleElement()
-                .asString()
-                .contains(
-                        "the tenant a would be full",
-                        "instead of 404 kB",
-                        "metastore tenant set a --quota");
+        member.passMillis(QuotaWarning.TICK_MILLIS);
+        assertThat(member.threads.lines)
+                .anyMatch(
+                        line ->
+                                line.toString().contains("of its quota")
+                                        && line.toString().contains("tenant=a"));
+        Tenant full = member.node.tenants().present().named("a");
+        assertThatThrownBy(() -> member.await(put(full, "more", 1, UNLIMITED)))
+                .hasMessageContaining("space exceeded");
+        var all =
+                RangeRequest.newBuilder().setKey(copyFromUtf8("0")).setRangeEnd(copyFromUtf8("\0"));
+        assertThat(member.await(full.kv().range(all.build(), UNLIMITED)).getKvsCount())
+                .isEqualTo(20);
     }
 
     @ParameterizedTest

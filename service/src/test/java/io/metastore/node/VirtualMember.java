@@ -44,7 +44,7 @@ public final class VirtualMember {
     /** How far the time of day has jumped. */
     public long skippedMillis;
 
-    private final TestEnvironment threads = new TestEnvironment(timer);
+    final TestEnvironment threads = new TestEnvironment(timer);
     public final TenantService tenants;
 
     /** Continues with the state that the engine has. */

@@ -1,6 +1,5 @@
 package io.metastore.simulation;
 
-import io.metastore.raft.jraft.storage.EmptySegments;
 import io.metastore.simulation.jvm.Jvm;
 import io.metastore.simulation.jvm.Ports;
 import io.metastore.simulation.jvm.SimulatedFiles;
@@ -55,7 +54,7 @@ final class RealHosts implements Host.Factory, AutoCloseable {
 
     private static void prepare(Path directory) {
         try {
-            EmptySegments.create(directory);
+            Files.createDirectories(directory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

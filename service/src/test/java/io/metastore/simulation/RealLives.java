@@ -116,7 +116,7 @@ public final class RealLives {
         2_000_000_008, // An empty member is forced.
         2_000_000_009, // A member is forced against a working majority.
         2_000_000_010, // The older one of two survivors is forced.
-        2_000_000_011, // An old release runs beside a restored cluster.
+        2_000_000_011, // The data of an old release starts beside a restored cluster.
         2_000_000_013, // Nobody makes a mistake.
     };
 

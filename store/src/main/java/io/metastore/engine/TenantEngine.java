@@ -1,7 +1,6 @@
 package io.metastore.engine;
 
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,21 +10,14 @@ import org.jspecify.annotations.Nullable;
 public final class TenantEngine extends TenantView implements Engine {
     private final Engine cluster;
     private final Runnable flush;
-    private final BooleanSupplier hasLedger;
-
-    public TenantEngine(Engine cluster, int number, Runnable flush) {
-        this(cluster, number, flush, () -> true);
-    }
 
     /**
      * @param flush stands for {@link Engine#flush}, so that many tenants can share one
-     * @param hasLedger whether the cluster has level 8
      */
-    public TenantEngine(Engine cluster, int number, Runnable flush, BooleanSupplier hasLedger) {
+    public TenantEngine(Engine cluster, int number, Runnable flush) {
         super(cluster, number);
         this.cluster = cluster;
         this.flush = flush;
-        this.hasLedger = hasLedger;
     }
 
     public int number() {
@@ -109,8 +101,7 @@ public final class TenantEngine extends TenantView implements Engine {
             saved = deltas.savedBytes();
             usage = usage();
         } while (saved != deltas.savedBytes());
-        long whole =
-                usage.isCounted() && hasLedger.getAsBoolean() ? usage.storedBytes() : usage.bytes();
+        long whole = usage.isCounted() ? usage.storedBytes() : usage.bytes();
         // The rows of a removed tenant outlast its usage.
         return Math.max(0, whole - saved);
     }

@@ -3,9 +3,10 @@ package io.metastore.level;
 import java.util.Set;
 
 /**
- * The levels that this program can run at. Add one for each release that changes a command, its
- * effect, a row or the format of a file, and keep the earlier behaviour for clusters below it
- * ({@link LevelStore#isAtLeast}). A released level never changes.
+ * The levels of all releases. A member serves only from {@link #OLDEST} on, but it replays the
+ * entries of each earlier level as they were meant ({@link LevelStore#isAtLeast}). Add one for a
+ * release that changes a command, its effect, a row or the format of a file. A released level never
+ * changes.
  */
 public enum Level {
     /** Everything from before there were levels. */
@@ -152,6 +153,9 @@ public enum Level {
 
     /** The deltas of the memory engine count for quotas, and its Raft snapshots contain them. */
     DELTAS(10, "0.6.0");
+
+    /** The lowest level at which this program serves: the highest one of the release before. */
+    public static final Level OLDEST = DELTAS;
 
     /** The highest level that this program can run at. */
     public static final Level HIGHEST = values()[values().length - 1];

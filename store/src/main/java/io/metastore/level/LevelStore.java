@@ -13,7 +13,10 @@ public final class LevelStore {
     /** Absent at level 0. */
     private static final byte[] KEY = "level".getBytes(StandardCharsets.US_ASCII);
 
-    /** See {@link #requireProgram}. Unlike the level, it may differ between members. */
+    /**
+     * The level that the files of a state need, if a release up to 0.7.0 has restored it below
+     * that. It may differ between members.
+     */
     private static final byte[] PROGRAM_KEY = "programLevel".getBytes(StandardCharsets.US_ASCII);
 
     private final Engine engine;
@@ -35,14 +38,6 @@ public final class LevelStore {
     public void beforeEachLevel(IntConsumer listener) {
         this.listener = listener;
         listener.accept(Math.max(level, stored(PROGRAM_KEY)));
-    }
-
-    /**
-     * Records that the files of a state need a program of this level, although its cluster may be
-     * below it. The listener of every member that loads the state is told so.
-     */
-    public static void requireProgram(WriteBatch batch, Level needed) {
-        store(batch, PROGRAM_KEY, needed.number());
     }
 
     public int current() {

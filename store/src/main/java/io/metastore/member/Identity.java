@@ -17,8 +17,6 @@ import java.util.Map;
  * @param bootstrapMembers the initial members of the cluster, including this one. If this member
  *     joined a running cluster: the members at that time
  * @param joined whether this member joined a running cluster
- * @param initialLevel the highest level of the program with which this member founded its cluster;
- *     0 if it joined
  */
 public record Identity(
         long clusterId,
@@ -26,8 +24,7 @@ public record Identity(
         String name,
         List<String> clientUrls,
         List<Member> bootstrapMembers,
-        boolean joined,
-        int initialLevel) {
+        boolean joined) {
     public Identity {
         clientUrls = List.copyOf(clientUrls);
         bootstrapMembers = List.copyOf(bootstrapMembers);
@@ -40,14 +37,7 @@ public record Identity(
             String name,
             List<String> clientUrls,
             List<Member> bootstrapMembers) {
-        this(
-                clusterId,
-                memberId,
-                name,
-                clientUrls,
-                bootstrapMembers,
-                false,
-                Level.HIGHEST.number());
+        this(clusterId, memberId, name, clientUrls, bootstrapMembers, false);
     }
 
     /**
@@ -91,16 +81,15 @@ public record Identity(
                 name,
                 clientUrls,
                 owner.getCluster().getMembersList(),
-                owner.getJoined(),
-                owner.getInitialLevel());
+                owner.getJoined());
     }
 
-    /** The part of this identity that the data directory stores. */
+    /** What a new data directory stores of this identity. */
     public DataOwner owner() {
         return DataOwner.newBuilder()
                 .setMemberId(memberId)
                 .setJoined(joined)
-                .setInitialLevel(initialLevel)
+                .setLayout(Level.OLDEST.number())
                 .setCluster(
                         ClusterBootstrap.newBuilder()
                                 .setClusterId(clusterId)

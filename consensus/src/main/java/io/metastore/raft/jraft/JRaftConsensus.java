@@ -14,7 +14,6 @@ import io.metastore.raft.NotLeaderException;
 import io.metastore.raft.Peer;
 import io.metastore.raft.PeerHandler;
 import io.metastore.raft.ProposalLostException;
-import io.metastore.raft.RefusedMembers;
 import io.metastore.raft.Role;
 import io.metastore.raft.SnapshotTransfer;
 import io.metastore.raft.StateMachine;
@@ -22,7 +21,6 @@ import io.metastore.raft.jraft.network.PeerAccess;
 import io.metastore.raft.jraft.network.PeerCalls;
 import io.metastore.raft.jraft.network.PeerIds;
 import io.metastore.raft.jraft.network.PeerRequests;
-import io.metastore.raft.jraft.storage.DataDirectory;
 import io.metastore.raft.jraft.storage.DirectoryLock;
 import io.metastore.raft.jraft.storage.LibrarySettings;
 import java.nio.ByteBuffer;
@@ -36,7 +34,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +64,6 @@ public final class JRaftConsensus implements Consensus {
     private final ConsensusConfig config;
     private final PeerAccess access;
     private final int silenceMillis;
-    private final BooleanSupplier allowsSegments;
     private final ConsensusObserver observer;
     private final Set<Proposal> proposals = ConcurrentHashMap.newKeySet();
     private volatile @Nullable RunningNode running;
@@ -80,33 +76,22 @@ public final class JRaftConsensus implements Consensus {
     /** Is created at the first call, because most members never need its threads. */
     private final AtomicReference<@Nullable BootstrapClient> stranger = new AtomicReference<>();
 
-    /** A member that joins may have to go back to the program of an old cluster. */
-    private boolean beginsInSegments;
-
     public JRaftConsensus(ConsensusConfig config, PeerAccess access, ConsensusObserver observer) {
-        this(
-                config,
-                access,
-                SILENCE_MILLIS + 2 * config.heartbeatIntervalMillis(),
-                () -> access.levels().required().getAsInt() >= access.features().logSegments(),
-                observer);
-        beginsInSegments = !config.voters().isEmpty();
+        this(config, access, SILENCE_MILLIS + 2 * config.heartbeatIntervalMillis(), observer);
     }
 
     /**
      * @param silenceMillis how long a connection to a member may be silent before it is replaced
-     * @param allowsSegments whether older programs reject the data directory already
      */
     JRaftConsensus(
             ConsensusConfig config,
             PeerAccess access,
             int silenceMillis,
-            BooleanSupplier allowsSegments,
             ConsensusObserver observer) {
         this.config = config;
         this.access = access;
         this.silenceMillis = silenceMillis;
-        this.allowsSegments = allowsSegments;
+
         this.observer = observer;
     }
 
@@ -117,18 +102,7 @@ public final class JRaftConsensus implements Consensus {
         }
         lock = DirectoryLock.acquire(config.directory());
         try {
-            if (beginsInSegments) {
-                new DataDirectory(config.directory()).beginInSegments();
-            }
-            var node =
-                    new RunningNode(
-                            config,
-                            machine,
-                            handler,
-                            access,
-                            silenceMillis,
-                            allowsSegments,
-                            observer);
+            var node = new RunningNode(config, machine, handler, access, silenceMillis, observer);
             // The state machine may be called, and may call back, before start() returns.
             running = node;
             node.start();
@@ -339,13 +313,6 @@ public final class JRaftConsensus implements Consensus {
         if (node != null) {
             node.lineage().learnFrom(other);
         }
-    }
-
-    @Override
-    public Optional<RefusedMembers> refusedMembers() {
-        return Optional.ofNullable(running)
-                .filter(RunningNode::isOpen)
-                .map(RunningNode::refusedMembers);
     }
 
     @Override

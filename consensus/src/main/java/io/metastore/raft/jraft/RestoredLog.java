@@ -1,11 +1,8 @@
 package io.metastore.raft.jraft;
 
-import com.alipay.sofa.jraft.conf.ConfigurationManager;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
-import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
-import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
 import io.metastore.api.admin.HistoryInfo;
@@ -17,7 +14,6 @@ import io.metastore.peer.LineageRecord;
 import io.metastore.raft.Peer;
 import io.metastore.raft.StateMachine;
 import io.metastore.raft.jraft.network.PeerIds;
-import io.metastore.raft.jraft.storage.CheckedEntryCodec;
 import io.metastore.raft.jraft.storage.DataDirectory;
 import io.metastore.raft.jraft.storage.LibrarySettings;
 import io.metastore.raft.jraft.storage.SnapshotFiles;
@@ -39,7 +35,7 @@ public final class RestoredLog {
     public static final long TERM = 1;
 
     static {
-        LibrarySettings.applyToDatabase();
+        LibrarySettings.apply();
     }
 
     /** Writes the state into a directory, like {@link StateMachine#saveSnapshot}. */
@@ -59,17 +55,10 @@ public final class RestoredLog {
     public static void create(Path directory, List<Peer> voters, StateWriter state)
             throws IOException {
         var files = new DataDirectory(directory);
-        for (Path created : List.of(directory, files.log(), files.snapshots())) {
+        for (Path created : List.of(directory, files.snapshots())) {
             PrivateFiles.createDirectory(created);
         }
-        createEmptyLog(files.log());
-        createBesideLog(directory, voters, state);
-    }
-
-    /** The snapshot and the vote. */
-    static void createBesideLog(Path directory, List<Peer> voters, StateWriter state)
-            throws IOException {
-        var files = new DataDirectory(directory);
+        files.createLog(INDEX + 1);
         createSnapshot(files.snapshots(), position(voters), state);
         DurableFiles.replace(
                 files.voteFile(), new Vote(TERM, PeerId.emptyPeer().toString()).encode());
@@ -81,17 +70,13 @@ public final class RestoredLog {
      * refuse each other.
      *
      * @param history its ID must follow from the state alone
-     * @param hasTenants if so, the keys of "default" cannot show that an older program was restored
-     *     alike
      */
-    public static void beginHistory(
-            Path directory, HistoryInfo history, DataFigures figures, boolean hasTenants)
+    public static void beginHistory(Path directory, HistoryInfo history, DataFigures figures)
             throws IOException {
         var lineage =
                 LineageRecord.newBuilder()
                         .setCommittedTerm(TERM)
                         .setCommittedIndex(INDEX)
-                        .setRestoredRevision(hasTenants ? 0 : figures.getRevision())
                         .setFigures(figures)
                         .setHistory(history);
         lineage.addTermsBuilder().setTerm(TERM).setId(history.getId()).setHistory(history);
@@ -105,18 +90,6 @@ public final class RestoredLog {
             position.addPeers(PeerIds.peerId(voter).toString());
         }
         return position.build();
-    }
-
-    /** Without this log, a vote with a term above 0 would mean that the log was lost. */
-    private static void createEmptyLog(Path directory) throws IOException {
-        var options = new LogStorageOptions();
-        options.setConfigurationManager(new ConfigurationManager());
-        options.setLogEntryCodecFactory(CheckedEntryCodec.INSTANCE);
-        var log = new RocksDBLogStorage(directory.toString(), new RaftOptions());
-        if (!log.init(options)) {
-            throw new IOException("cannot create a log in " + directory);
-        }
-        log.shutdown();
     }
 
     static void createSnapshot(Path directory, SnapshotMeta position, StateWriter state)

@@ -19,7 +19,6 @@ import io.metastore.raft.GroupChange;
 import io.metastore.raft.LogSync;
 import io.metastore.raft.Peer;
 import io.metastore.raft.PeerHandler;
-import io.metastore.raft.RefusedMembers;
 import io.metastore.raft.Role;
 import io.metastore.raft.SnapshotTransfer;
 import io.metastore.raft.StateMachine;
@@ -51,7 +50,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -96,7 +94,6 @@ final class RunningNode implements AutoCloseable {
             PeerHandler handler,
             PeerAccess access,
             int silenceMillis,
-            BooleanSupplier allowsSegments,
             ConsensusObserver observer) {
         this.directory = new DataDirectory(config.directory());
         this.self = PeerIds.peerId(config.self());
@@ -109,7 +106,7 @@ final class RunningNode implements AutoCloseable {
         this.handler = handler;
         this.node = new GuardedNode(config.group(), self);
         voteFile.anticipate(node::comingVote);
-        this.log = directory.raftLog(allowsSegments, observer);
+        this.log = directory.raftLog(observer);
         long logBytes = HeapShares.logBytes(Runtime.getRuntime().maxMemory());
         this.unsynced = new UnsyncedEntries(logBytes, log::syncedIndex);
         this.driver =
@@ -125,13 +122,7 @@ final class RunningNode implements AutoCloseable {
         this.status = new NodeStatus(node, driver, voteFile);
         this.network =
                 new PeerNetwork(
-                        config,
-                        directory.peersFile(),
-                        access,
-                        silenceMillis,
-                        node,
-                        observer,
-                        lineage);
+                        config, directory.peersFile(), access, silenceMillis, node, observer);
         this.changes =
                 new GroupChanges(node, network.slowThreads(), config.electionTimeoutMillis());
         var lateHeartbeats =
@@ -268,10 +259,6 @@ final class RunningNode implements AutoCloseable {
 
     ReadIndexes readIndexes() {
         return readIndexes;
-    }
-
-    RefusedMembers refusedMembers() {
-        return network.refusedMembers();
     }
 
     PeerCalls peerCalls() {

@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.metastore.Eventually;
 import io.metastore.raft.CorruptLogException;
 import io.metastore.raft.Peer;
+import io.metastore.raft.jraft.storage.DatabaseLogs;
+import io.metastore.raft.jraft.storage.LogMove;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,7 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Damages the files of a killed member and starts it again. It must refuse to start or have every
- * entry that it acknowledged. The log is in the library's database.
+ * entry that it acknowledged. The log is in the library's database, as an earlier release has left
+ * it.
  */
 @Tag("slow")
 class CorruptionTest {
@@ -38,19 +42,16 @@ class CorruptionTest {
     private static Peer self;
 
     @BeforeAll
-    static void write_entries_and_kill() {
+    static void write_entries_and_kill() throws IOException {
         self = TestGroup.peers(1).get(0);
         killed = directory.resolve("killed");
         TestMember member = member(directory.resolve("alive"));
         try (member) {
             member.start();
-            // The restart moves the first half from the write-ahead log into table files.
-            write(member, ENTRIES / 2);
-            member.close();
-            member.restart();
-            write(member, ENTRIES / 2);
+            write(member, ENTRIES);
             Directories.copy(directory.resolve("alive"), killed);
         }
+        DatabaseLogs.replaceSegments(killed);
     }
 
     private static void write(TestMember member, int count) {
@@ -63,8 +64,19 @@ class CorruptionTest {
     }
 
     private static TestMember member(Path directory) {
-        return new TestMember(TestMember.config(self, List.of(self), directory))
-                .withLogInDatabase();
+        return new TestMember(TestMember.config(self, List.of(self), directory));
+    }
+
+    private static TestMember started(Path directory) {
+        var move = new LogMove(directory);
+        try {
+            if (move.isDue()) {
+                move.copy(() -> {});
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return member(directory).start();
     }
 
     @Test
@@ -103,12 +115,12 @@ class CorruptionTest {
         Path copy = fresh();
         Path log = newestWriteAheadLog(copy);
         flipByte(log, Files.size(log) / 2);
-        assertThatThrownBy(() -> member(copy).start())
+        assertThatThrownBy(() -> started(copy))
                 .isInstanceOf(CorruptLogException.class)
                 .hasMessageContaining(copy.toString())
                 .hasMessageContaining("add the member again");
         // A second attempt does not do what the first one refused.
-        assertThatThrownBy(() -> member(copy).start()).isInstanceOf(CorruptLogException.class);
+        assertThatThrownBy(() -> started(copy)).isInstanceOf(CorruptLogException.class);
     }
 
     @Test
@@ -124,7 +136,7 @@ class CorruptionTest {
         for (String missing : List.of("vote", "log/CURRENT", "log")) {
             Path copy = fresh();
             Directories.delete(copy.resolve(missing));
-            assertThatThrownBy(() -> member(copy).start())
+            assertThatThrownBy(() -> started(copy))
                     .as(missing)
                     .isInstanceOf(CorruptLogException.class);
         }
@@ -165,7 +177,7 @@ class CorruptionTest {
     }
 
     private static List<String> entriesAfterStart(Path copy) {
-        try (TestMember member = member(copy).start()) {
+        try (TestMember member = started(copy)) {
             Eventually.until("leader", member::leads);
             return member.machine().entries();
         }

@@ -2,54 +2,38 @@ package io.metastore.raft.jraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
-import com.alipay.sofa.jraft.util.StorageOptionsFactory;
 import io.metastore.Eventually;
+import io.metastore.raft.ConsensusObserver;
 import io.metastore.raft.NotLeaderException;
 import io.metastore.raft.ProposalLostException;
-import io.metastore.raft.jraft.storage.LibrarySettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rocksdb.Statistics;
-import org.rocksdb.TickerType;
 
 /** Counts syncs of the log: an entry is acknowledged only when it is on the disks of a majority. */
-class LogSyncTest {
+class LogSyncTest implements ConsensusObserver {
     private static final int SEQUENTIAL = 20;
     private static final int CONCURRENT = 1_000;
 
-    /** Covers all logs that are opened in this process. */
-    private static Statistics statistics;
-
     @TempDir Path directory;
 
-    @BeforeAll
-    static void count_syncs() {
-        LibrarySettings.applyToDatabase();
-        statistics = new Statistics();
-        System.setProperty(RocksDBLogStorage.PART_ROCKSDB_OPTIONS_KEY, "true");
-        StorageOptionsFactory.registerRocksDBOptions(
-                TestMember.GROUP,
-                RocksDBLogStorage.class,
-                LibrarySettings.logOptions().setStatistics(statistics));
-    }
+    /** Of all members. {@code RaftLogTest} shows that each write ends with a sync. */
+    private final LongAdder syncs = new LongAdder();
 
-    @AfterAll
-    static void count_no_more() {
-        System.clearProperty(RocksDBLogStorage.PART_ROCKSDB_OPTIONS_KEY);
+    @Override
+    public void logWritten(long nanos, long bytes) {
+        syncs.increment();
     }
 
     private TestGroup group(int size) {
         var group = new TestGroup(directory, size);
-        group.members().forEach(TestMember::withLogInDatabase);
-        return group.start();
+        group.members().forEach(member -> member.start(this));
+        return group;
     }
 
     @Test
@@ -94,7 +78,7 @@ class LogSyncTest {
     }
 
     /** Syncs of the attempt that was acknowledged. A change of leader ends the others. */
-    private static long syncsUntilAcknowledged(TestGroup group) {
+    private long syncsUntilAcknowledged(TestGroup group) {
         while (true) {
             long before = syncs();
             try {
@@ -106,7 +90,7 @@ class LogSyncTest {
         }
     }
 
-    private static long syncs() {
-        return statistics.getTickerCount(TickerType.WAL_FILE_SYNCED);
+    private long syncs() {
+        return syncs.sum();
     }
 }

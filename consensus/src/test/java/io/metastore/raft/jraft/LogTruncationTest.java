@@ -65,25 +65,6 @@ final class LogTruncationTest {
     }
 
     @Test
-    void the_log_of_an_unfinished_upgrade_is_dropped_too() {
-        Peer self = TestGroup.peers(1).get(0);
-        try (var member =
-                new TestMember(TestMember.config(self, List.of(self), directory))
-                        .withLogInDatabase()
-                        .start()) {
-            Eventually.until("leader", member::leads);
-            member.commit("before");
-
-            drop(member, LogDrop.ALL);
-
-            member.consensus().close();
-            Eventually.until("leader", member.restart()::leads);
-            member.commit("after");
-            assertThat(member.machine().entries()).containsExactly("before", "after");
-        }
-    }
-
-    @Test
     void the_log_stays_for_an_absent_member_unless_the_disk_needs_the_space() {
         try (var group = new TestGroup(directory, 3).start()) {
             TestMember leader = group.leader();

@@ -55,7 +55,6 @@ public final class TestMember implements AutoCloseable {
     private ConsensusObserver observer = ConsensusObserver.NONE;
     private RecordingMachine machine = new RecordingMachine();
     private JRaftConsensus consensus;
-    private volatile boolean allowsSegments = true;
 
     public TestMember(ConsensusConfig config) {
         this(config, SILENCE_MILLIS);
@@ -123,8 +122,7 @@ public final class TestMember implements AutoCloseable {
     }
 
     private JRaftConsensus create() {
-        return new JRaftConsensus(
-                config, PeerAccess.NONE, silenceMillis, () -> allowsSegments, observer);
+        return new JRaftConsensus(config, PeerAccess.NONE, silenceMillis, observer);
     }
 
     private final class Handler implements PeerHandler {
@@ -141,12 +139,6 @@ public final class TestMember implements AutoCloseable {
 
     private static String text(byte[] bytes) {
         return new String(bytes, StandardCharsets.UTF_8);
-    }
-
-    /** As in a cluster whose upgrade is not finished. */
-    TestMember withLogInDatabase() {
-        allowsSegments = false;
-        return this;
     }
 
     public TestMember start() {

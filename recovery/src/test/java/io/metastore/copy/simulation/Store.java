@@ -66,7 +66,7 @@ final class Store {
     }
 
     private Store(Store home, int number) {
-        var rows = new TenantEngine(home.engine, number, () -> {}, () -> true);
+        var rows = new TenantEngine(home.engine, number, () -> {});
         engine = rows;
         stores = home.stores.ofTenant(rows);
         applier = applier(stores);

@@ -35,7 +35,6 @@ public final class UnavailableException extends RuntimeException {
         this.reason = reason;
     }
 
-    /** Operators up to 0.6.0 know a recovering member by the words "waits for a majority". */
     static UnavailableException recovering(String obstacle) {
         return new UnavailableException(
                 Reason.RECOVERING,

@@ -10,7 +10,7 @@ import java.util.concurrent.Executor;
 
 /** Tells the other members which tokens are still in use, and which have been ended. Any thread. */
 final class TokenUses {
-    /** An end is recorded like the use of a token whose ID begins so. Older programs ignore it. */
+    /** An end is recorded like the use of a token whose ID begins so. */
     private static final ByteString ENDED = ByteString.copyFromUtf8("ended/");
 
     private final AuthStore users;

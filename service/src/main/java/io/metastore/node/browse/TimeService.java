@@ -7,8 +7,6 @@ import io.metastore.api.admin.RevisionAtResponse;
 import io.metastore.api.admin.RevisionTimesRequest;
 import io.metastore.api.admin.RevisionTimesResponse;
 import io.metastore.auth.PermissionCheck;
-import io.metastore.level.Level;
-import io.metastore.level.LevelStore;
 import io.metastore.mvcc.TimeReader;
 import io.metastore.node.access.Caller;
 import java.time.Clock;
@@ -27,12 +25,12 @@ public final class TimeService {
     private static final int REVISIONS_MAX = 1_000;
 
     private final StateReader reader;
-    private final LevelStore level;
+
     private final LongSupplier wallMillis;
 
-    public TimeService(StateReader reader, LevelStore level, LongSupplier wallMillis) {
+    public TimeService(StateReader reader, LongSupplier wallMillis) {
         this.reader = reader;
-        this.level = level;
+
         this.wallMillis = wallMillis;
     }
 
@@ -47,11 +45,7 @@ public final class TimeService {
     }
 
     private RevisionAtResponse at(RevisionAtRequest request, TimeReader times) {
-        if (level.isAtLeast(Level.TIMES)) {
-            return times.revisionAt(request.getUnixSeconds(), wallMillis.getAsLong() / 1000);
-        }
-        String obstacle = "revisions have no time until \"metastore upgrade finish\" has been run";
-        return RevisionAtResponse.newBuilder().setObstacle(obstacle).build();
+        return times.revisionAt(request.getUnixSeconds(), wallMillis.getAsLong() / 1000);
     }
 
     public CompletionStage<RevisionTimesResponse> timesOf(

@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 
 /** Tells a person how the data of members differs, and what to do. Pure. */
 final class HistoryMessages {
-    /** The operator of 0.6.0 recognizes these messages by the name of the page. */
     static final String ENDING =
             "A member with a configuration file takes its settings only from there. See docs/running/histories.md";
 

@@ -105,7 +105,7 @@ public final class HistorySurvey {
             Supplier<DataFigures> figures,
             NodeEnvironment environment) {
         this.figures = figures;
-        uncompared = new UncomparedMembers(cluster, consensus, environment);
+        uncompared = new UncomparedMembers(cluster, environment);
         this.identity = identity;
         this.forced = forced;
         this.cluster = cluster;
@@ -259,9 +259,7 @@ public final class HistorySurvey {
 
     /** A member that is down is asked again later. One that has answered must not pass for down. */
     private void unanswered(long id, Throwable failure) {
-        if (PeerRequestSender.isUnknownRequest(failure)) {
-            uncompared.addOlderProgram(id);
-        } else if (PeerRequestSender.isUnusableAnswer(failure)) {
+        if (PeerRequestSender.isUnusableAnswer(failure)) {
             uncompared.add(id, String.valueOf(failure.getMessage()));
         }
     }

@@ -7,7 +7,6 @@ import io.metastore.command.TenantRecord;
 import io.metastore.engine.TenantEngine;
 import io.metastore.engine.TenantRows;
 import io.metastore.jdk.Background;
-import io.metastore.level.Level;
 import io.metastore.log.LogLine;
 import io.metastore.node.replication.Proposer;
 import io.metastore.node.runtime.NodeEvents;
@@ -98,7 +97,7 @@ final class ClusterSpace implements Quota.Space {
     }
 
     private boolean hasSum() {
-        return stores.tenants().register().isUsed() && stores.level().isAtLeast(Level.LEDGER);
+        return stores.tenants().register().isUsed();
     }
 
     /**

@@ -5,7 +5,6 @@ import io.metastore.api.EtcdError;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.apply.SpaceVersion;
 import io.metastore.jdk.Background;
-import io.metastore.level.Level;
 import io.metastore.node.alarms.Alarms;
 import io.metastore.node.replication.LinearizableReads;
 import io.metastore.node.runtime.Failures;
@@ -225,9 +224,7 @@ public final class Quota {
     }
 
     private long spaceVersion() {
-        return stores.level().isAtLeast(Level.HISTORIES)
-                ? SpaceVersion.of(stores.storage().engine(), stores.state())
-                : 0;
+        return SpaceVersion.of(stores.storage().engine(), stores.state());
     }
 
     private void endReview(List<Waiting> writes, @Nullable Throwable failure) {

@@ -7,7 +7,6 @@ import io.metastore.apply.RequestCosts;
 import io.metastore.command.Allowance;
 import io.metastore.command.Command;
 import io.metastore.command.TenantRecord;
-import io.metastore.level.Level;
 import io.metastore.log.LimitWarning;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.node.replication.Proposer;
@@ -106,10 +105,9 @@ final class QuotaProposer implements Proposer {
     }
 
     private boolean needsAllowance(Command command) {
-        return stores.level().isAtLeast(Level.LEDGER)
-                && (endsLeases(command)
-                        || RequestCosts.keptValues(command) > 0
-                        || (stores.record() != null && RequestCosts.mayAdd(command)));
+        return endsLeases(command)
+                || RequestCosts.keptValues(command) > 0
+                || (stores.record() != null && RequestCosts.mayAdd(command));
     }
 
     private static boolean endsLeases(Command command) {
@@ -143,9 +141,6 @@ final class QuotaProposer implements Proposer {
             allowance
                     .setWrittenBytesMax(Math.max(1, written + TenantRules.quota(tenant) - size))
                     .setComparedBytesMax(Math.max(writeBytesMax, 2 * size));
-            if (!stores.level().isAtLeast(Level.HISTORIES)) {
-                allowance.setMemberId(member.settings.memberId());
-            }
         }
         return allowance;
     }

@@ -39,7 +39,7 @@ public final class BackupReports {
      * The reports of all members as one.
      *
      * @param reports the latest of each location, sorted by that
-     * @param missing the members that are down or run an older program
+     * @param missing the members that have not answered
      */
     public record Joined(List<ReceivedReport> reports, List<String> missing) {}
 

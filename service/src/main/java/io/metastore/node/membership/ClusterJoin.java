@@ -242,8 +242,7 @@ public final class ClusterJoin {
                 name,
                 clientUrls,
                 cluster.getMembersList(),
-                true,
-                0);
+                true);
     }
 
     private static DataMissingException bootstrapped(long memberId) {

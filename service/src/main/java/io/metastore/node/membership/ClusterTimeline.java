@@ -42,7 +42,7 @@ public final class ClusterTimeline {
      * The timelines of all members as one.
      *
      * @param events the newest first
-     * @param missing the members that are down or run an older program
+     * @param missing the members that have not answered
      * @param cut the kinds of which a member has as many as it keeps, so that older ones may be
      *     lost
      */

@@ -83,8 +83,7 @@ public final class LeadershipTransfer {
 
     /**
      * Keeps the new leader from handing over by priority. It is told before the client gets its
-     * response, because this member is often stopped next. An older program rejects the request,
-     * but does not hand over either.
+     * response, because this member is often stopped next.
      */
     private CompletionStage<Boolean> hold(long target) {
         return new PeerRequestSender(consensus)

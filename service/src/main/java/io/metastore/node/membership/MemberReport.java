@@ -2,7 +2,6 @@ package io.metastore.node.membership;
 
 import io.metastore.api.admin.VersionResponse;
 import io.metastore.peer.DiskRoom;
-import io.metastore.peer.LeaderFitness;
 import io.metastore.peer.ProgressResponse;
 import java.util.List;
 
@@ -10,7 +9,7 @@ import java.util.List;
  * What a member says about itself.
  *
  * @param version the version of etcd that it implements
- * @param ownVersion its program and the level that it has applied; empty for a program of level 0
+ * @param ownVersion its program and the level that it has applied
  * @param entriesBehind committed entries that it has yet to apply
  * @param dataBytes the size of its data
  * @param dataBytesInUse the part of it that defragmentation would keep
@@ -37,17 +36,14 @@ public record MemberReport(
                 progress.getDataBytes(),
                 progress.getDataBytesInUse(),
                 roundTripNanos,
-                Placement.priorityOf(progress),
+                progress.getLeaderPriority(),
                 progress.getTroublesList(),
                 roomOf(progress) != DiskRoom.SUFFICIENT);
     }
 
-    /** Older programs tell only whether they are short of space. */
+    /** A value that this version does not know is less than sufficient. */
     static DiskRoom roomOf(ProgressResponse progress) {
         DiskRoom told = progress.getDiskRoom();
-        boolean full = progress.getLeaderFitness() == LeaderFitness.DISK_FULL;
-        return told == DiskRoom.UNRECOGNIZED || (full && told == DiskRoom.SUFFICIENT)
-                ? DiskRoom.SHORT
-                : told;
+        return told == DiskRoom.UNRECOGNIZED ? DiskRoom.SHORT : told;
     }
 }

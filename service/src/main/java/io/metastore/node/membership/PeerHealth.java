@@ -69,7 +69,7 @@ public final class PeerHealth {
         }
 
         int preference() {
-            return isFit() ? Placement.priorityOf(progress) : -1;
+            return isFit() ? progress.getLeaderPriority() : -1;
         }
     }
 
@@ -310,7 +310,7 @@ public final class PeerHealth {
         Contact contact = contacts.get(id);
         return contact == null
                 ? Placement.PRIORITY_DEFAULT
-                : Placement.priorityOf(contact.progress());
+                : contact.progress().getLeaderPriority();
     }
 
     /** The free space that the member has reported; empty if it does not respond. */

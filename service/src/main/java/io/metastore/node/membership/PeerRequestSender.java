@@ -35,7 +35,6 @@ import io.metastore.peer.TimelineRequest;
 import io.metastore.peer.TimelineResponse;
 import io.metastore.raft.Consensus;
 import io.metastore.raft.Peer;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -48,9 +47,6 @@ public final class PeerRequestSender {
 
     /** Time that a member has for a response that it need not compute. */
     static final long RESPONSE_MILLIS_MAX = 1000;
-
-    /** What every release responds to a request that it does not know. */
-    public static final String UNKNOWN_REQUEST = "this version does not know the request";
 
     private final Consensus consensus;
 
@@ -88,10 +84,7 @@ public final class PeerRequestSender {
         return consensus
                 .callMember(member.id(), request, timeoutMillis)
                 .exceptionallyCompose(
-                        failure ->
-                                isUnknownRequest(failure)
-                                        ? CompletableFuture.failedStage(failure)
-                                        : consensus.callAsStranger(member, request, timeoutMillis))
+                        failure -> consensus.callAsStranger(member, request, timeoutMillis))
                 .thenApply(bytes -> parse(Standing.parser(), bytes));
     }
 
@@ -181,11 +174,6 @@ public final class PeerRequestSender {
     public CompletionStage<TopResponse> top(long memberId, TopRequest request, long timeoutMillis) {
         var peerRequest = PeerRequest.newBuilder().setTop(request);
         return send(memberId, peerRequest, TopResponse.parser(), timeoutMillis);
-    }
-
-    /** Whether a request failed because the program of the member is too old for it. */
-    public static boolean isUnknownRequest(Throwable failure) {
-        return String.valueOf(failure.getMessage()).contains(UNKNOWN_REQUEST);
     }
 
     /**

@@ -1,7 +1,5 @@
 package io.metastore.node.membership;
 
-import io.metastore.peer.ProgressResponse;
-
 /**
  * The part that this member is meant to play at its site.
  *
@@ -11,9 +9,4 @@ import io.metastore.peer.ProgressResponse;
 public record Placement(int leaderPriority, boolean learnerServesClients) {
     public static final int PRIORITY_DEFAULT = 1;
     public static final Placement DEFAULT = new Placement(PRIORITY_DEFAULT, false);
-
-    /** Older programs do not tell a priority. */
-    static int priorityOf(ProgressResponse progress) {
-        return progress.hasLeaderPriority() ? progress.getLeaderPriority() : PRIORITY_DEFAULT;
-    }
 }

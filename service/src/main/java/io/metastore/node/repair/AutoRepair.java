@@ -34,7 +34,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -64,10 +63,8 @@ public final class AutoRepair {
      * What a repair needs from other parts of the node.
      *
      * @param hashes those of each tenant, with "default" first
-     * @param level the level of the cluster
      */
-    public record Parts(
-            Proposals proposals, Supplier<List<ClusterHashes>> hashes, IntSupplier level) {}
+    public record Parts(Proposals proposals, Supplier<List<ClusterHashes>> hashes) {}
 
     private record Doubt(long memberId, String obstacle, long untilNanos) {}
 
@@ -184,7 +181,6 @@ public final class AutoRepair {
                 health.healthy(),
                 health.isActive(request.getMemberId()),
                 group.filter(committed -> Reconfiguration.agrees(members, committed)).isPresent(),
-                parts.level().getAsInt(),
                 lastSeconds(),
                 TimeUnit.MILLISECONDS.toSeconds(environment.wallMillis().getAsLong()));
     }

@@ -2,7 +2,6 @@ package io.metastore.node.repair;
 
 import com.google.errorprone.annotations.FormatMethod;
 import io.metastore.api.etcdserverpb.Member;
-import io.metastore.level.Level;
 import io.metastore.level.ThisProgram;
 import io.metastore.node.membership.PeerHealth;
 import io.metastore.peer.ProgressResponse;
@@ -33,7 +32,6 @@ record RepairCase(
         Map<Long, ProgressResponse> healthy,
         boolean responds,
         boolean settled,
-        int level,
         long lastSeconds,
         long nowSeconds) {
     /** With fewer, the others are no majority that could tell which member is right. */
@@ -53,11 +51,7 @@ record RepairCase(
     }
 
     private Optional<String> ofCluster() {
-        if (level < Level.REPAIR.number()) {
-            return because(
-                    "the cluster is below level %d; run \"metastore upgrade finish\", or %s",
-                    Level.REPAIR.number(), BY_HAND);
-        }
+
         if (members.stream().filter(member -> !member.getIsLearner()).count() < VOTERS_MIN) {
             return because("the cluster has fewer than %d voters; %s", VOTERS_MIN, BY_HAND);
         }

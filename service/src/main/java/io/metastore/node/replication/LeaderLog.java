@@ -26,7 +26,7 @@ public final class LeaderLog {
     private final LongSupplier unixSeconds;
 
     /**
-     * @param unixSeconds the wall clock for entries; 0 while the level of the cluster has none
+     * @param unixSeconds the wall clock for entries
      */
     public LeaderLog(
             Consensus consensus,

@@ -131,12 +131,11 @@ public final class StandbyService {
         if (request.getMore()) {
             requireRoom(status.now().getState(), request, Runtime.getRuntime().maxMemory());
         }
-        ImportRequest known =
-                status.takesTenants() ? request : request.toBuilder().clearTenants().build();
+
         return admission
                 .admitImport(request.getData().size(), caller.executor())
                 .thenCompose(
-                        admitted -> propose(Command.newBuilder().setImportPart(known), caller));
+                        admitted -> propose(Command.newBuilder().setImportPart(request), caller));
     }
 
     /** Heaps differ, so this cannot wait until the part is applied. */

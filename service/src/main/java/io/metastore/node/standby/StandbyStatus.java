@@ -6,7 +6,6 @@ import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.apply.StandbyOutcomes;
 import io.metastore.engine.Snapshot;
-import io.metastore.level.Level;
 import io.metastore.log.LogLine;
 import io.metastore.metrics.Meters;
 import io.metastore.node.runtime.NodeEvents;
@@ -98,10 +97,6 @@ public final class StandbyStatus {
                 && last <= promotion.getUnixSeconds();
     }
 
-    boolean takesTenants() {
-        return stores.level().isAtLeast(Level.LEDGER);
-    }
-
     StandbyStatusResponse completed(StandbyStatusResponse.Builder status) {
         StandbyState state = StandbyStore.withIdleTime(status.getState(), ofDefault.committed());
         long now = wallMillis.getAsLong();
@@ -115,14 +110,14 @@ public final class StandbyStatus {
         return status.setClusterId(clusterId.getAsLong())
                 .setAuthRevision(users.revision())
                 .setAuthEnabled(users.isEnabled())
-                .setTakesIndexes(stores.level().isAtLeast(Level.TENANTS))
-                .setTakesTokens(takesTenants())
-                .setTakesProvenance(stores.level().isAtLeast(Level.HISTORIES))
+                // The follower of 0.7.0 sends these only to a standby that says so.
+                .setTakesIndexes(true)
+                .setTakesTokens(true)
+                .setTakesProvenance(true)
                 .setKeepsDeltas(stores.engine().deltas().areEnabled())
                 .setDeltaSavedBytes(
                         stores.engine().deltas().ofTenant(stores.state().tenant()).savedBytes())
-                .setImportBytesMax(
-                        stores.level().isAtLeast(Level.STANDBY) ? importBytesMax.getAsInt() : 0)
+                .setImportBytesMax(importBytesMax.getAsInt())
                 .build();
     }
 

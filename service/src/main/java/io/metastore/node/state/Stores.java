@@ -10,7 +10,6 @@ import io.metastore.engine.Snapshot;
 import io.metastore.engine.StateStorage;
 import io.metastore.engine.TenantEngine;
 import io.metastore.lease.LeaseStore;
-import io.metastore.level.Level;
 import io.metastore.level.LevelStore;
 import io.metastore.member.MemberStore;
 import io.metastore.metrics.Meters;
@@ -40,9 +39,7 @@ public record Stores(StateStorage storage, Engine engine, StateStores state) {
         if (number == state.tenant()) {
             return this;
         }
-        var rows =
-                new TenantEngine(
-                        storage.engine(), number, flush, () -> level().isAtLeast(Level.LEDGER));
+        var rows = new TenantEngine(storage.engine(), number, flush);
         return new Stores(storage, rows, state.ofTenant(rows));
     }
 

@@ -34,7 +34,6 @@ import io.metastore.command.TenantOutcome;
 import io.metastore.command.TenantOutcome.Rejection;
 import io.metastore.command.TenantRecord;
 import io.metastore.feed.RevisionJump;
-import io.metastore.level.Level;
 import io.metastore.node.Node;
 import io.metastore.node.Tenant;
 import io.metastore.node.TenantProtection;
@@ -109,9 +108,7 @@ public final class TenantService {
      * primary has decided who gets them.
      */
     private boolean isCopied(TenantSettings settings, TenantRecord values) {
-        return settings.getCopied()
-                && node.isAtLeast(Level.LEDGER)
-                && !trust.sharesWithPrimary(values);
+        return settings.getCopied() && !trust.sharesWithPrimary(values);
     }
 
     private CompletionStage<String> hash(String password, Caller caller) {
@@ -260,13 +257,8 @@ public final class TenantService {
         if (overcommit || cluster.quota().limitBytes() <= 0) {
             return 0;
         }
-        // From level 8 on, what has moved away is removed when its room is needed.
-        var left = TenantRules.gone(node.tenants().present().register());
-        long gone =
-                node.isAtLeast(Level.LEDGER)
-                        ? 0
-                        : left.stream().mapToLong(TenantRules::quota).sum();
-        return Math.max(1, cluster.quota().limitBytes() - cluster.defaultBytes() - gone);
+        // What has moved away is removed when its room is needed.
+        return Math.max(1, cluster.quota().limitBytes() - cluster.defaultBytes());
     }
 
     private CompletionStage<TenantResponse> propose(TenantChange.Builder change, Caller caller) {

@@ -29,18 +29,6 @@ record Survey(List<Report> reports) {
         return highest(Survey::highestLevel);
     }
 
-    /**
-     * The highest level that all founders of the cluster could run at when they founded it. No
-     * program below it has ever had the data, so nobody can want to go back to one.
-     */
-    int initialLevel() {
-        return responses()
-                .filter(progress -> progress.hasInitialLevel() || !progress.hasOwnVersion())
-                .mapToInt(ProgressResponse::getInitialLevel)
-                .min()
-                .orElse(0);
-    }
-
     /** Why the cluster cannot be raised to a level. */
     List<String> obstacles(int level) {
         List<String> obstacles = new ArrayList<>();

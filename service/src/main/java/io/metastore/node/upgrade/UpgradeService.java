@@ -12,11 +12,9 @@ import io.metastore.api.admin.VersionResponse;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.command.Command;
 import io.metastore.command.LevelRaise;
-import io.metastore.jdk.Background;
-import io.metastore.level.Level;
 import io.metastore.level.LevelStore;
 import io.metastore.level.ThisProgram;
-import io.metastore.member.Identity;
+import io.metastore.log.LogLine;
 import io.metastore.metrics.Meters;
 import io.metastore.node.access.Caller;
 import io.metastore.node.membership.ClusterView;
@@ -24,11 +22,9 @@ import io.metastore.node.membership.PeerRequestSender;
 import io.metastore.node.replication.Proposals;
 import io.metastore.node.runtime.RejectedException;
 import io.metastore.node.runtime.Stages;
-import io.metastore.node.runtime.TaskScheduler;
 import io.metastore.peer.ProgressResponse;
 import io.metastore.raft.Consensus;
 import io.metastore.raft.SnapshotTransfer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -36,41 +32,31 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * Raises the level of the cluster: when an operator finishes an upgrade, and by itself in a new
- * cluster. Any member can do so after all members, learners included, have said that they can
- * follow. The command names them, and has no effect if another one was added meanwhile. Any thread.
+ * Raises the level of the cluster when an operator finishes an upgrade. Any member can do so after
+ * all members, learners included, have said that they can follow. The command names them, and has
+ * no effect if another one was added meanwhile. Any thread.
  */
 public final class UpgradeService {
-    /** How often a new cluster asks again while a founder is missing. */
-    static final long RETRY_MILLIS = 1000;
 
     private static final String REJECTED = "cannot finish the upgrade: ";
 
-    /**
-     * What other parts of the member know to be in the way.
-     *
-     * @param ofRepair why a damaged member cannot be replaced; empty if it can
-     * @param ofLedger why the data cannot go to level 8
-     */
-    public record Obstacles(Supplier<String> ofRepair, Supplier<List<String>> ofLedger) {}
-
-    private final Identity identity;
     private final ClusterView cluster;
     private final LevelStore level;
     private final Consensus consensus;
     private final PeerRequestSender requests;
     private final Proposals proposals;
-    private final Obstacles obstacles;
+    private final Supplier<String> repairObstacle;
 
+    /**
+     * @param repairObstacle why a damaged member cannot be replaced; empty if it can
+     */
     public UpgradeService(
-            Identity identity,
             ClusterView cluster,
             LevelStore level,
             Consensus consensus,
             Proposals proposals,
-            Obstacles obstacles) {
-        this.obstacles = obstacles;
-        this.identity = identity;
+            Supplier<String> repairObstacle) {
+        this.repairObstacle = repairObstacle;
         this.cluster = cluster;
         this.level = level;
         this.consensus = consensus;
@@ -110,17 +96,11 @@ public final class UpgradeService {
                 EtcdVersion.CLUSTER.substring(0, EtcdVersion.CLUSTER.lastIndexOf('.')));
     }
 
-    /** What keeps the data from going from one level to another. */
-    private List<String> obstaclesOfData(int from, int to) {
-        return from < Level.LEDGER.number() && to >= Level.LEDGER.number()
-                ? obstacles.ofLedger().get()
-                : List.of();
-    }
-
-    private UpgradeStatusResponse status(Survey all) {
-        return all.status().toBuilder()
-                .addAllObstacles(obstaclesOfData(all.level(), all.targetLevel()))
-                .build();
+    /** The event that tells of a new level. */
+    public static LogLine reached(int level) {
+        return LogLine.info("the cluster is at level " + level)
+                .fact("cluster-level", level)
+                .event("level");
     }
 
     /** The program of this member, and the level that it has applied. */
@@ -131,8 +111,10 @@ public final class UpgradeService {
 
     /** What this member tells the others about its program. */
     public ProgressResponse.Builder report() {
-        var report = ProgressResponse.newBuilder().setOwnVersion(version()).setAppliesRaises(true);
-        return identity.joined() ? report : report.setInitialLevel(identity.initialLevel());
+        return ProgressResponse.newBuilder()
+                .setOwnVersion(version())
+                .setAppliesRaises(true)
+                .setRaisesOldLevel(true);
     }
 
     public CompletionStage<VersionResponse> version(VersionRequest request, Caller caller) {
@@ -143,8 +125,8 @@ public final class UpgradeService {
         var response =
                 version().toBuilder()
                         .setLeaderPriority(cluster.leaderPriority())
-                        .setCanRepair(level.current() >= Level.REPAIR.number())
-                        .setRepairObstacle(obstacles.ofRepair().get());
+                        .setCanRepair(true)
+                        .setRepairObstacle(repairObstacle.get());
         for (SnapshotTransfer transfer : consensus.transfers()) {
             response.addSnapshotsBuilder()
                     .setMemberId(transfer.memberId())
@@ -158,7 +140,7 @@ public final class UpgradeService {
     public CompletionStage<UpgradeStatusResponse> status(
             UpgradeStatusRequest request, Caller caller) {
         return caller.observing(
-                request, () -> survey().thenApplyAsync(this::status, caller.executor()));
+                request, () -> survey().thenApplyAsync(Survey::status, caller.executor()));
     }
 
     /** Fails with {@link RejectedException} unless all members can follow. */
@@ -180,32 +162,8 @@ public final class UpgradeService {
                 : CompletableFuture.completedFuture(response);
     }
 
-    /**
-     * Brings a new cluster to the highest level that its founders share, and tries again until all
-     * of them run.
-     *
-     * @return completes after the first attempt, whatever its result
-     */
-    public CompletionStage<Void> raiseNewCluster(TaskScheduler timer) {
-        if (level.current() >= identity.initialLevel() || proposals.isStopped()) {
-            return CompletableFuture.completedFuture(null);
-        }
-        return survey().thenCompose(
-                        all ->
-                                all.initialLevel() > all.level()
-                                        ? raise(all, all.initialLevel(), timer)
-                                        : CompletableFuture.completedFuture(null))
-                .exceptionally(
-                        failure -> {
-                            Background.reportError(failure);
-                            timer.after(RETRY_MILLIS, () -> raiseNewCluster(timer));
-                            return null;
-                        });
-    }
-
     private CompletionStage<Void> raise(Survey all, int to, Executor executor) {
-        List<String> reasons = new ArrayList<>(all.obstacles(to));
-        reasons.addAll(obstaclesOfData(all.level(), to));
+        List<String> reasons = all.obstacles(to);
         if (!reasons.isEmpty()) {
             throw new RejectedException(REJECTED + String.join("; ", reasons));
         }

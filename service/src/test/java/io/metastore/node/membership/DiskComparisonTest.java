@@ -127,8 +127,12 @@ final class DiskComparisonTest {
     }
 
     @Test
-    void room_counts_more_than_priority_and_speed_also_with_older_programs() {
-        member.others.get(2L).setLeaderPriority(9).setLeaderFitness(LeaderFitness.DISK_FULL);
+    void room_counts_more_than_priority_and_speed() {
+        member.others
+                .get(2L)
+                .setLeaderPriority(9)
+                .setLeaderFitness(LeaderFitness.DISK_FULL)
+                .setDiskRoom(DiskRoom.SHORT);
         member.others.get(3L).setLeaderPriority(0).setLeaderFitness(LeaderFitness.HELD_UP);
         leave(80);
 

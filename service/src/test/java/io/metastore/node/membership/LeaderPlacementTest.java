@@ -125,18 +125,6 @@ final class LeaderPlacementTest {
         assertThat(health.successors()).containsExactly(3L, 2L);
     }
 
-    @Test
-    void an_older_program_counts_as_priority_one() {
-        responding.remove(3L);
-        pass(100);
-        assertThat(attempts).isEmpty();
-
-        cluster.setLeaderPriority(0);
-        pass(100);
-
-        assertThat(attempts).containsExactly("2 at 130 s");
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"away", "behind", "stopping", "full", "corrupt"})
     void a_voter_with_a_problem_gets_no_preference_and_has_to_wait_anew(String problem) {

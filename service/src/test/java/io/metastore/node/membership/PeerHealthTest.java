@@ -27,6 +27,7 @@ final class PeerHealthTest {
                         .setAppliedIndex(Long.MAX_VALUE)
                         .setVersion("3.7.3")
                         .setOwnVersion(own)
+                        .setLeaderPriority(1)
                         .setDataBytes(70)
                         .setDataBytesInUse(40)
                         .build()

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.api.admin.Program;
 import io.metastore.api.etcdserverpb.Member;
-import io.metastore.level.Level;
 import io.metastore.level.ThisProgram;
 import io.metastore.peer.ProgressResponse;
 import io.metastore.peer.RepairRequest;
@@ -32,7 +31,7 @@ final class RepairCaseTest {
     private List<Long> named = List.of();
     private boolean responds;
     private boolean settled = true;
-    private int level = Level.REPAIR.number();
+
     private long lastSeconds;
 
     @Test
@@ -84,9 +83,6 @@ final class RepairCaseTest {
 
         healthy.put(2L, progress(OTHER, 0));
         assertThat(obstacle()).contains("member 2 runs another version");
-
-        level--;
-        assertThat(obstacle()).contains("metastore upgrade finish");
     }
 
     @Test
@@ -127,7 +123,6 @@ final class RepairCaseTest {
                         healthy,
                         responds,
                         settled,
-                        level,
                         lastSeconds,
                         NOW)
                 .obstacle()

@@ -35,10 +35,7 @@ final class TopServiceTest {
             TopRequest.newBuilder().setIntervalMillis(2_000).setLimit(2).build();
     private static final Client CLIENT = new Client("", "10.0.0.1", "10.0.0.1:1", "grpc");
 
-    /** What the first release responds. */
-    private static final String OF_OLD_PROGRAM =
-            "peer call failed: java.lang.UnsupportedOperationException: this version does not know"
-                    + " the request";
+    private static final String FAILURE = "peer call failed: java.lang.IllegalStateException";
 
     private final ReplicaFixture member = new ReplicaFixture(1);
     private final ManualTimer reserve = new ManualTimer();
@@ -53,8 +50,7 @@ final class TopServiceTest {
                         id == 2
                                 ? second.measure(REQUEST).thenApply(TopResponse::toByteArray)
                                 : failedFuture(
-                                        new IllegalStateException(
-                                                id == 3 ? OF_OLD_PROGRAM : "down"));
+                                        new IllegalStateException(id == 3 ? FAILURE : "down"));
     }
 
     private TopService service(long self, Traffic traffic) {

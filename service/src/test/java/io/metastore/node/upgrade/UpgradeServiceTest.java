@@ -29,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
 final class UpgradeServiceTest {
@@ -41,20 +42,17 @@ final class UpgradeServiceTest {
                     Member.newBuilder().setID(3).setName("three").setIsLearner(true).build());
 
     private static final ProgressResponse OLD = ProgressResponse.getDefaultInstance();
-    private static final ProgressResponse JOINED =
+    private static final ProgressResponse UPGRADED =
             ProgressResponse.newBuilder()
                     .setOwnVersion(VersionResponse.newBuilder().setProgram(ThisProgram.describe()))
                     .build();
-    private static final ProgressResponse UPGRADED = JOINED.toBuilder().setInitialLevel(0).build();
-    private static final ProgressResponse FOUNDER =
-            JOINED.toBuilder().setInitialLevel(HIGHEST).build();
 
     private final ReplicaFixture member = new ReplicaFixture(1);
 
     /** Those that are missing do not respond. */
     private final Map<Long, ProgressResponse> others = new HashMap<>();
 
-    private UpgradeService service(int initialLevel, ProgressResponse two, ProgressResponse three) {
+    private UpgradeService service(ProgressResponse two, ProgressResponse three) {
         member.carryOut(
                 Command.newBuilder()
                         .setClusterBootstrap(ClusterBootstrap.newBuilder().addAllMembers(MEMBERS))
@@ -65,14 +63,13 @@ final class UpgradeServiceTest {
                         others.containsKey(id)
                                 ? CompletableFuture.completedFuture(others.get(id).toByteArray())
                                 : CompletableFuture.failedFuture(new IllegalStateException("down"));
-        var identity = new Identity(9, 1, "one", List.of(), MEMBERS, false, initialLevel);
+        var identity = new Identity(9, 1, "one", List.of(), MEMBERS);
         return new UpgradeService(
-                identity,
                 new ClusterView(identity, member.members, Placement.DEFAULT),
                 member.stores.level(),
                 member.consensus,
                 member.proposals,
-                new UpgradeService.Obstacles(() -> "", List::of));
+                () -> "");
     }
 
     private FinishUpgradeResponse finish(UpgradeService service) {
@@ -81,16 +78,9 @@ final class UpgradeServiceTest {
         return finished.toCompletableFuture().join();
     }
 
-    private int levelAfterTheStartOf(UpgradeService service) {
-        var started = service.raiseNewCluster(member.environment.environment().timer());
-        member.applySent();
-        assertThat(started).isCompleted();
-        return member.stores.level().current();
-    }
-
     @Test
     void the_version_comes_with_the_snapshots_on_their_way() {
-        UpgradeService service = service(HIGHEST, JOINED, JOINED);
+        UpgradeService service = service(UPGRADED, UPGRADED);
         member.consensus.transfers = List.of(new SnapshotTransfer(2, true, 5, 9));
 
         var version = service.version(VersionRequest.getDefaultInstance(), ROOT);
@@ -107,7 +97,7 @@ final class UpgradeServiceTest {
 
     @Test
     void an_upgrade_is_finished_when_all_members_can_follow() {
-        UpgradeService service = service(0, UPGRADED, JOINED);
+        UpgradeService service = service(UPGRADED, UPGRADED);
 
         assertThat(finish(service))
                 .extracting("previousLevel", "level")
@@ -118,7 +108,7 @@ final class UpgradeServiceTest {
 
     @Test
     void an_old_learner_and_a_silent_member_are_named_and_nothing_is_proposed() {
-        UpgradeService service = service(0, UPGRADED, OLD);
+        UpgradeService service = service(UPGRADED, OLD);
         others.remove(2L);
         int proposed = member.sent.size();
 
@@ -131,7 +121,7 @@ final class UpgradeServiceTest {
 
     @Test
     void a_member_that_was_added_after_the_others_were_asked_prevents_the_raise() {
-        UpgradeService service = service(0, UPGRADED, UPGRADED);
+        UpgradeService service = service(UPGRADED, UPGRADED);
         var addition = MemberAddition.newBuilder().addPeerUrls("http://127.0.0.1:4");
         member.submit(Command.newBuilder().setMemberAddition(addition).build());
 
@@ -141,7 +131,7 @@ final class UpgradeServiceTest {
 
     @Test
     void the_status_shows_each_program_and_what_is_in_the_way() {
-        UpgradeService service = service(0, OLD, OLD);
+        UpgradeService service = service(OLD, OLD);
         others.remove(3L);
 
         UpgradeStatusResponse status =
@@ -159,37 +149,45 @@ final class UpgradeServiceTest {
         assertThat(status.getObstaclesList()).hasSize(2);
     }
 
-    @Test
-    void a_new_cluster_rises_as_soon_as_all_members_run() {
-        UpgradeService service = service(HIGHEST, FOUNDER, JOINED);
-        others.remove(2L);
-        assertThat(levelAfterTheStartOf(service)).isZero();
-
-        others.put(2L, FOUNDER);
-        member.timer.passMillis(UpgradeService.RETRY_MILLIS);
+    private void applyAll() {
+        member.timer.runDue();
         member.applySent();
+        member.timer.runDue();
+    }
 
-        assertThat(member.stores.level().current()).isEqualTo(HIGHEST);
+    private CompletionStage<Void> start() {
+        return new OldestLevel(member.stores, member.proposals, member.environment.environment())
+                .reach();
     }
 
     @Test
-    void an_upgraded_cluster_waits_for_its_operator() {
-        assertThat(levelAfterTheStartOf(service(0, UPGRADED, UPGRADED))).isZero();
-    }
+    void a_lower_level_is_raised_through_the_log_although_no_other_member_responds() {
+        service(UPGRADED, UPGRADED);
+        others.clear();
 
-    @Test
-    void a_founder_that_starts_late_with_a_new_program_does_not_close_the_way_back() {
-        assertThat(levelAfterTheStartOf(service(HIGHEST, UPGRADED, JOINED))).isZero();
-    }
-
-    @Test
-    void a_new_cluster_with_an_old_founder_stays_at_its_level_when_that_one_is_upgraded() {
-        assertThat(levelAfterTheStartOf(service(HIGHEST, OLD, FOUNDER))).isZero();
-
-        others.put(2L, UPGRADED);
-        member.timer.passMillis(10 * UpgradeService.RETRY_MILLIS);
-        member.applySent();
-
+        CompletionStage<Void> started = start();
+        assertThat(started).isNotDone();
         assertThat(member.stores.level().current()).isZero();
+        applyAll();
+
+        assertThat(started).isCompleted();
+        assertThat(member.stores.level().current()).isEqualTo(Level.OLDEST.number());
+        int proposed = member.sent.size();
+        assertThat(start()).isCompleted();
+        assertThat(member.sent).hasSize(proposed);
+    }
+
+    @Test
+    void the_raise_at_a_start_is_repeated_if_a_member_was_added_meanwhile() {
+        service(UPGRADED, UPGRADED);
+        var addition = MemberAddition.newBuilder().addPeerUrls("http://127.0.0.1:4");
+        member.submit(Command.newBuilder().setMemberAddition(addition).build());
+
+        CompletionStage<Void> started = start();
+        applyAll();
+        applyAll();
+
+        assertThat(started).isCompleted();
+        assertThat(member.stores.level().current()).isEqualTo(Level.OLDEST.number());
     }
 }

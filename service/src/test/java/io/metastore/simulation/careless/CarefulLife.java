@@ -40,17 +40,12 @@ final class CarefulLife {
         site = chores.site();
     }
 
-    /** Makes the cluster one of the old release, and upgrades its members one by one. */
+    /** Stops all members, and starts them on the data of an old release. */
     void upgrade() {
         chores.awaitVoters();
         site.act("upgrades", chores.machines());
-        chores.machines().forEach(machine -> machine.install(true));
-        chores.start(chores.machines());
-        for (Machine machine : chores.shuffled()) {
-            machine.install(false);
-            chores.start(chores.machines());
-            chores.write(machine);
-        }
+        chores.machines().forEach(Machine::stop);
+        chores.shuffled().forEach(Machine::makeDataOld);
         check();
     }
 

@@ -2,7 +2,6 @@ package io.metastore.simulation.careless;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.metastore.level.Level;
 import io.metastore.simulation.careless.Chores.Backup;
 import io.metastore.simulation.process.Scheduler;
 import java.io.IOException;
@@ -41,7 +40,7 @@ public final class CarelessLife implements AutoCloseable {
                     "watchers started over: FORCED",
                     "watchers started over: PROMOTED",
                     "RESTORE_REPEATED",
-                    "OLD_RELEASE_KEPT",
+                    "OLD_DATA_KEPT",
                     "RESTORED_ONE_BY_ONE");
 
     private static final int ACCIDENTS = 4;
@@ -129,10 +128,7 @@ public final class CarelessLife implements AutoCloseable {
     private void promote() throws IOException {
         recovery.run();
         chores.awaitVoters();
-        // The level stays low if a founder has never started.
-        if (machines.get(0).node().isAtLeast(Level.STANDBY)) {
-            new Promotions(chores).make();
-        }
+        new Promotions(chores).make();
     }
 
     /** A cluster that has grown has a member whose flags would found a cluster of one. */

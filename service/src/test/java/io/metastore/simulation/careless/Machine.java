@@ -34,7 +34,6 @@ import io.metastore.raft.Consensus;
 import io.metastore.raft.ConsensusConfig;
 import io.metastore.raft.ConsensusObserver;
 import io.metastore.raft.ConsensusStatus;
-import io.metastore.raft.FeatureLevels;
 import io.metastore.raft.OtherHistoryException;
 import io.metastore.raft.Peer;
 import io.metastore.raft.ReadMode;
@@ -83,7 +82,6 @@ final class Machine {
 
     private boolean joins;
 
-    private boolean oldRelease;
     private boolean diskFull;
     private String firstComplaint = "";
     private int runs;
@@ -111,10 +109,9 @@ final class Machine {
         joins = existing;
     }
 
-    /** Stops the member, and changes its program. The old one keeps no file about its history. */
-    void install(boolean old) {
+    /** Stops the member, and leaves its disk as a release before 0.6.0 would: without a lineage. */
+    void makeDataOld() {
         changeDisk(Volume::deleteHistory);
-        oldRelease = old;
     }
 
     /** From the next start on, the free space is below the reserve. */
@@ -260,9 +257,7 @@ final class Machine {
                         List.of(),
                         false,
                         PeerLimits.NONE,
-                        new PeerLevels(
-                                oldRelease ? OldRelease.LEVEL : Level.HIGHEST.number(), () -> 0),
-                        new FeatureLevels(Level.LOG_SEGMENTS.number(), Level.HISTORIES.number()));
+                        new PeerLevels(Level.HIGHEST.number(), Level.OLDEST::number));
         var storage =
                 new StateStorage(
                         engine,
@@ -279,12 +274,7 @@ final class Machine {
                         Meters.NONE,
                         new Events(run));
         consensus = new JRaftConsensus(settings.consensus(), access, ConsensusObserver.NONE);
-        var starting =
-                new Node(
-                        settings,
-                        storage,
-                        oldRelease ? OldRelease.of(consensus) : consensus,
-                        environment);
+        var starting = new Node(settings, storage, consensus, environment);
         starting.start();
         node = starting;
     }

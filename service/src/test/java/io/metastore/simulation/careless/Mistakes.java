@@ -16,7 +16,7 @@ final class Mistakes {
         EMPTY_MEMBER_FORCED,
         FORCED_AGAINST_MAJORITY,
         OUTDATED_MEMBER_FORCED,
-        OLD_RELEASE_KEPT,
+        OLD_DATA_KEPT,
         LOST_AFTER_MANY_TERMS
     }
 
@@ -45,7 +45,7 @@ final class Mistakes {
             case EMPTY_MEMBER_FORCED -> forceEmptyMember();
             case FORCED_AGAINST_MAJORITY -> forceAgainstMajority();
             case OUTDATED_MEMBER_FORCED -> forceOutdatedMember();
-            case OLD_RELEASE_KEPT -> keepOldRelease();
+            case OLD_DATA_KEPT -> keepOldData();
             case LOST_AFTER_MANY_TERMS -> loseAfterManyTerms();
         }
     }
@@ -118,25 +118,16 @@ final class Mistakes {
         chores.start(all);
     }
 
-    private void keepOldRelease() {
+    private void keepOldData() {
         chores.write(third);
-        third.install(true);
+        third.makeDataOld();
         two.forEach(machine -> chores.restore(machine, backup, all));
         third.start(false);
         site.await(5000, () -> third.node() != null);
-        long end = third.status().lastLogIndex();
         chores.start(two);
         requireRestored();
         chores.write(two.get(0));
-        assertThat(site.await(4000, third::serves)).as("the old release serves").isFalse();
-        // The stand-in still guards its own log, which the real release does not.
-        var peers = two.get(0).node().membership().peerHealth();
-        boolean connected = peers.isActive(third.volume.owner.memberId());
-        assertThat(connected).as("the old release is admitted").isFalse();
-        if (third.isRunning()) {
-            assertThat(third.status().lastLogIndex()).as("the end of the old log").isEqualTo(end);
-        }
-        third.install(false);
+        requireEnds(third, "another history");
     }
 
     private void loseAfterManyTerms() {

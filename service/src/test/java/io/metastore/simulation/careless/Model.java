@@ -2,7 +2,6 @@ package io.metastore.simulation.careless;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.metastore.level.Level;
 import io.metastore.member.Identity;
 import io.metastore.node.Tenant;
 import java.util.ArrayList;
@@ -167,9 +166,8 @@ final class Model {
         }
         String name = "n" + ++writes;
         List<Tenant> tenants = new ArrayList<>(member.node().tenants().added());
-        if (tenants.size() < 2
-                && member.node().isAtLeast(Level.LEDGER)
-                && site.random().nextBoolean()) {
+        if (tenants.size() < 2 && site.random().nextBoolean()) {
+
             return Content.addTenant(member, name);
         }
         if (writesDefault) {

@@ -11,11 +11,8 @@ import io.metastore.engine.memory.MemoryEngine;
 import io.metastore.member.Identity;
 import io.metastore.raft.Peer;
 import io.metastore.raft.jraft.RestoredLog;
-import io.metastore.raft.jraft.RestoredSegments;
-import io.metastore.raft.jraft.storage.EmptySegments;
 import io.metastore.simulation.jvm.SimulatedFiles;
 import io.metastore.simulation.raft.Disk;
-import io.metastore.tenant.TenantStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,7 +78,7 @@ final class Volume implements AutoCloseable {
 
     void empty() throws IOException {
         erase();
-        EmptySegments.create(directory);
+        Files.createDirectories(directory);
     }
 
     /** The steps of {@code snapshot restore}, with the memory engine. */
@@ -93,13 +90,12 @@ final class Volume implements AutoCloseable {
         }
         var history = RestoredHistory.begin(engine, member, false);
         List<Peer> voters = member.bootstrapMembers().stream().map(Peer::of).toList();
-        RestoredSegments.create(
+        RestoredLog.create(
                 directory, voters, target -> SnapshotFileFormat.writer(engine).begin(target).run());
         RestoredLog.beginHistory(
                 directory,
                 history.toBuilder().setSource(history.getSource() + ORIGIN).build(),
-                RestoredHistory.figures(engine),
-                TenantStore.read(engine).isUsed());
+                RestoredHistory.figures(engine));
         owner = member;
     }
 

@@ -32,7 +32,7 @@ public enum Workaround {
                     "mayContain")),
     RECOVERY_CHECKS(Map.of("app/RecoveryStart", "flag")),
     RESTORE_EVENTS(Map.of("raft/Lineage", "!isRestoredAgainAfter")),
-    OLDER_PROGRAMS("storage/LineageStore", "admitsOlderProgramAt"),
+
     SHORT_QUESTION(Map.of("node/history/Standings", "!hasLineage")),
 
     RAISES(Map.of("node/StartRaise", "isEmpty")),

@@ -2,6 +2,8 @@ package io.metastore.simulation.raft;
 
 import io.metastore.apply.Entry;
 import io.metastore.engine.Engine;
+import io.metastore.level.Level;
+import io.metastore.level.LevelStore;
 import io.metastore.mvcc.TimeReader;
 import io.metastore.mvcc.TimeWriter;
 import io.metastore.mvcc.row.MetaRows;
@@ -24,7 +26,8 @@ final class TimeHistory {
         long from = revision + 1;
         while (revision < MetaRows.revision(state)) {
             long newest = seconds.values().stream().reduce(0L, Math::max);
-            long clock = entry.unixSeconds();
+            // Simulated clients do not wait until the level of a new cluster has risen.
+            long clock = new LevelStore(state).isAtLeast(Level.TIMES) ? entry.unixSeconds() : 0;
             boolean timed = clock > 0 && newest - clock <= TimeWriter.SKEW_SECONDS_MAX;
             seconds.put(++revision, timed ? Math.max(clock, newest) : 0);
             scheduler.count(timed ? "revisions with a time" : "revisions without a time");

@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.metastore.SeedSource;
 import io.metastore.api.EtcdError;
+import io.metastore.engine.Keyspace;
 import io.metastore.engine.Snapshot;
-import io.metastore.level.Level;
-import io.metastore.level.LevelStore;
 import io.metastore.mvcc.Compactor;
 import io.metastore.mvcc.HashModel;
 import io.metastore.mvcc.StoreFixture;
 import io.metastore.mvcc.row.MetaRows;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -40,7 +40,10 @@ final class StoreHasherTest {
     void the_level_that_the_files_of_a_member_need_is_not_hashed() {
         HashAnswer before = hasher.ofState();
         try (var batch = fixture.engine.begin()) {
-            LevelStore.requireProgram(batch, Level.LARGE_STORES);
+            batch.put(
+                    Keyspace.META,
+                    "programLevel".getBytes(StandardCharsets.US_ASCII),
+                    new byte[] {0, 0, 0, 2});
             batch.commit();
         }
 

@@ -6,8 +6,8 @@ import com.google.protobuf.UnknownFieldSet.Field;
 import java.util.List;
 
 /**
- * The fields that members add to the messages of the library. The library and older programs do not
- * know them, and so ignore them. A number never changes its meaning.
+ * The fields that members add to the messages of the library. The library does not know them, and
+ * so ignore them. A number never changes its meaning.
  */
 public final class ExtraFields {
     /** In each request of a leader: the ID of its term. */

@@ -39,10 +39,6 @@ public final class HistoryStamps {
 
     /** Returns the request as it is to be sent to a member. */
     Message stamp(long member, Message request) throws RemotingException {
-        if (store.refuses(member)) {
-            // A new member has opened its connections before it knew that the cluster was restored.
-            throw new RemotingException("the member cannot show that it has the restored data");
-        }
         if (request instanceof RequestVoteRequest vote) {
             var lineage =
                     store.current().record().toBuilder()

@@ -3,7 +3,6 @@ package io.metastore.raft.jraft.network;
 import io.metastore.address.PeerAddress;
 import io.metastore.peer.PeerLevels;
 import io.metastore.peer.PeerLimits;
-import io.metastore.raft.FeatureLevels;
 import io.metastore.tls.member.Certificates;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +16,6 @@ import java.util.Optional;
  * @param originChecked whether certificates of other members must be for their addresses
  * @param limits for others than members
  * @param levels which programs other members must have
- * @param features what the levels mean for Raft
  */
 public record PeerAccess(
         Optional<Certificates> certificates,
@@ -25,17 +23,10 @@ public record PeerAccess(
         List<PeerAddress> further,
         boolean originChecked,
         PeerLimits limits,
-        PeerLevels levels,
-        FeatureLevels features) {
+        PeerLevels levels) {
     public static final PeerAccess NONE =
             new PeerAccess(
-                    Optional.empty(),
-                    false,
-                    List.of(),
-                    false,
-                    PeerLimits.NONE,
-                    PeerLevels.NONE,
-                    FeatureLevels.NEVER);
+                    Optional.empty(), false, List.of(), false, PeerLimits.NONE, PeerLevels.NONE);
 
     public PeerAccess {
         further = List.copyOf(further);

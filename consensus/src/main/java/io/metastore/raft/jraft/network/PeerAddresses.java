@@ -11,10 +11,10 @@ import java.util.concurrent.ConcurrentHashMap;
  * The addresses of members, by id. The address of a removed member stays known, because the leader
  * still has to tell it about its removal. Ids are never reused. Any thread.
  */
-final class PeerAddresses {
+public final class PeerAddresses {
     private final Map<Long, Peer> byId = new ConcurrentHashMap<>();
 
-    void put(Collection<Peer> peers) {
+    public void put(Collection<Peer> peers) {
         peers.forEach(peer -> byId.put(peer.id(), peer));
     }
 
@@ -27,7 +27,7 @@ final class PeerAddresses {
     }
 
     /** Where a member is reached; empty when the member is not known. */
-    List<PeerAddress> of(long memberId) {
+    public List<PeerAddress> of(long memberId) {
         Peer peer = byId.get(memberId);
         return peer == null ? List.of() : peer.addresses();
     }

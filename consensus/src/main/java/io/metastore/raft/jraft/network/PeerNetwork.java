@@ -6,7 +6,6 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import io.metastore.address.PeerAddress;
 import io.metastore.peer.OriginCheck;
 import io.metastore.peer.PeerIdentity;
-import io.metastore.peer.PeerLevels;
 import io.metastore.peer.PeerListener;
 import io.metastore.peer.PeerSettings;
 import io.metastore.peer.PeerTraffic;
@@ -15,8 +14,6 @@ import io.metastore.peer.RequestHandlers;
 import io.metastore.raft.ConsensusConfig;
 import io.metastore.raft.ConsensusObserver;
 import io.metastore.raft.Peer;
-import io.metastore.raft.RefusedMembers;
-import io.metastore.raft.jraft.storage.LineageStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -52,13 +49,11 @@ public final class PeerNetwork implements AutoCloseable {
     private final PeerTransport transport;
     private final PeerListener listener;
     private final PeerCalls calls;
-    private final RefusedMemberClient refused;
     private volatile LongConsumer disconnects = member -> {};
 
     /**
      * @param file remembers the addresses of members
      * @param silenceMillis see {@link PeerSettings}
-     * @param lineage decides on members that know no histories, and is told of each that connects
      */
     public PeerNetwork(
             ConsensusConfig config,
@@ -66,8 +61,7 @@ public final class PeerNetwork implements AutoCloseable {
             PeerAccess access,
             int silenceMillis,
             NodeImpl node,
-            ConsensusObserver observer,
-            LineageStore lineage) {
+            ConsensusObserver observer) {
         this.config = config;
         this.access = access;
         this.file =
@@ -80,22 +74,14 @@ public final class PeerNetwork implements AutoCloseable {
             this.file.remove(others(members));
         }
         addresses.put(notRemoved(members));
-        var levels =
-                new PeerLevels(
-                        access.levels().highest(),
-                        access.levels().required(),
-                        (id, level) -> {
-                            lineage.noteProgram(id, level >= access.features().lineages());
-                            return !lineage.refuses(id);
-                        });
-        PeerSettings settings =
-                settings(levels, silenceMillis, traffic(observer, lineage::metOlderProgram));
-        PeerSettings unguarded = settings(access.levels(), silenceMillis, PeerTraffic.NONE);
-        refused =
-                new RefusedMemberClient(
-                        config,
-                        lineage,
-                        () -> new PeerTransport(unguarded, addresses::of, slowThreads));
+        var settings =
+                new PeerSettings(
+                        new PeerIdentity(config.group(), config.self().id()),
+                        access.levels(),
+                        access.certificates(),
+                        config.electionTimeoutMillis(),
+                        silenceMillis,
+                        traffic(observer));
         transport = new PeerTransport(settings, addresses::of, slowThreads);
         calls = new PeerCalls(transport, observer::sendFailed);
         var lookup =
@@ -117,16 +103,6 @@ public final class PeerNetwork implements AutoCloseable {
                                 : OriginCheck.OFF);
     }
 
-    private PeerSettings settings(PeerLevels levels, int silenceMillis, PeerTraffic traffic) {
-        return new PeerSettings(
-                new PeerIdentity(config.group(), config.self().id()),
-                levels,
-                access.certificates(),
-                config.electionTimeoutMillis(),
-                silenceMillis,
-                traffic);
-    }
-
     private Set<Long> others(Collection<Peer> members) {
         return members.stream()
                 .map(Peer::id)
@@ -138,14 +114,8 @@ public final class PeerNetwork implements AutoCloseable {
         return members.stream().filter(member -> !file.isRemoved(member.id())).toList();
     }
 
-    private PeerTraffic traffic(ConsensusObserver observer, Runnable olderProgramMet) {
+    private PeerTraffic traffic(ConsensusObserver observer) {
         return new PeerTraffic() {
-            @Override
-            public void met(int highestLevel) {
-                if (highestLevel < access.features().lineages()) {
-                    olderProgramMet.run();
-                }
-            }
 
             @Override
             public void sent(long memberId, long bytes) {
@@ -188,10 +158,6 @@ public final class PeerNetwork implements AutoCloseable {
     /** The listener gets each member whose connection has ended. It must not block. */
     public void onDisconnect(LongConsumer listener) {
         disconnects = listener;
-    }
-
-    public RefusedMembers refusedMembers() {
-        return refused;
     }
 
     public PeerCalls calls() {
@@ -261,7 +227,7 @@ public final class PeerNetwork implements AutoCloseable {
     @Override
     public void close() {
         transport.close();
-        refused.close();
+
         threads.close();
         slowThreads.close();
         fileThreads.close();

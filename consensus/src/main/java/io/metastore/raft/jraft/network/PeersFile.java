@@ -20,8 +20,7 @@ import org.jboss.logging.Logger;
  * Remembers the addresses of members for the next start. When all members have restarted, none can
  * ask another before it knows an address, and the addresses in the log are not yet known to be
  * committed. One line per peer URL: id, port, host, and a word if the member expects TLS. A
- * member's first URL comes last, because releases up to 0.6.0 keep only the last line of each
- * member.
+ * member's first URL comes last.
  *
  * <p>The file also lists the members that {@code --force-new-cluster} has removed. They do not know
  * that, and would continue with the old cluster. Any thread.

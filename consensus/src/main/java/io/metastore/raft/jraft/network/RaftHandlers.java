@@ -179,8 +179,6 @@ public final class RaftHandlers {
         String refusal = obstacle.get();
         if (PeerIds.idOf(claimed) != sender) {
             refusal = "a member cannot speak for another";
-        } else if (histories.store().refuses(sender)) {
-            refusal = "the sender cannot show that it has the restored data";
         } else if (Terms.isAbsurd(term.getAsLong(), requestTerm)) {
             refusal = "no election can have led to term " + requestTerm;
         }

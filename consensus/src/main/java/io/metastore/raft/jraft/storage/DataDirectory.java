@@ -11,9 +11,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 public final class DataDirectory {
     private final Path root;
     private LogInspection.@Nullable Segments segments;
-    private EntryId lastInLog = EntryId.NONE;
 
     public DataDirectory(Path root) {
         this.root = root;
@@ -73,12 +72,10 @@ public final class DataDirectory {
     public VoteFile open() {
         try {
             Vote vote = openVote();
-            if (hasLog(vote.term())) {
-                var inspection = new LogInspection(log(), SnapshotFiles.newestIndex(snapshots()));
-                inspection.run();
-                segments = inspection.segments();
-                lastInLog = inspection.last();
+            if (!hasLog(vote.term())) {
+                createLog(1);
             }
+            segments = new LogInspection(log(), SnapshotFiles.newestIndex(snapshots())).segments();
             // The root may be a volume that is open to others.
             PrivateFiles.createDirectory(log());
             PrivateFiles.createDirectory(snapshots());
@@ -105,6 +102,7 @@ public final class DataDirectory {
      * later.
      */
     public EntryId end() {
+        EntryId lastInLog = segments == null ? EntryId.NONE : segments.last();
         return newestSnapshot()
                 .map(at -> lastInLog.max(new EntryId(at.term(), at.index())))
                 .orElse(lastInLog);
@@ -136,20 +134,13 @@ public final class DataDirectory {
                 && new DirectoryInspection(root).term() == 1;
     }
 
-    /** Gives a blank directory an empty log in segments, so that it needs no RocksDB. */
-    public void beginInSegments() {
-        if (!isBlank()) {
-            return;
-        }
-        try {
-            openVote();
-            PrivateFiles.createDirectory(log());
-            try (var empty =
-                    SegmentLog.create(log(), 1, SegmentLog.SEGMENT_BYTES, SegmentLog.Sync.DATA)) {
-                empty.publish();
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot open " + root, e);
+    /** Creates a log without entries. */
+    public void createLog(long firstIndex) throws IOException {
+        PrivateFiles.createDirectory(log());
+        try (var empty =
+                SegmentLog.create(
+                        log(), firstIndex, SegmentLog.SEGMENT_BYTES, SegmentLog.Sync.DATA)) {
+            empty.publish();
         }
     }
 
@@ -163,13 +154,9 @@ public final class DataDirectory {
         return Stream.of(voteFile(), log(), snapshots(), peersFile()).noneMatch(Files::exists);
     }
 
-    /**
-     * The log that {@link #open} has checked.
-     *
-     * @param segmentsAllowed whether no older program will have to read it
-     */
-    public RaftLog raftLog(BooleanSupplier segmentsAllowed, ConsensusObserver observer) {
-        return new RaftLog(log(), segments, segmentsAllowed, observer);
+    /** The log that {@link #open} has checked. */
+    public RaftLog raftLog(ConsensusObserver observer) {
+        return new RaftLog(log(), Objects.requireNonNull(segments), observer);
     }
 
     /** Adds to a failure which directory is damaged and what to do about it. */

@@ -1,30 +1,13 @@
 package io.metastore.raft.jraft.storage;
 
-import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
-import com.alipay.sofa.jraft.util.StorageOptionsFactory;
-import io.metastore.disk.library.UnpackedLibrary;
 import java.util.Map;
-import org.rocksdb.ColumnFamilyOptions;
-import org.rocksdb.DBOptions;
-import org.rocksdb.InfoLogLevel;
-import org.rocksdb.WALRecoveryMode;
-import org.rocksdb.util.SizeUnit;
 
 /**
- * Settings that the library accepts only for the whole process: system properties and options of
- * the log's RocksDB. Loading this class applies them, so {@link #apply()} must be called before any
- * other class of the library is used.
+ * Settings that the library accepts only for the whole process, as system properties. Loading this
+ * class applies them, so {@link #apply()} must be called before any other class of the library is
+ * used.
  */
 public final class LibrarySettings {
-    static final long LOG_WAL_BYTES_MAX = 256 * SizeUnit.MB;
-    static final long LOG_WRITE_BUFFER_BYTES = 16 * SizeUnit.MB;
-    private static final long LOG_INFO_FILES_MAX = 4;
-    private static final int LOG_BACKGROUND_JOBS = 2;
-
-    /**
-     * Table files reach the disk in parts of this size. A whole one would delay the log's syncs.
-     */
-    private static final long LOG_SYNC_BYTES = SizeUnit.MB;
 
     /**
      * The numbers of threads are low: on a small machine, each further thread only adds hand-offs.
@@ -48,52 +31,11 @@ public final class LibrarySettings {
         ProfilerSignal.keep();
     }
 
-    private static boolean databaseReady;
-
     private LibrarySettings() {}
 
     /** Makes sure that the settings are applied. */
     public static void apply() {
         // The static initializer has done the work.
-    }
-
-    /** Must come before any use of a log in RocksDB. It loads the native library. */
-    public static synchronized void applyToDatabase() {
-        if (!databaseReady) {
-            UnpackedLibrary.loadRocksDb();
-            StorageOptionsFactory.registerRocksDBOptions(RocksDBLogStorage.class, logOptions());
-            StorageOptionsFactory.registerRocksDBColumnFamilyOptions(
-                    RocksDBLogStorage.class, logFamilyOptions());
-            databaseReady = true;
-        }
-    }
-
-    /**
-     * Options of the log's RocksDB. In its default recovery mode, RocksDB would start with the
-     * entries before a damaged record and drop the rest. This mode refuses to start, unless the
-     * record is an incomplete last one.
-     */
-    public static DBOptions logOptions() {
-        return StorageOptionsFactory.getDefaultRocksDBOptions()
-                .setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords)
-                .setParanoidChecks(true)
-                .setMaxTotalWalSize(LOG_WAL_BYTES_MAX)
-                .setMaxBackgroundJobs(LOG_BACKGROUND_JOBS)
-                .setBytesPerSync(LOG_SYNC_BYTES)
-                .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
-                .setKeepLogFileNum(LOG_INFO_FILES_MAX);
-    }
-
-    /**
-     * Options for log entries that are held in memory until they are written to table files. The
-     * library's defaults use at least 256 MiB for them, and 32 MiB for a filter that is useless for
-     * sequential entries.
-     */
-    static ColumnFamilyOptions logFamilyOptions() {
-        return StorageOptionsFactory.getDefaultRocksDBColumnFamilyOptions()
-                .setWriteBufferSize(LOG_WRITE_BUFFER_BYTES)
-                .setMinWriteBufferNumberToMerge(1)
-                .setMemtablePrefixBloomSizeRatio(0);
     }
 
     private static void setIfAbsent(String name, String value) {

@@ -50,7 +50,6 @@ public final class LineageStore {
     private final Operations operations = new Operations();
     private final AtomicBoolean saveDue = new AtomicBoolean();
 
-    private final Set<Long> withOlderProgram = new CopyOnWriteArraySet<>();
     private final Set<Long> served = new CopyOnWriteArraySet<>();
     private final Set<Long> admitted = new CopyOnWriteArraySet<>();
 
@@ -210,8 +209,8 @@ public final class LineageStore {
         }
     }
 
-    /** Notes that a member has run a program below level 9. */
-    public void metOlderProgram() {
+    /** Notes that a leader with a program below level 9 has written to the log. */
+    void metOlderProgram() {
         if (!metOlderProgram) {
             metOlderProgram = true;
             saveIn(0);
@@ -229,27 +228,6 @@ public final class LineageStore {
         if (!now.isFreshlyRestored()) {
             note(served, other.record().getServedIdsList());
         }
-    }
-
-    /** Notes what the latest handshake says about the program of a member. */
-    public void noteProgram(long memberId, boolean showsHistory) {
-        if (showsHistory) {
-            withOlderProgram.remove(memberId);
-        } else {
-            withOlderProgram.add(memberId);
-        }
-    }
-
-    /**
-     * Whether a member has an older program, and {@link Lineage#admitsOlderProgramAt} keeps it out.
-     */
-    public boolean refuses(long memberId) {
-        return withOlderProgram.contains(memberId) && !current().admitsOlderProgramAt(memberId);
-    }
-
-    /** See {@link io.metastore.raft.RefusedMembers#admit}. */
-    public void admit(long memberId) {
-        note(admitted, List.of(memberId));
     }
 
     private void note(Set<Long> known, List<Long> ids) {
@@ -310,11 +288,7 @@ public final class LineageStore {
                         .build();
     }
 
-    /**
-     * Takes over the terms of a leader, before its entries are accepted.
-     *
-     * @param leader has no terms if the leader's program is below level 9
-     */
+    /** Takes over the terms of a leader, before its entries are accepted. */
     public synchronized void follow(long term, Lineage leader) throws IOException {
         // A late request of the last leader must not drop the term of this candidate.
         if (term < followed.getTerm() || term < own.getTerm()) {

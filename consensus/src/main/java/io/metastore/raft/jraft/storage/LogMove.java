@@ -1,8 +1,8 @@
 package io.metastore.raft.jraft.storage;
 
 import com.alipay.sofa.jraft.entity.LogEntry;
-import com.alipay.sofa.jraft.storage.LogStorage;
 import io.metastore.disk.DurableFiles;
+import io.metastore.raft.CorruptLogException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,68 +11,119 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Moves a log from the library's database into segments in the same directory. The database is the
- * log until the {@link SegmentList} exists, and the segments are from then on.
+ * Moves a {@link DatabaseLog} into segments in the same directory, before its member starts. The
+ * database is the log until the {@link SegmentList} exists, and the segments are from then on. The
+ * caller holds the {@link DirectoryLock}.
  */
-final class LogMove {
+public final class LogMove {
     private static final int WRITE_BYTES = 1 << 20;
     private static final int WRITE_ENTRIES = 4096;
 
-    private LogMove() {}
+    private final Path root;
+    private final DataDirectory files;
+    private final Path directory;
 
-    /** Copies all entries, and then writes the list. Without a list, no segment stays. */
-    static SegmentLog copy(LogStorage from, Path directory) throws IOException {
-        SegmentLog to = null;
-        try {
-            long first = from.getFirstLogIndex();
-            to =
-                    SegmentLog.create(
-                            directory, first, SegmentLog.SEGMENT_BYTES, SegmentLog.Sync.DATA);
-            long last = from.getLastLogIndex();
-            while (to.endIndex() <= last) {
-                to.append(read(from, to.endIndex(), last));
-            }
-            to.publish();
-            return to;
-        } catch (IOException e) {
-            if (to != null) {
-                to.close();
-            }
-            if (!SegmentList.isIn(directory)) {
-                remove(directory, SegmentFiles::isSegment);
-            }
-            throw e;
-        }
+    /**
+     * @param root the directory with the log, vote and snapshots of a member
+     */
+    public LogMove(Path root) {
+        this.root = root;
+        files = new DataDirectory(root);
+        directory = files.log();
     }
 
-    private static List<LogEntry> read(LogStorage from, long first, long last) throws IOException {
-        List<LogEntry> entries = new ArrayList<>();
-        long end = Math.min(last + 1, first + WRITE_ENTRIES);
-        long bytes = 0;
-        for (long index = first; index < end && bytes < WRITE_BYTES; index++) {
-            LogEntry entry = from.getEntry(index);
-            if (entry == null) {
-                throw new IOException("cannot read entry " + index);
-            }
-            entries.add(entry);
-            bytes += entry.getData() == null ? 0 : entry.getData().remaining();
-        }
-        return entries;
+    /** Whether the log is still in the database. */
+    public boolean isDue() {
+        return DatabaseLog.isIn(directory) && !SegmentList.isIn(directory);
     }
 
     /**
-     * Must come before the segments get further entries. Otherwise, a member that loses its list
-     * would start with the older log instead of stopping.
+     * Copies all entries, and then makes the copy the log. If that fails, no segment stays.
+     *
+     * @param beforeSwitch runs when the copy is complete
+     * @throws CorruptLogException if the database is damaged
      */
-    static void removeDatabase(Path directory) throws IOException {
-        remove(directory, file -> !SegmentFiles.isSegment(file) && !SegmentList.is(file));
+    public void copy(Runnable beforeSwitch) throws IOException {
+        try {
+            // A first start may have ended while it created the database. It has no entries then.
+            boolean hasEntries = new DirectoryInspection(root).term() > 0;
+            var inspection =
+                    new LogInspection(directory, SnapshotFiles.newestIndex(files.snapshots()));
+            write(hasEntries ? inspection.database() : 1, hasEntries, beforeSwitch);
+        } catch (CorruptLogException e) {
+            throw files.corrupt(e);
+        }
     }
 
-    private static void remove(Path directory, Predicate<Path> unwanted) throws IOException {
-        try (var files = Files.list(directory)) {
-            for (Path file : files.filter(Files::isRegularFile).filter(unwanted).toList()) {
-                Files.delete(file);
+    private void write(long first, boolean hasEntries, Runnable beforeSwitch) throws IOException {
+        try (var to =
+                SegmentLog.create(
+                        directory, first, SegmentLog.SEGMENT_BYTES, SegmentLog.Sync.DATA)) {
+            if (hasEntries) {
+                var batches = new Batches(to);
+                var unused = DatabaseLog.scan(directory, batches);
+                batches.flush();
             }
+            beforeSwitch.run();
+            to.publish();
+        } finally {
+            if (!SegmentList.isIn(directory)) {
+                remove(SegmentFiles::isSegment);
+            }
+        }
+    }
+
+    /** Each append waits for the disk, so it takes many entries. */
+    private static final class Batches implements DatabaseLog.Entries {
+        private final SegmentLog to;
+        private final List<LogEntry> waiting = new ArrayList<>();
+        private long bytes;
+
+        Batches(SegmentLog to) {
+            this.to = to;
+        }
+
+        @Override
+        public void accept(LogEntry entry) throws IOException {
+            waiting.add(entry);
+            bytes += entry.getData() == null ? 0 : entry.getData().remaining();
+            if (bytes >= WRITE_BYTES || waiting.size() == WRITE_ENTRIES) {
+                flush();
+            }
+        }
+
+        void flush() throws IOException {
+            if (!waiting.isEmpty()) {
+                to.append(waiting);
+                waiting.clear();
+                bytes = 0;
+            }
+        }
+    }
+
+    /**
+     * Deletes what is left of the database once the segments are the log. This must come before
+     * they get further entries. Otherwise, a member that loses its list would start with the older
+     * log instead of stopping.
+     */
+    public void removeDatabase() throws IOException {
+        if (SegmentList.isIn(directory)) {
+            remove(file -> !SegmentFiles.isSegment(file) && !SegmentList.is(file));
+        }
+    }
+
+    private void remove(Predicate<Path> unwanted) throws IOException {
+        List<Path> found;
+        try (var all = Files.list(directory)) {
+            found = all.filter(Files::isRegularFile).filter(unwanted).toList();
+        }
+        if (found.isEmpty()) {
+            return;
+        }
+        // After a kill, only the system's cache may have the name of the list.
+        DurableFiles.sync(directory);
+        for (Path file : found) {
+            Files.delete(file);
         }
         DurableFiles.sync(directory);
     }

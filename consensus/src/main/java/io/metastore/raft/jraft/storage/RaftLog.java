@@ -6,9 +6,7 @@ import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
-import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
-import io.metastore.log.LogLine;
 import io.metastore.raft.ConsensusObserver;
 import io.metastore.raft.CorruptLogException;
 import io.metastore.raft.EntryId;
@@ -22,15 +20,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member's log as the library sees it. It is in the library's RocksDB, which older programs can
- * read, until the cluster allows a {@link SegmentLog}. The next append then moves it there. One
- * thread of the library changes the log, any thread reads.
+ * A member's {@link SegmentLog} as the library sees it. One thread of the library changes the log,
+ * any thread reads.
  */
 public final class RaftLog implements LogStorage {
     private static final Logger LOG = Logger.getLogger(RaftLog.class);
@@ -41,7 +37,6 @@ public final class RaftLog implements LogStorage {
     }
 
     private final Path directory;
-    private final BooleanSupplier segmentsAllowed;
     private final ConsensusObserver observer;
     private final RecentEntries recent = new RecentEntries();
     private final Operations operations = new Operations();
@@ -50,10 +45,7 @@ public final class RaftLog implements LogStorage {
     private record ShrinkRequest(long index, CompletableFuture<Void> done) {}
 
     private final Queue<ShrinkRequest> shrinkRequests = new ConcurrentLinkedQueue<>();
-    private final LogInspection.@Nullable Segments scanned;
-
-    /** Not used once there are segments. Readers hold the lock of this, so that it stays open. */
-    private volatile @Nullable DatabaseLog database;
+    private final LogInspection.Segments scanned;
 
     private volatile @Nullable SegmentLog segments;
     private volatile Consumer<LogEntry> appending = entry -> {};
@@ -61,60 +53,35 @@ public final class RaftLog implements LogStorage {
     /** The last entry on the disk. Its term is 0 after the end of the log was discarded. */
     private volatile EntryId synced = EntryId.NONE;
 
-    private boolean databaseOpen;
-    private boolean moveTried;
     private boolean failed;
 
-    /**
-     * @param scanned null if the log has no segments
-     */
-    RaftLog(
-            Path directory,
-            LogInspection.@Nullable Segments scanned,
-            BooleanSupplier segmentsAllowed,
-            ConsensusObserver observer) {
+    RaftLog(Path directory, LogInspection.Segments scanned, ConsensusObserver observer) {
         this.directory = directory;
         this.scanned = scanned;
-        this.segmentsAllowed = segmentsAllowed;
         this.observer = observer;
-    }
-
-    private DatabaseLog database() {
-        return Objects.requireNonNull(database);
     }
 
     @Override
     public synchronized boolean init(LogStorageOptions options) {
-        if (!open(options)) {
-            return false;
-        }
-        long last = getLastLogIndex();
-        synced = new EntryId(last == 0 ? 0 : getTerm(last), last);
-        return true;
-    }
-
-    private boolean open(LogStorageOptions options) {
-        if (scanned == null) {
-            LibrarySettings.applyToDatabase();
-            var syncing = new RaftOptions();
-            syncing.setSync(true);
-            syncing.setOpenStatistics(false);
-            database = new DatabaseLog(directory.toString(), syncing);
-            databaseOpen = true;
-            return database().init(options);
-        }
         try {
-            var list = scanned.list();
             segments =
                     SegmentLog.open(
-                            directory, list, SegmentLog.SEGMENT_BYTES, SegmentLog.Sync.DATA);
-            LogMove.removeDatabase(directory);
+                            directory,
+                            scanned.list(),
+                            SegmentLog.SEGMENT_BYTES,
+                            SegmentLog.Sync.DATA);
         } catch (IOException e) {
             return fail(e);
         }
         scanned.configurations()
                 .forEach(entry -> options.getConfigurationManager().add(configuration(entry)));
+        long last = getLastLogIndex();
+        synced = new EntryId(last == 0 ? 0 : getTerm(last), last);
         return true;
+    }
+
+    private SegmentLog segments() {
+        return Objects.requireNonNull(segments);
     }
 
     private static ConfigurationEntry configuration(LogEntry entry) {
@@ -152,17 +119,13 @@ public final class RaftLog implements LogStorage {
 
     @Override
     public synchronized long getFirstLogIndex() {
-        SegmentLog log = segments;
-        return log == null ? database().getFirstLogIndex() : log.firstIndex();
+        return segments().firstIndex();
     }
 
     /** The library expects 0 for a log without entries, wherever it continues. */
     @Override
     public synchronized long getLastLogIndex() {
-        SegmentLog log = segments;
-        if (log == null) {
-            return database().getLastLogIndex();
-        }
+        SegmentLog log = segments();
         return log.endIndex() > log.firstIndex() ? log.endIndex() - 1 : 0;
     }
 
@@ -182,8 +145,7 @@ public final class RaftLog implements LogStorage {
      * A leader may still ask for what it has just discarded. That gets the term 0, and is not sent.
      */
     private synchronized @Nullable LogEntry read(long index) throws IOException {
-        SegmentLog log = segments;
-        LogEntry entry = log == null ? database().getEntry(index) : log.get(index);
+        LogEntry entry = segments().get(index);
         boolean discarded = entry == null && index < getFirstLogIndex();
         return discarded ? new LogEntry(EntryType.ENTRY_TYPE_UNKNOWN) : entry;
     }
@@ -202,18 +164,10 @@ public final class RaftLog implements LogStorage {
 
     @Override
     public int appendEntries(List<LogEntry> entries) {
-        if (segments == null && !moveTried && segmentsAllowed.getAsBoolean()) {
-            moveTried = true;
-            operations.begin();
-            moveToSegments();
-        }
         entries.forEach(appending);
         long startNanos = System.nanoTime();
         long before = writtenBytes();
-        boolean appended =
-                change(
-                        log -> writtenBytes.add(log.append(entries)),
-                        () -> database().append(entries, writtenBytes));
+        boolean appended = change(log -> writtenBytes.add(log.append(entries)));
         observer.logWritten(System.nanoTime() - startNanos, writtenBytes() - before);
         if (!appended) {
             return 0;
@@ -224,24 +178,6 @@ public final class RaftLog implements LogStorage {
             synced = new EntryId(last.getTerm(), last.getIndex());
         }
         return entries.size();
-    }
-
-    private void moveToSegments() {
-        try {
-            SegmentLog moved = LogMove.copy(database(), directory);
-            synchronized (this) {
-                segments = moved;
-                closeDatabase();
-            }
-            LogMove.removeDatabase(directory);
-        } catch (IOException e) {
-            if (SegmentList.isIn(directory)) {
-                // The next start takes the segments, so the database must not get further entries.
-                fail(e);
-            } else {
-                LogLine.warn("the log keeps its old format until the next start: " + e).to(LOG);
-            }
-        }
     }
 
     /**
@@ -262,11 +198,11 @@ public final class RaftLog implements LogStorage {
                         .filter(request -> request.index() < firstIndexKept)
                         .toList();
         shrinkRequests.removeAll(due);
-        Change ofSegments =
+        Change discard =
                 due.isEmpty()
                         ? log -> log.discardBefore(firstIndexKept)
                         : log -> log.shrinkTo(firstIndexKept);
-        boolean truncated = change(ofSegments, () -> database().truncatePrefix(firstIndexKept));
+        boolean truncated = change(discard);
         due.forEach(request -> request.done().complete(null));
         return truncated;
     }
@@ -275,27 +211,24 @@ public final class RaftLog implements LogStorage {
     public boolean truncateSuffix(long lastIndexKept) {
         recent.keep(0, lastIndexKept);
         synced = new EntryId(0, lastIndexKept);
-        return change(
-                log -> log.discardFrom(lastIndexKept + 1),
-                () -> database().truncateSuffix(lastIndexKept));
+        return change(log -> log.discardFrom(lastIndexKept + 1));
     }
 
     @Override
     public boolean reset(long nextLogIndex) {
         recent.keep(nextLogIndex, nextLogIndex - 1);
         synced = new EntryId(0, nextLogIndex - 1);
-        return change(log -> log.reset(nextLogIndex), () -> database().reset(nextLogIndex));
+        return change(log -> log.reset(nextLogIndex));
     }
 
     /** After a failure, nobody knows what the disk has. The library stops the member. */
-    private boolean change(Change ofSegments, BooleanSupplier ofDatabase) {
-        SegmentLog log = segments;
+    private boolean change(Change change) {
+        if (failed) {
+            return false;
+        }
         operations.begin();
         try {
-            if (failed || log == null) {
-                return !failed && ofDatabase.getAsBoolean();
-            }
-            ofSegments.apply(log);
+            change.apply(segments());
             return true;
         } catch (IOException e) {
             return fail(e);
@@ -310,16 +243,8 @@ public final class RaftLog implements LogStorage {
         return false;
     }
 
-    private void closeDatabase() {
-        if (databaseOpen) {
-            databaseOpen = false;
-            database().shutdown();
-        }
-    }
-
     @Override
     public synchronized void shutdown() {
-        closeDatabase();
         failed = true;
         SegmentLog log = segments;
         try {

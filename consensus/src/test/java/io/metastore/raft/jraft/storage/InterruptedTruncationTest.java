@@ -2,14 +2,11 @@ package io.metastore.raft.jraft.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.alipay.sofa.jraft.conf.ConfigurationManager;
 import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.PeerId;
-import com.alipay.sofa.jraft.option.LogStorageOptions;
-import com.alipay.sofa.jraft.option.RaftOptions;
-import io.metastore.raft.jraft.TestMember;
+import com.alipay.sofa.jraft.storage.LogStorage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -21,51 +18,49 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member that is killed while it discards entries has a log that it can start with. */
+/**
+ * A member of an earlier release that was killed while it discarded entries has a log that can be
+ * read.
+ */
 final class InterruptedTruncationTest {
     /** Less than the smallest record, so that there is a kill between any two writes. */
     private static final int STEP_BYTES = 24;
-
-    static {
-        LibrarySettings.applyToDatabase();
-    }
 
     @TempDir private Path directory;
 
     @Test
     void a_reset_leaves_a_sound_log_at_every_moment() throws IOException {
         List<Long> ends = new ArrayList<>();
-        for (Path killed : killedDuring(log -> log.reset(4))) {
+        for (Path killed : killedDuring(log -> log.truncateSuffix(3) && log.truncatePrefix(4))) {
             ends.add(new LogInspection(killed, 3).run().last());
         }
         assertThat(ends.stream().distinct()).containsExactly(5L, 3L, 0L);
     }
 
+    /** The library stores each configuration twice, and discards the copies in two writes. */
     @Test
     void a_configuration_goes_together_with_its_entry() throws IOException {
+        List<Long> newest = new ArrayList<>();
         for (Path killed : killedDuring(log -> log.truncateSuffix(3))) {
-            var configurations = new ConfigurationManager();
-            DatabaseLog log = open(killed, configurations);
-            boolean discarded = log.getLastLogIndex() == 3;
-            if (discarded) {
-                log.appendEntries(List.of(data(4, 2), data(5, 2)));
-            }
-            log.shutdown();
-            var afterNewEntries = new ConfigurationManager();
-            open(killed, afterNewEntries).shutdown();
-
-            assertThat(List.of(configurations, afterNewEntries))
-                    .extracting(known -> known.getLastConfiguration().getId().getIndex())
-                    .containsOnly(discarded ? 1L : 4L);
+            List<LogEntry> entries = new ArrayList<>();
+            assertThat(DatabaseLog.scan(killed, entries::add)).isOne();
+            newest.add(
+                    entries.stream()
+                            .filter(entry -> entry.getPeers() != null)
+                            .mapToLong(entry -> entry.getId().getIndex())
+                            .max()
+                            .orElseThrow());
         }
+
+        assertThat(newest.stream().distinct()).containsExactly(4L, 1L);
     }
 
     /**
      * Copies of a log with five entries, each with a longer part of what the change has written.
      */
-    private List<Path> killedDuring(Predicate<DatabaseLog> change) throws IOException {
+    private List<Path> killedDuring(Predicate<LogStorage> change) throws IOException {
         Path alive = directory.resolve("alive");
-        DatabaseLog log = open(alive, new ConfigurationManager());
+        LogStorage log = DatabaseLogs.open(alive);
         log.appendEntries(List.of(voters(1), data(2, 1), data(3, 1), voters(4), data(5, 1)));
         Path before = copy(alive, "before");
         assertThat(change.test(log)).isTrue();
@@ -103,16 +98,6 @@ final class InterruptedTruncationTest {
         try (var files = Files.list(directory)) {
             return files.toList();
         }
-    }
-
-    private static DatabaseLog open(Path path, ConfigurationManager configurations) {
-        var log = new DatabaseLog(path.toString(), new RaftOptions());
-        var options = new LogStorageOptions();
-        options.setGroupId(TestMember.GROUP);
-        options.setConfigurationManager(configurations);
-        options.setLogEntryCodecFactory(CheckedEntryCodec.INSTANCE);
-        assertThat(log.init(options)).isTrue();
-        return log;
     }
 
     private static LogEntry voters(long index) {

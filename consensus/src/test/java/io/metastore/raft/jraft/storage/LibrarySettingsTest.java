@@ -2,54 +2,18 @@ package io.metastore.raft.jraft.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import com.alipay.sofa.jraft.util.ByteBufferCollector;
-import com.alipay.sofa.jraft.util.StorageOptionsFactory;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
-import org.rocksdb.util.Environment;
 
 class LibrarySettingsTest {
-    /** The library's defaults cost each member 32 MiB at once and 256 MiB under load. */
-    @Test
-    void the_log_uses_little_memory_for_unflushed_entries() {
-        LibrarySettings.applyToDatabase();
-        try (var options =
-                StorageOptionsFactory.getRocksDBColumnFamilyOptions(
-                        null, RocksDBLogStorage.class)) {
-            long held = options.writeBufferSize() * options.minWriteBufferNumberToMerge();
-            assertThat(held).isLessThanOrEqualTo(LibrarySettings.LOG_WRITE_BUFFER_BYTES);
-            assertThat(options.memtablePrefixBloomSizeRatio()).isZero();
-        }
-    }
-
-    /** Runs as a program of its own, because other tests may have loaded the library here. */
-    static final class Mapped {
-        public static void main(String[] arguments) throws IOException {
-            LibrarySettings.applyToDatabase();
-            Files.copy(Path.of("/proc/self/maps"), System.out);
-        }
-    }
-
-    /** A killed process cannot remove its own copy. */
-    @Test
-    @EnabledOnOs(OS.LINUX)
-    @Tag("real-time")
-    void the_native_library_of_the_log_is_the_one_that_all_processes_share() throws Exception {
-        assertThat(outputOf(Mapped.class))
-                .contains("/" + Environment.getJniLibraryFileName("rocksdbjni"));
-    }
 
     /** Runs as a program of its own, because the library reads its properties once. */
     static final class Recycling {
         public static void main(String[] arguments) {
-            LibrarySettings.applyToDatabase();
+            LibrarySettings.apply();
             System.out.print("kept=" + ByteBufferCollector.allocateByRecyclers(1).recycle());
         }
     }

@@ -173,8 +173,7 @@ final class LineageStoreTest {
     private LineageStore restored(String name, long memberId) throws IOException {
         Path directory = Files.createDirectories(root.resolve(name));
         var history = HistoryInfo.newBuilder().setId(7).setRootId(7).setCause(Cause.RESTORED);
-        RestoredLog.beginHistory(
-                directory, history.build(), DataFigures.getDefaultInstance(), false);
+        RestoredLog.beginHistory(directory, history.build(), DataFigures.getDefaultInstance());
         return Lineages.open(directory, memberId, false);
     }
 
@@ -208,18 +207,25 @@ final class LineageStoreTest {
         assertThat(diverged(first, second)).isTrue();
     }
 
+    /** The data of a member whose program has shown no lineage. */
+    private LineageStore upgraded(long memberId) throws IOException {
+        LineageStore store =
+                Lineages.open(
+                        Files.createDirectories(root.resolve("old" + memberId)), memberId, false);
+        store.endsAt(new EntryId(1, 1));
+        return store;
+    }
+
     @Test
-    void a_restored_cluster_admits_only_the_older_programs_that_it_has_checked()
+    void old_data_belongs_to_a_restored_cluster_only_if_that_has_admitted_its_member()
             throws IOException {
         LineageStore a = restored("a", 1);
-        LineageStore b = restored("b", 2);
-        assertThat(a.current().admitsOlderProgramAt(3)).isFalse();
-        a.admit(3);
-        a.metOlderProgram();
-        lead(2, 10, a, b);
+        lead(2, 10, a);
+        var stored = a.current().record().toBuilder().setMetOlderProgram(true).addAdmittedIds(3);
+        var cluster = new Lineage(stored.build());
 
-        assertThat(b.current().admitsOlderProgramAt(3)).isTrue();
-        assertThat(b.current().admitsOlderProgramAt(4)).isFalse();
+        assertThat(upgraded(3).current().hasOtherRootThan(cluster)).isFalse();
+        assertThat(upgraded(4).current().hasOtherRootThan(cluster)).isTrue();
     }
 
     @Test
@@ -227,7 +233,7 @@ final class LineageStoreTest {
         LineageStore a = restored("a", 1);
         a.endsAt(new EntryId(4, 100));
 
-        assertThat(a.current().admitsOlderProgramAt(2)).isTrue();
+        assertThat(upgraded(2).current().hasOtherRootThan(a.current())).isFalse();
     }
 
     @Test
@@ -240,20 +246,6 @@ final class LineageStoreTest {
         added.committed(new EntryId(3, 3));
 
         assertThat(diverged(a, added)).isFalse();
-    }
-
-    @Test
-    void a_new_member_refuses_an_older_program_as_soon_as_it_knows_of_the_restore()
-            throws IOException {
-        LineageStore added = open("added");
-        added.noteProgram(3, false);
-        assertThat(added.refuses(3)).isFalse();
-
-        lead(2, 10, restored("a", 2), added);
-
-        assertThat(added.refuses(3)).isTrue();
-        added.noteProgram(3, true);
-        assertThat(added.refuses(3)).isFalse();
     }
 
     @Test

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The move of a log from the library's database into segments. */
+/** A log as the library sees it, also after its move from the library's database. */
 final class RaftLogTest implements ConsensusObserver {
     static {
         LibrarySettings.apply();
@@ -40,7 +40,6 @@ final class RaftLogTest implements ConsensusObserver {
 
     private final List<LogEntry> expected = new ArrayList<>();
     private final List<Long> reportedBytes = new ArrayList<>();
-    private boolean allowed;
     private Path directory;
     private RaftLog log;
     private ConfigurationManager configurations;
@@ -51,7 +50,7 @@ final class RaftLogTest implements ConsensusObserver {
     }
 
     @BeforeEach
-    void writeToTheDatabase() throws IOException {
+    void write() throws IOException {
         directory = root.resolve("log");
         start();
         Files.write(root.resolve("vote"), new Vote(1, "0.0.0.0:0").encode());
@@ -78,7 +77,7 @@ final class RaftLogTest implements ConsensusObserver {
         options.setGroupId("test");
         options.setConfigurationManager(configurations);
         options.setLogEntryCodecFactory(CheckedEntryCodec.INSTANCE);
-        log = files.raftLog(() -> allowed, this);
+        log = files.raftLog(this);
         assertThat(log.init(options)).isTrue();
     }
 
@@ -100,41 +99,48 @@ final class RaftLogTest implements ConsensusObserver {
     }
 
     @Test
-    void the_log_moves_at_the_first_append_that_is_allowed_to_and_stays_there() throws IOException {
-        assertThat(image(directory).keySet()).contains("CURRENT").doesNotContain("segments");
-
-        allowed = true;
+    void an_append_syncs_its_segment_also_after_a_start() throws IOException {
         append();
-        allowed = false;
+        assertThat(Syncs.in(root, this::append)).containsExactly(directory.resolve("2.segment"));
+
         stop();
         start();
+        assertThat(Syncs.in(root, this::append)).endsWith(directory.resolve("1.segment"));
+    }
 
-        assertThat(image(directory)).containsOnlyKeys("1.segment", "segments");
-        assertWhole();
-        assertThat(new DirectoryInspection(root).readLog(0, read -> {}))
-                .isEqualTo(new DirectoryInspection.LogRange(4, 4, 1));
-        assertThat(reportedBytes.subList(1, 4)).allMatch(bytes -> bytes > 1000 && bytes < 1050);
+    private void migrate() throws IOException {
+        var move = new LogMove(root);
+        if (move.isDue()) {
+            move.copy(() -> {});
+        }
+        move.removeDatabase();
     }
 
     @Test
-    void an_append_syncs_its_segment_after_the_move_and_after_a_start() throws IOException {
-        allowed = true;
-        append();
-        assertThat(Syncs.in(root, this::append)).containsExactly(directory.resolve("1.segment"));
-
+    void a_log_in_the_database_moves_whole() throws IOException {
         stop();
+        DatabaseLogs.replaceSegments(root);
+        var whole = new DirectoryInspection.LogRange(3, 3, 1);
+        assertThat(new DirectoryInspection(root).readLog(0, read -> {})).isEqualTo(whole);
+
+        migrate();
+
+        assertThat(image(directory)).containsOnlyKeys("1.segment", "segments");
+        assertThat(new DirectoryInspection(root).readLog(0, read -> {})).isEqualTo(whole);
         start();
-        assertThat(Syncs.in(root, this::append)).endsWith(directory.resolve("2.segment"));
+        assertWhole();
+        assertThat(reportedBytes.subList(1, 3)).allMatch(bytes -> bytes > 1000 && bytes < 1050);
     }
 
     @Test
     void a_crash_at_any_step_of_the_move_loses_nothing() throws IOException {
         stop();
-        start();
+        DatabaseLogs.replaceSegments(root);
         Map<String, byte[]> database = image(directory);
-        LogMove.copy(log, directory).close();
+        migrate();
         Map<String, byte[]> moved = image(directory);
         byte[] segment = moved.get("1.segment");
+
         List<Map<String, byte[]>> crashes = new ArrayList<>();
         Map<String, byte[]> crash = new TreeMap<>(database);
         crash.put("1.segment", Arrays.copyOf(segment, 700));
@@ -144,43 +150,56 @@ final class RaftLogTest implements ConsensusObserver {
         crashes.add(new TreeMap<>(crash));
         crash.put("segments", crash.remove("segments.new"));
         crashes.add(new TreeMap<>(crash));
-        crash.keySet().removeIf(name -> name.endsWith(".sst"));
-        crashes.add(crash);
-        allowed = true;
+        for (String deleted : database.keySet()) {
+            crash.remove(deleted);
+            crashes.add(new TreeMap<>(crash));
+        }
 
         for (Map<String, byte[]> image : crashes) {
-            stop();
             restore(image, directory);
             expected.subList(2, expected.size()).clear();
+            migrate();
             start();
             assertWhole();
             append();
             stop();
             start();
             assertWhole();
+            stop();
             assertThat(image(directory).keySet()).allMatch(name -> name.contains("segment"));
         }
     }
 
     @Test
-    void a_log_that_cannot_be_moved_continues_in_the_database() throws IOException {
-        Path obstacle = Files.createDirectory(directory.resolve("segments.new"));
-        allowed = true;
-
-        append();
-        Files.delete(obstacle);
-        append();
-
-        assertThat(image(directory).keySet()).noneMatch(name -> name.contains("segment"));
+    void a_move_that_fails_leaves_the_files_as_they_were() throws IOException {
         stop();
+        DatabaseLogs.replaceSegments(root);
+        Map<String, byte[]> database = image(directory);
+        Path obstacle = Files.createDirectory(directory.resolve("segments.new"));
+
+        assertThatThrownBy(this::migrate).isInstanceOf(IOException.class);
+
+        Files.deleteIfExists(obstacle);
+        assertThat(image(directory)).containsExactlyInAnyOrderEntriesOf(database);
+        migrate();
         start();
         assertWhole();
     }
 
     @Test
+    void a_database_that_a_first_start_has_not_completed_gives_way() throws IOException {
+        stop();
+        restore(Map.of("CURRENT", new byte[0]), directory);
+        Files.write(root.resolve("vote"), Vote.NONE.encode());
+
+        migrate();
+
+        assertThat(image(directory)).containsOnlyKeys("1.segment", "segments");
+    }
+
+    @Test
     void an_empty_log_keeps_its_place() {
         assertThat(log.truncatePrefix(10)).isTrue();
-        allowed = true;
 
         assertThat(log.appendEntry(entry(10, 1, new byte[1]))).isTrue();
 
@@ -195,7 +214,6 @@ final class RaftLogTest implements ConsensusObserver {
 
     @Test
     void nothing_is_written_after_a_failure() throws IOException {
-        allowed = true;
         append();
         Path obstacle = Files.createDirectory(directory.resolve("segments.new"));
         assertThat(log.truncateSuffix(3)).isFalse();
@@ -210,12 +228,11 @@ final class RaftLogTest implements ConsensusObserver {
 
     @Test
     void damage_or_a_lost_list_stops_the_start_and_says_what_to_do() throws IOException {
-        allowed = true;
         append();
         stop();
         Map<String, byte[]> image = image(directory);
-        image.get("1.segment")[600] ^= 1;
-        for (String problem : List.of("1.segment", "the log is missing")) {
+        image.get("2.segment")[600] ^= 1;
+        for (String problem : List.of("2.segment", "the log is missing")) {
             restore(image, directory);
             assertThatThrownBy(this::start)
                     .isInstanceOf(CorruptLogException.class)
@@ -227,7 +244,6 @@ final class RaftLogTest implements ConsensusObserver {
 
     @Test
     void a_shrink_waits_for_the_truncation_that_covers_its_index() {
-        allowed = true;
         append();
         var shrunk = log.shrinkAtTruncationOf(3);
 

@@ -29,7 +29,9 @@ final class RecentEntriesTest {
 
     @BeforeEach
     void open() {
-        log = new RaftLog(directory, null, () -> true, ConsensusObserver.NONE);
+        var files = new DataDirectory(directory);
+        files.open();
+        log = files.raftLog(ConsensusObserver.NONE);
         var options = new LogStorageOptions();
         options.setGroupId(TestMember.GROUP);
         options.setConfigurationManager(new ConfigurationManager());

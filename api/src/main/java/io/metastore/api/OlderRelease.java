@@ -1,0 +1,14 @@
+package io.metastore.api;
+
+/** What to tell somebody whose cluster is too old to work together with this release. */
+public final class OlderRelease {
+    /** The only other release whose members work together with those of this one. */
+    public static final String PREVIOUS = "0.7.0";
+
+    /** The two ways to upgrade such a cluster. */
+    public static final String WAYS =
+            "Either upgrade through %s and run \"metastore upgrade finish\" there, or upgrade with all members stopped. See docs/running/upgrade.md"
+                    .formatted(PREVIOUS);
+
+    private OlderRelease() {}
+}

@@ -1,0 +1,96 @@
+package io.metastore.datadir;
+
+import io.metastore.level.Level;
+import io.metastore.log.LogLine;
+import io.metastore.raft.jraft.storage.DirectoryLock;
+import io.metastore.raft.jraft.storage.LogMove;
+import io.metastore.text.Reasons;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/**
+ * Brings the files of any earlier release to the formats of {@link Level#OLDEST}, before their
+ * member starts. Each step finds out by itself whether it is due, so the next start goes on after a
+ * crash.
+ *
+ * <ol>
+ *   <li>A directory of a lower level is checked against the members that still run.
+ *   <li>A Raft log in RocksDB is copied into segments. Up to here, a failure changes nothing.
+ *   <li>The cluster file gets the level, which keeps the programs out that cannot run at it.
+ *   <li>The segments become the log, and the database is deleted.
+ * </ol>
+ *
+ * <p>The replicated state stays as it is: its level rises only through the log. RocksDB's engine
+ * builds the rows that follow from others whenever it opens a database, because snapshots may lack
+ * them too.
+ */
+public final class DirectoryMigration {
+    private final Path wal;
+    private final ClusterFile file;
+    private final Consumer<LogLine> log;
+
+    /**
+     * @param wal the directory with the log of the member
+     * @param log is told of each step when it begins
+     */
+    public DirectoryMigration(Path wal, Consumer<LogLine> log) {
+        this.wal = wal;
+        this.file = new ClusterFile(wal);
+        this.log = log;
+    }
+
+    /**
+     * Does the steps that are due.
+     *
+     * @param checkOthers throws if other members would be left behind
+     * @throws DataDirectoryException if a step cannot write
+     */
+    public void run(Runnable checkOthers) {
+        DirectoryLock lock = DirectoryLock.acquire(wal);
+        try (lock) {
+            if (isOfLowerLevel()) {
+                checkOthers.run();
+            }
+            var move = new LogMove(wal);
+            if (move.isDue()) {
+                begin("copying the Raft log into its new format");
+                move.copy(this::raiseLevel);
+                begin("deleting the Raft log of the old format");
+            } else {
+                raiseLevel();
+            }
+            move.removeDatabase();
+        } catch (IOException e) {
+            throw failure(e);
+        } catch (UncheckedIOException e) {
+            throw failure(Objects.requireNonNull(e.getCause()));
+        }
+    }
+
+    private DataDirectoryException failure(IOException cause) {
+        return new DataDirectoryException(
+                "cannot migrate the data of an earlier release in %s: %s. No data is lost, and the next start tries again. It needs free space for a copy of the directory \"log\" there"
+                        .formatted(wal, Reasons.of(cause)),
+                cause);
+    }
+
+    private boolean isOfLowerLevel() {
+        return file.read().filter(owner -> owner.getLayout() < Level.OLDEST.number()).isPresent();
+    }
+
+    private void raiseLevel() {
+        if (isOfLowerLevel()) {
+            begin(
+                    "raising the data directory to level %d, with no way back to a release that cannot run at it"
+                            .formatted(Level.OLDEST.number()));
+            file.update(owner -> owner.setLayout(Level.OLDEST.number()));
+        }
+    }
+
+    private void begin(String step) {
+        log.accept(LogLine.info("migrating the data of an earlier release: " + step));
+    }
+}

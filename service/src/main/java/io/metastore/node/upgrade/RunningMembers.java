@@ -1,0 +1,40 @@
+package io.metastore.node.upgrade;
+
+import io.metastore.api.OlderRelease;
+import io.metastore.level.Level;
+import io.metastore.peer.ProgressResponse;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * What the other members say about their programs when this one is about to begin with old data, or
+ * to join them. It would raise their cluster to {@link Level#OLDEST} for good, so none of them may
+ * still serve below that. Pure.
+ *
+ * @param answers by the IDs of the members; those that are stopped have none
+ */
+public record RunningMembers(Map<Long, ProgressResponse> answers) {
+    /** Why this member must not start beside them; empty if it may. */
+    public Optional<String> refusal() {
+        // A member that replays its log has not come to the level of its cluster yet.
+        int level =
+                answers.values().stream()
+                        .mapToInt(one -> one.getOwnVersion().getLevel())
+                        .max()
+                        .orElse(0);
+        String older =
+                new TreeMap<>(answers)
+                        .entrySet().stream()
+                                .filter(member -> !member.getValue().getRaisesOldLevel())
+                                .map(member -> Long.toHexString(member.getKey()))
+                                .collect(Collectors.joining(", "));
+        if (older.isEmpty() || level >= Level.OLDEST.number()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "other members (%s) run an earlier release at level %d, and this release works beside them only from level %d on. Nothing was changed, so this member can start with the earlier release again. %s"
+                        .formatted(older, level, Level.OLDEST.number(), OlderRelease.WAYS));
+    }
+}
