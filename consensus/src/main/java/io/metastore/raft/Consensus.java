@@ -19,7 +19,7 @@ public interface Consensus extends AutoCloseable {
      * @param machine called from now on, even before this method returns
      * @param handler answers the calls of other processes
      * @throws CorruptLogException when the log is damaged anywhere but at its very end
-     * @throws OtherHistoryException after {@link #leftBehind}
+     * @throws OtherLineageException after {@link #leftBehind}
      * @throws DirectoryInUseException when another process works on the data directory
      */
     void start(StateMachine machine, PeerHandler handler);
@@ -128,7 +128,7 @@ public interface Consensus extends AutoCloseable {
     default void leftBehind(String message) {}
 
     /**
-     * Takes over which members another one of the same history has seen serve, or has admitted.
+     * Takes over which members another one of the same lineage has seen serve, or has admitted.
      * Never waits.
      */
     default void learnFrom(Lineage other) {}

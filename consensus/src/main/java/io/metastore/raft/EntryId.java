@@ -1,6 +1,6 @@
 package io.metastore.raft;
 
-/** Names an entry within one history. Entries are ordered as Raft orders the ends of logs. */
+/** Names an entry within one lineage. Entries are ordered as Raft orders the ends of logs. */
 public record EntryId(long term, long index) {
     /** The place before the first entry. */
     public static final EntryId NONE = new EntryId(0, 0);

@@ -45,8 +45,8 @@ public final class Lineage {
         return record;
     }
 
-    /** The history of the committed entries. Its ID is 0 if the member knows of none. */
-    public HistoryInfo history() {
+    /** The lineage of the committed entries. Its ID is 0 if the member knows of none. */
+    public HistoryInfo info() {
         return record.getHistory();
     }
 
@@ -130,14 +130,14 @@ public final class Lineage {
     public boolean hasOtherRootThan(Lineage other) {
         return record.hasHistory()
                 && other.record.hasHistory()
-                && history().getRootId() != other.history().getRootId()
+                && info().getRootId() != other.info().getRootId()
                 && !mayHaveMissedRootOf(other)
                 && !other.mayHaveMissedRootOf(this);
     }
 
     /** Whether this member was restored, and knows of no committed entry since. */
     public boolean isFreshlyRestored() {
-        return history().getCause() == HistoryInfo.Cause.RESTORED && committed().term() == 1;
+        return info().getCause() == HistoryInfo.Cause.RESTORED && committed().term() == 1;
     }
 
     /**
@@ -147,21 +147,21 @@ public final class Lineage {
      */
     public boolean isRestoredAgainAfter(Lineage other) {
         return isFreshlyRestored()
-                && history().getRootId() == other.history().getRootId()
+                && info().getRootId() == other.info().getRootId()
                 && other.record.getServedIdsList().contains(record.getMemberId());
     }
 
     private boolean isOfOtherRestoreThan(Lineage other) {
         return hasDrawnRestoreId()
                 && other.hasDrawnRestoreId()
-                && history().getId() != other.history().getId();
+                && info().getId() != other.info().getId();
     }
 
     /** A first leader of release 0.6.0 or before draws no ID, and leaves the hash of the data. */
     private boolean hasDrawnRestoreId() {
-        return history().getCause() == HistoryInfo.Cause.RESTORED
+        return info().getCause() == HistoryInfo.Cause.RESTORED
                 && !isFreshlyRestored()
-                && history().getId() != history().getRootId();
+                && info().getId() != info().getRootId();
     }
 
     /** The same with these figures, unless they are of a state that still replays its log. */
@@ -198,7 +198,7 @@ public final class Lineage {
 
     /** A founder with an older program notes no root, and later takes its data for upgraded. */
     private boolean mayHaveMissedRootOf(Lineage other) {
-        return history().getRootId() == record.getUpgradedRootId()
+        return info().getRootId() == record.getUpgradedRootId()
                 && other.record.getMetOlderProgram()
                 && (record.getMemberId() == 0 || other.hasAccepted(record.getMemberId()));
     }
@@ -213,7 +213,7 @@ public final class Lineage {
                         || (record.getMetOlderProgram()
                                 && !hasDrawnRestoreId()
                                 && record.getAdmittedIdsCount() == 0);
-        return history().getCause() != HistoryInfo.Cause.RESTORED
+        return info().getCause() != HistoryInfo.Cause.RESTORED
                 || wasMixedBeforeUpgrade
                 || record.getAdmittedIdsList().contains(memberId)
                 || record.getServedIdsList().contains(memberId);

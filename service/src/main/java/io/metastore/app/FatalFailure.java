@@ -4,7 +4,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.metastore.api.MemberExitCodes;
 import io.metastore.jdk.Threads;
 import io.metastore.node.membership.MemberRemovedException;
-import io.metastore.raft.OtherHistoryException;
+import io.metastore.raft.OtherLineageException;
 import io.quarkus.runtime.Quarkus;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -37,7 +37,7 @@ final class FatalFailure {
             LOG.fatal(
                     "this member is damaged, and stops to ask for its repair. Leave its files alone unless that is refused. The damage: "
                             + cause.getMessage());
-        } else if (cause instanceof OtherHistoryException) {
+        } else if (cause instanceof OtherLineageException) {
             LOG.fatal(cause.getMessage());
         } else {
             LOG.fatal("this member cannot continue and is stopping: " + cause.getMessage(), cause);
@@ -73,7 +73,7 @@ final class FatalFailure {
         if (!stopped) {
             Runtime.getRuntime()
                     .halt(
-                            CAUSE.get() instanceof OtherHistoryException
+                            CAUSE.get() instanceof OtherLineageException
                                     ? MemberExitCodes.OTHER_LINEAGE
                                     : MemberExitCodes.FAILURE);
         }

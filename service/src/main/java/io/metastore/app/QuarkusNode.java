@@ -11,7 +11,7 @@ import io.metastore.log.LogOutputs;
 import io.metastore.log.LogSettings;
 import io.metastore.log.Occasional;
 import io.metastore.node.disk.Ballast;
-import io.metastore.raft.OtherHistoryException;
+import io.metastore.raft.OtherLineageException;
 import io.metastore.settings.SettingException;
 import io.metastore.tls.member.CipherWarmUp;
 import io.quarkus.runtime.LaunchMode;
@@ -72,7 +72,7 @@ public final class QuarkusNode {
         boolean repairPending = StoppedRepair.run(settings.node(), startFailure.get());
         boolean otherHistory =
                 StoppedRepair.causes(startFailure.get(), FatalFailure.cause()).stream()
-                        .anyMatch(OtherHistoryException.class::isInstance);
+                        .anyMatch(OtherLineageException.class::isInstance);
         return otherHistory && !repairPending ? MemberExitCodes.OTHER_LINEAGE : exitCode.get();
     }
 

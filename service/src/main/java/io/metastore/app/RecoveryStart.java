@@ -6,7 +6,7 @@ import io.metastore.app.config.NodeConfig;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Snapshot;
 import io.metastore.node.NodeSettings;
-import io.metastore.node.history.RecoveryCheck;
+import io.metastore.node.lineage.RecoveryCheck;
 import io.metastore.node.state.StateFigures;
 import io.metastore.raft.ConsensusConfig;
 import io.metastore.raft.EntryId;
@@ -36,7 +36,7 @@ public final class RecoveryStart {
      * Returns at once unless the member is forced or freshly restored.
      *
      * @param named the other members in the settings
-     * @throws io.metastore.raft.OtherHistoryException if the recovery is a mistake
+     * @throws io.metastore.raft.OtherLineageException if the recovery is a mistake
      */
     public static void check(
             NodeSettings settings,

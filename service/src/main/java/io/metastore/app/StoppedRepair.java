@@ -23,7 +23,7 @@ import io.metastore.node.repair.RepairRequests;
 import io.metastore.peer.RepairResponse;
 import io.metastore.peer.RepairResponse.Verdict;
 import io.metastore.raft.CorruptLogException;
-import io.metastore.raft.OtherHistoryException;
+import io.metastore.raft.OtherLineageException;
 import io.metastore.raft.Peer;
 import io.metastore.raft.jraft.BootstrapClient;
 import io.metastore.raft.jraft.network.StoredPeers;
@@ -105,7 +105,7 @@ public final class StoppedRepair {
 
     private static boolean isOfData(Throwable cause) {
         return cause instanceof CorruptLogException
-                || (cause instanceof OtherHistoryException other && other.isRepairable())
+                || (cause instanceof OtherLineageException other && other.isRepairable())
                 || (cause instanceof EngineException engine && engine.isDamage())
                 || (cause instanceof InconsistentDataException wrong && wrong.isOutvoted());
     }

@@ -19,7 +19,7 @@ import io.metastore.raft.jraft.storage.DirectoryInspection;
 import io.metastore.raft.jraft.storage.DirectoryInspection.LogRange;
 import io.metastore.raft.jraft.storage.DirectoryInspection.SnapshotPosition;
 import io.metastore.raft.jraft.storage.DirectoryLock;
-import io.metastore.raft.jraft.storage.HistoryFile;
+import io.metastore.raft.jraft.storage.LineageFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -93,7 +93,7 @@ public final class DataDirectoryCheck {
             checkCluster();
             if (!isBeingMovedAside()) {
                 checkVote();
-                checkHistory();
+                checkLineage();
                 checkLogAndState();
             }
             return new CheckReport(parts);
@@ -162,8 +162,8 @@ public final class DataDirectoryCheck {
     }
 
     /** A directory of an earlier release has no such file. */
-    private void checkHistory() throws IOException {
-        HistoryFile file = raft.historyFile();
+    private void checkLineage() throws IOException {
+        LineageFile file = raft.lineageFile();
         if (!Files.exists(file.path())) {
             return;
         }

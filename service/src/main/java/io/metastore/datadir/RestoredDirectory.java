@@ -83,7 +83,7 @@ public final class RestoredDirectory {
         replaced = old;
     }
 
-    /** Lets the history of the new cluster name the backup. Call it before {@link #create}. */
+    /** Lets the lineage of the new cluster name the backup. Call it before {@link #create}. */
     public void nameOrigin(String backup) {
         origin = ", from " + backup;
     }
@@ -302,17 +302,17 @@ public final class RestoredDirectory {
                 backup.load(engine, options);
             }
             DirectoryTree.delete(fresh.resolve(ROOM));
-            HistoryInfo history = RestoredHistory.begin(engine, identity, disableAuth);
+            HistoryInfo lineage = RestoredLineage.begin(engine, identity, disableAuth);
             noteHighestRevision(engine);
             var encoder = new HistoryEncoder(engine);
             boolean encoded = !checkpoint && encoder.mayGain();
 
             RestoredLog.create(
                     member, voters(), state -> write(engine, encoded ? encoder : null, state));
-            RestoredLog.beginHistory(
+            RestoredLog.beginLineage(
                     member,
-                    history.toBuilder().setSource(history.getSource() + origin).build(),
-                    RestoredHistory.figures(engine));
+                    lineage.toBuilder().setSource(lineage.getSource() + origin).build(),
+                    RestoredLineage.figures(engine));
             restored = RestoredState.of(engine, encoder::savedBytes);
         }
 
@@ -323,7 +323,7 @@ public final class RestoredDirectory {
     }
 
     /**
-     * The hash of the history must not cover it: a member that is restored after the others have
+     * The hash of the lineage must not cover it: a member that is restored after the others have
      * started finds their revisions in the backup.
      */
     private void noteHighestRevision(Engine engine) {

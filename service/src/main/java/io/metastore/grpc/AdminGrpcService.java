@@ -34,8 +34,8 @@ import io.metastore.node.Node;
 import io.metastore.node.Tenant;
 import io.metastore.node.browse.BrowseService;
 import io.metastore.node.browse.TimeService;
-import io.metastore.node.history.HistoryService;
 import io.metastore.node.index.IndexService;
+import io.metastore.node.lineage.LineageService;
 import io.metastore.node.maintenance.BackupReports;
 import io.metastore.node.standby.StandbyService;
 import io.metastore.node.top.SpaceService;
@@ -59,7 +59,7 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
     private final TopService top;
     private final SpaceService space;
     private final StandbyService standby;
-    private final HistoryService histories;
+    private final LineageService lineages;
     private final BackupReports backups;
     private final Function<String, @Nullable Tenant> others;
 
@@ -75,7 +75,7 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
         indexes = tenant.indexService();
         space = tenant.space();
         standby = tenant.standby();
-        histories = tenant.histories();
+        lineages = tenant.lineages();
     }
 
     @Override
@@ -141,7 +141,7 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
 
     @Override
     public Uni<HistoryResponse> history(HistoryRequest request) {
-        return calls.unary(request, histories::history);
+        return calls.unary(request, lineages::describe);
     }
 
     @Override

@@ -98,7 +98,7 @@ public final class Node implements AutoCloseable {
         services = NodeServices.of(shared, tenant, checks.repair());
         // From then on, clients may ask for the revision of an earlier time.
         ready =
-                shared.histories
+                shared.lineages
                         .passed()
                         .thenRun(services.revisionTimes()::sample)
                         .whenComplete(Background::reportError);
@@ -163,7 +163,7 @@ public final class Node implements AutoCloseable {
         services.backupReports().measure(meters);
         services.upgrades().measure(meters);
         tenant.standby().status().measure(meters);
-        tenant.histories().measure(meters);
+        tenant.lineages().measure(meters);
     }
 
     private void refuse(String reason) {
@@ -221,15 +221,15 @@ public final class Node implements AutoCloseable {
                                 .toList(),
                         shared.settings.consensus()),
                 this::explainRecovery);
-        shared.histories.start(publisher.published());
+        shared.lineages.start(publisher.published());
         checks.start();
         var level = new OldestLevel(shared.stores, proposals(), shared.environment);
         publisher.publish(() -> level.reach().thenCompose(reached -> raise.run()));
     }
 
     private void explainRecovery(String ofAddress) {
-        String ofHistory = shared.histories.obstacle();
-        shared.gate.explainRecovery(ofHistory.isEmpty() ? ofAddress : ofHistory);
+        String ofLineage = shared.lineages.obstacle();
+        shared.gate.explainRecovery(ofLineage.isEmpty() ? ofAddress : ofLineage);
     }
 
     /**
@@ -250,7 +250,7 @@ public final class Node implements AutoCloseable {
                 shared.replication.log(),
                 shared.membership,
                 shared.tenants,
-                shared.histories,
+                shared.lineages,
                 new RemoteRequests(
                         tenant.maintenance().defragmentation(), shared.membership.transfer()),
                 repair());

@@ -3,7 +3,7 @@ package io.metastore.node;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.metastore.api.EtcdError;
-import io.metastore.node.history.HistorySurvey;
+import io.metastore.node.lineage.LineageSurvey;
 import io.metastore.node.membership.MembershipController;
 import io.metastore.node.membership.PeerRequestSender;
 import io.metastore.node.remote.RemoteRequests;
@@ -27,7 +27,7 @@ final class PeerRequestHandler implements PeerHandler {
     private final LeaderLog log;
     private final MembershipController membership;
     private final Tenants tenants;
-    private final HistorySurvey histories;
+    private final LineageSurvey lineages;
     private final RemoteRequests remote;
     private final AutoRepair repair;
 
@@ -39,14 +39,14 @@ final class PeerRequestHandler implements PeerHandler {
             LeaderLog log,
             MembershipController membership,
             Tenants tenants,
-            HistorySurvey histories,
+            LineageSurvey lineages,
             RemoteRequests remote,
             AutoRepair repair) {
         this.progress = progress;
         this.log = log;
         this.membership = membership;
         this.tenants = tenants;
-        this.histories = histories;
+        this.lineages = lineages;
         this.remote = remote;
         this.repair = repair;
     }
@@ -62,7 +62,7 @@ final class PeerRequestHandler implements PeerHandler {
     }
 
     /**
-     * A process that is no member may only ask for the cluster, its history, or for its own repair.
+     * A process that is no member may only ask for the cluster, its lineage, or for its own repair.
      */
     @Override
     public CompletionStage<byte[]> handleStranger(byte[] bytes) {
@@ -93,7 +93,7 @@ final class PeerRequestHandler implements PeerHandler {
                 membership.placement().hold(request.getLeaderHold().getTerm());
                 yield CompletableFuture.completedStage(RequestOutcome.getDefaultInstance());
             }
-            case STANDING -> histories.answer(request.getStanding());
+            case STANDING -> lineages.answer(request.getStanding());
             case DEPARTURE ->
                     membership.depart().thenApply(left -> RequestOutcome.getDefaultInstance());
             case LEASE_CLOCK -> log.standingClock();

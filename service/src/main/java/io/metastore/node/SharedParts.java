@@ -10,8 +10,8 @@ import io.metastore.node.disk.Ballast;
 import io.metastore.node.disk.DataDisks;
 import io.metastore.node.disk.DirectoryFigures;
 import io.metastore.node.disk.SpaceRecovery;
-import io.metastore.node.history.HistorySurvey;
 import io.metastore.node.limits.MemberLimits;
+import io.metastore.node.lineage.LineageSurvey;
 import io.metastore.node.maintenance.BackupService;
 import io.metastore.node.membership.ClusterView;
 import io.metastore.node.membership.MembershipController;
@@ -48,7 +48,7 @@ final class SharedParts {
     final ClusterView cluster;
     final MembershipController membership;
     final RaiseChoice raises;
-    final HistorySurvey histories;
+    final LineageSurvey lineages;
     final MemberGate gate;
     final AuditTrail trail;
     final Traffic traffic = new Traffic();
@@ -96,8 +96,8 @@ final class SharedParts {
                         replication.leadership(),
                         environment);
         raises = new RaiseChoice(cluster, membership.peerHealth(), environment);
-        histories =
-                new HistorySurvey(
+        lineages =
+                new LineageSurvey(
                         settings.identity(),
                         settings.consensus().forceNewCluster(),
                         cluster,
@@ -107,7 +107,7 @@ final class SharedParts {
                         environment);
         gate =
                 new MemberGate(
-                        () -> !histories.allowsServing(),
+                        () -> !lineages.allowsServing(),
                         cluster::isRestrictedLearner,
                         cluster::isCorrupt,
                         stores.standby()::committed);
@@ -153,7 +153,7 @@ final class SharedParts {
         replication.leadership().measure(meters);
         replication.proposals().measure(meters);
         membership.measure(meters);
-        histories.measure(meters);
+        lineages.measure(meters);
         tenants.measure(meters);
     }
 }

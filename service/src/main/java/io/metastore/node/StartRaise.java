@@ -81,7 +81,7 @@ final class StartRaise {
                 shared.settings.consensus().forceNewCluster()
                         || shared.consensus
                                 .lineage()
-                                .filter(own -> own.history().getCause() == Cause.FORCED)
+                                .filter(own -> own.info().getCause() == Cause.FORCED)
                                 .isPresent();
         return marked && alone && bump.orElse(true);
     }

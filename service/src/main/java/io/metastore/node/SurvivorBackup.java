@@ -5,7 +5,7 @@ import io.metastore.disk.PartialFile;
 import io.metastore.engine.Snapshot;
 import io.metastore.log.LogLine;
 import io.metastore.node.runtime.NodeEnvironment;
-import io.metastore.raft.OtherHistoryException;
+import io.metastore.raft.OtherLineageException;
 import io.metastore.text.ByteSize;
 import io.metastore.text.Reasons;
 import java.io.IOException;
@@ -50,7 +50,7 @@ final class SurvivorBackup {
                     "cannot save the history of keys in %s: %s. A forced start drops that history, so that watchers start over. Free some space and start again, or start with --force-new-cluster-bump to go on without saving it";
             environment
                     .events()
-                    .failed(new OtherHistoryException(text.formatted(file, reason), false));
+                    .failed(new OtherLineageException(text.formatted(file, reason), false));
             return;
         }
         String text =

@@ -17,7 +17,6 @@ import io.metastore.node.alarms.Alarms;
 import io.metastore.node.auth.Authentication;
 import io.metastore.node.browse.BrowseService;
 import io.metastore.node.browse.TimeService;
-import io.metastore.node.history.HistoryService;
 import io.metastore.node.index.IndexService;
 import io.metastore.node.index.Indexes;
 import io.metastore.node.kv.KvService;
@@ -28,6 +27,7 @@ import io.metastore.node.lease.LeaseService;
 import io.metastore.node.limits.MessageMemory;
 import io.metastore.node.limits.TenantCounts;
 import io.metastore.node.limits.TenantShare;
+import io.metastore.node.lineage.LineageService;
 import io.metastore.node.lock.ElectionService;
 import io.metastore.node.lock.LockEnvironment;
 import io.metastore.node.lock.LockPages;
@@ -79,7 +79,7 @@ public final class Tenant {
     private final StandbyService standby;
     private final MemberServices member;
 
-    private final HistoryService histories;
+    private final LineageService lineages;
     private volatile long changedIndex;
 
     Tenant(TenantWiring create) {
@@ -110,7 +110,7 @@ public final class Tenant {
         compactions = maintenance.compaction().service(share.admission(), share.proposer());
         comparedData = create.comparedData(maintenance.hashes());
         standby = create.standby();
-        histories = create.histories();
+        lineages = create.lineages();
         member = create.member();
     }
 
@@ -373,8 +373,8 @@ public final class Tenant {
         return standby;
     }
 
-    /** Which history its data belongs to. */
-    public HistoryService histories() {
-        return histories;
+    /** Which lineage its data belongs to. */
+    public LineageService lineages() {
+        return lineages;
     }
 }

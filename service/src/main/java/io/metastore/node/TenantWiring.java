@@ -18,7 +18,6 @@ import io.metastore.node.browse.BrowseService;
 import io.metastore.node.browse.Restorer;
 import io.metastore.node.browse.StateReader;
 import io.metastore.node.browse.TimeService;
-import io.metastore.node.history.HistoryService;
 import io.metastore.node.index.IndexService;
 import io.metastore.node.index.Indexes;
 import io.metastore.node.kv.KvReader;
@@ -33,6 +32,7 @@ import io.metastore.node.lease.LeasePages;
 import io.metastore.node.lease.LeaseReader;
 import io.metastore.node.lease.LeaseService;
 import io.metastore.node.limits.TenantShare;
+import io.metastore.node.lineage.LineageService;
 import io.metastore.node.lock.LockEnvironment;
 import io.metastore.node.lock.LockPages;
 import io.metastore.node.lock.Waiters;
@@ -388,8 +388,8 @@ final class TenantWiring {
                 environment.randomLongs());
     }
 
-    HistoryService histories() {
-        return new HistoryService(
+    LineageService lineages() {
+        return new LineageService(
                 shared.consensus, reads, stores, () -> profile.record().getIdSeed());
     }
 

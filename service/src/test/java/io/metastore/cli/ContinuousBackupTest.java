@@ -800,7 +800,7 @@ class ContinuousBackupTest {
                 .as(tool.err())
                 .isZero();
         var files = new DataDirectory(directory.resolve(name).resolve("member"));
-        return files.historyFile().read().getHistory().getRootId();
+        return files.lineageFile().read().getHistory().getRootId();
     }
 
     private int restoreMember(String name, String flag) {

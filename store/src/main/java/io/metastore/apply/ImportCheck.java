@@ -103,7 +103,7 @@ final class ImportCheck {
     private void changes(Changes step) {
         requireKnown(step);
         require(!step.hasRoll() && (level.isAtLeast(Level.TENANTS) || !step.hasIndexes()), NEWER);
-        require(level.isAtLeast(Level.HISTORIES) || !step.hasProvenance(), NEWER);
+        require(level.isAtLeast(Level.LINEAGES) || !step.hasProvenance(), NEWER);
         requireKnown(step.getProvenance());
         requireKnown(step.getIndexes());
         step.getIndexes().getIndexesList().forEach(ImportCheck::requireKnown);

@@ -157,7 +157,7 @@ final class ModeApplier {
             for (String name : state.getTenants().getMissingList()) {
                 next.getTenantsBuilder().addMissing(name);
             }
-            if (state.hasTenants() && stores.level().isAtLeast(Level.HISTORIES)) {
+            if (state.hasTenants() && stores.level().isAtLeast(Level.LINEAGES)) {
                 // The idle tenants are promoted later, and must not seem to be behind then.
                 next.setTenants(state.getTenants());
             }

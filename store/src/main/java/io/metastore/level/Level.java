@@ -146,10 +146,10 @@ public enum Level {
             "metastore.v1.FollowedTenants.missing"),
 
     /**
-     * All members show each other which history their data belongs to. A standby remembers that of
+     * All members show each other which lineage their data belongs to. A standby remembers that of
      * its primary. NOSPACE is not raised from an outdated size.
      */
-    HISTORIES(9, "0.6.0", "metastore.Command.space_version"),
+    LINEAGES(9, "0.6.0", "metastore.Command.space_version"),
 
     /** The deltas of the memory engine count for quotas, and its Raft snapshots contain them. */
     DELTAS(10, "0.6.0");

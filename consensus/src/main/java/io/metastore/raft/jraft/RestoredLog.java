@@ -69,18 +69,18 @@ public final class RestoredLog {
      * Notes which data a directory from {@link #create} begins with. Members with different roots
      * refuse each other.
      *
-     * @param history its ID must follow from the state alone
+     * @param info its ID must follow from the state alone
      */
-    public static void beginHistory(Path directory, HistoryInfo history, DataFigures figures)
+    public static void beginLineage(Path directory, HistoryInfo info, DataFigures figures)
             throws IOException {
         var lineage =
                 LineageRecord.newBuilder()
                         .setCommittedTerm(TERM)
                         .setCommittedIndex(INDEX)
                         .setFigures(figures)
-                        .setHistory(history);
-        lineage.addTermsBuilder().setTerm(TERM).setId(history.getId()).setHistory(history);
-        new DataDirectory(directory).historyFile().write(lineage.build());
+                        .setHistory(info);
+        lineage.addTermsBuilder().setTerm(TERM).setId(info.getId()).setHistory(info);
+        new DataDirectory(directory).lineageFile().write(lineage.build());
     }
 
     private static SnapshotMeta position(List<Peer> voters) {

@@ -24,9 +24,9 @@ import io.metastore.raft.SnapshotTransfer;
 import io.metastore.raft.StateMachine;
 import io.metastore.raft.jraft.network.Backlog;
 import io.metastore.raft.jraft.network.CallHandlers;
-import io.metastore.raft.jraft.network.HistoryGuard;
-import io.metastore.raft.jraft.network.HistoryStamps;
 import io.metastore.raft.jraft.network.LateHeartbeatDetector;
+import io.metastore.raft.jraft.network.LineageGuard;
+import io.metastore.raft.jraft.network.LineageStamps;
 import io.metastore.raft.jraft.network.PeerAccess;
 import io.metastore.raft.jraft.network.PeerCalls;
 import io.metastore.raft.jraft.network.PeerIds;
@@ -133,7 +133,7 @@ final class RunningNode implements AutoCloseable {
                         network.transport(),
                         new PeerMetrics(observer, lateHeartbeats),
                         voteFile::getTerm,
-                        new HistoryStamps(lineage, config.readMode()));
+                        new LineageStamps(lineage, config.readMode()));
         JRaftOptions.apply(config, directory, options);
         this.others = othersThan(self, config.peers());
         this.transfers = new Transfers(observer, line -> line.to(LOG), System::nanoTime);
@@ -188,7 +188,7 @@ final class RunningNode implements AutoCloseable {
                         truncation::snapshotAfter,
                         voteFile::getTerm,
                         this::refusal,
-                        new HistoryGuard(lineage, this::lastEntry, voteFile::getTerm),
+                        new LineageGuard(lineage, this::lastEntry, voteFile::getTerm),
                         network.threads(),
                         network.slowThreads())
                 .addTo(network.handlers());

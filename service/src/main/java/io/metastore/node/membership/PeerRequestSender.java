@@ -78,7 +78,7 @@ public final class PeerRequestSender {
         return send(memberId, request, TimelineResponse.parser(), RESPONSE_MILLIS_MAX);
     }
 
-    /** Exchanges histories with a member, also if that does not know this one any more. */
+    /** Exchanges lineages with a member, also if that does not know this one any more. */
     public CompletionStage<Standing> standing(Peer member, Standing own, long timeoutMillis) {
         byte[] request = PeerRequest.newBuilder().setStanding(own).build().toByteArray();
         return consensus

@@ -3,7 +3,7 @@ package io.metastore.node.state;
 import io.metastore.apply.EntryResult;
 import io.metastore.peer.DataFigures;
 import io.metastore.raft.EntryId;
-import io.metastore.raft.OtherHistoryException;
+import io.metastore.raft.OtherLineageException;
 import io.metastore.raft.StateMachine;
 import java.nio.file.Path;
 import java.util.concurrent.CompletionStage;
@@ -108,7 +108,7 @@ public final class Replica implements StateMachine {
     private void requireContained(EntryId entry) {
         EntryId applied = stores.applied();
         if (!mayContain(applied, entry)) {
-            throw new OtherHistoryException(
+            throw new OtherLineageException(
                     ("this member stops, because its state ends with entry %d of term %d, but its log has entry %d in term %d."
                                     + " Move the directory member/state aside, and start again: the member then builds its state from its log")
                             .formatted(

@@ -37,7 +37,7 @@ final class QuotaTest {
         space.limitBytes = 1000;
         space.usedBytes = 700;
         try (WriteBatch batch = member.engine.begin()) {
-            member.stores.level().raise(batch, Level.HISTORIES.number());
+            member.stores.level().raise(batch, Level.LINEAGES.number());
             batch.commit();
         }
     }

@@ -158,8 +158,8 @@ final class CarefulLife {
                     member.ask(
                                     (node, caller) ->
                                             node.tenant()
-                                                    .histories()
-                                                    .history(agent.build(), caller))
+                                                    .lineages()
+                                                    .describe(agent.build(), caller))
                             .orElseThrow();
             assertThat(answer.getRelation())
                     .as("what %s tells the agent", member)

@@ -41,7 +41,7 @@ final class LastingWatcher {
 
     private final Site site;
     private final Map<String, Cache> caches = new HashMap<>();
-    private final Set<Long> histories = new HashSet<>();
+    private final Set<Long> lineages = new HashSet<>();
 
     /** The history that the caches follow; 0 if nobody can know it any more. */
     private long history;
@@ -59,8 +59,8 @@ final class LastingWatcher {
                 member.ask(
                                 (node, caller) ->
                                         node.tenant()
-                                                .histories()
-                                                .history(
+                                                .lineages()
+                                                .describe(
                                                         HistoryRequest.getDefaultInstance(),
                                                         caller))
                         .map(HistoryResponse::getHistory)
@@ -68,7 +68,7 @@ final class LastingWatcher {
         if (now.getId() == 0 || !member.serves()) {
             return;
         }
-        boolean recovered = histories.add(now.getId()) && RECOVERIES.contains(now.getCause());
+        boolean recovered = lineages.add(now.getId()) && RECOVERIES.contains(now.getCause());
         if (!recovered && now.getId() != history) {
             caches.clear();
         }

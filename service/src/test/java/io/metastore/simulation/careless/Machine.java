@@ -34,7 +34,7 @@ import io.metastore.raft.Consensus;
 import io.metastore.raft.ConsensusConfig;
 import io.metastore.raft.ConsensusObserver;
 import io.metastore.raft.ConsensusStatus;
-import io.metastore.raft.OtherHistoryException;
+import io.metastore.raft.OtherLineageException;
 import io.metastore.raft.Peer;
 import io.metastore.raft.ReadMode;
 import io.metastore.raft.jraft.BootstrapClient;
@@ -111,7 +111,7 @@ final class Machine {
 
     /** Stops the member, and leaves its disk as a release before 0.6.0 would: without a lineage. */
     void makeDataOld() {
-        changeDisk(Volume::deleteHistory);
+        changeDisk(Volume::deleteLineage);
     }
 
     /** From the next start on, the free space is below the reserve. */
@@ -366,7 +366,7 @@ final class Machine {
         complain(lastWords);
         boolean refusedToJoin = volume.owner == null && cause instanceof IllegalStateException;
         if (!(refusedToJoin
-                || cause instanceof OtherHistoryException
+                || cause instanceof OtherLineageException
                 || cause instanceof MemberRemovedException)) {
             site.scheduler()
                     .fail(new AssertionError(name + " ends without advice: " + cause, cause));

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.metastore.backup.BackupReader;
 import io.metastore.backup.RestoreOptions;
-import io.metastore.datadir.RestoredHistory;
+import io.metastore.datadir.RestoredLineage;
 import io.metastore.engine.Snapshot;
 import io.metastore.engine.SnapshotFileFormat;
 import io.metastore.engine.memory.MemoryEngine;
@@ -88,18 +88,18 @@ final class Volume implements AutoCloseable {
         try (BackupReader reader = BackupReader.open(backup)) {
             reader.load(engine, RestoreOptions.ofRecovery(false));
         }
-        var history = RestoredHistory.begin(engine, member, false);
+        var history = RestoredLineage.begin(engine, member, false);
         List<Peer> voters = member.bootstrapMembers().stream().map(Peer::of).toList();
         RestoredLog.create(
                 directory, voters, target -> SnapshotFileFormat.writer(engine).begin(target).run());
-        RestoredLog.beginHistory(
+        RestoredLog.beginLineage(
                 directory,
                 history.toBuilder().setSource(history.getSource() + ORIGIN).build(),
-                RestoredHistory.figures(engine));
+                RestoredLineage.figures(engine));
         owner = member;
     }
 
-    void deleteHistory() throws IOException {
+    void deleteLineage() throws IOException {
         Files.deleteIfExists(directory.resolve("history"));
     }
 

@@ -21,19 +21,19 @@ public enum Workaround {
     NO_READS_WHILE_SHRINKING("ReadingNode", "mayConfirmReads"),
     TEXT_OF_REFUSAL("Proposal", "equals"),
 
-    HISTORY_SURVEY(Map.of("node/history/HistorySurvey", "isEmpty")),
-    HISTORIES(
+    LINEAGE_SURVEY(Map.of("node/lineage/LineageSurvey", "isEmpty")),
+    LINEAGES(
             Map.of(
-                    "node/history/HistorySurvey",
+                    "node/lineage/LineageSurvey",
                     "isEmpty",
-                    "raft/jraft/network/HistoryGuard",
+                    "raft/jraft/network/LineageGuard",
                     "fits",
                     "node/state/Replica",
                     "mayContain")),
     RECOVERY_CHECKS(Map.of("app/RecoveryStart", "flag")),
     RESTORE_EVENTS(Map.of("raft/Lineage", "!isRestoredAgainAfter")),
 
-    SHORT_QUESTION(Map.of("node/history/Standings", "!hasLineage")),
+    SHORT_QUESTION(Map.of("node/lineage/Standings", "!hasLineage")),
 
     RAISES(Map.of("node/StartRaise", "isEmpty")),
     CLOCK_IN_RAISES(Map.of("node/membership/RaiseChoice", "getAsLong")),

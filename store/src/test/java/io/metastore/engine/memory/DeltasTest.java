@@ -244,7 +244,7 @@ final class DeltasTest {
         var member = new MemoryEngine();
         Path file = directory.resolve(SnapshotFileFormat.FILE);
         update(member, "k", 200, 10_000);
-        for (Level level : List.of(Level.HISTORIES, Level.DELTAS)) {
+        for (Level level : List.of(Level.LINEAGES, Level.DELTAS)) {
             commit(member, batch -> new LevelStore(member).raise(batch, level.number()));
 
             SnapshotFileFormat.writer(member).begin(directory).run();

@@ -12,7 +12,7 @@ public final class PeerOptions extends NodeOptions {
     private final PeerTransport transport;
     private final PeerMetrics metrics;
     private final LongSupplier term;
-    private final HistoryStamps stamps;
+    private final LineageStamps stamps;
     private final Replicators replicators = new Replicators();
     private volatile boolean aside;
 
@@ -20,7 +20,7 @@ public final class PeerOptions extends NodeOptions {
      * @param term the present term
      */
     public PeerOptions(
-            PeerTransport transport, PeerMetrics metrics, LongSupplier term, HistoryStamps stamps) {
+            PeerTransport transport, PeerMetrics metrics, LongSupplier term, LineageStamps stamps) {
         this.stamps = stamps;
         this.transport = transport;
         this.metrics = metrics;
@@ -35,7 +35,7 @@ public final class PeerOptions extends NodeOptions {
         return metrics;
     }
 
-    HistoryStamps stamps() {
+    LineageStamps stamps() {
         return stamps;
     }
 

@@ -48,7 +48,7 @@ public final class RaftHandlers {
     private final Backlog backlog;
     private final LongSupplier term;
     private final Supplier<@Nullable String> obstacle;
-    private final HistoryGuard histories;
+    private final LineageGuard lineages;
     private final Executor threads;
     private final Executor slowThreads;
 
@@ -70,10 +70,10 @@ public final class RaftHandlers {
             LongFunction<@Nullable LogId> snapshotAfter,
             LongSupplier term,
             Supplier<@Nullable String> obstacle,
-            HistoryGuard histories,
+            LineageGuard lineages,
             Executor threads,
             Executor slowThreads) {
-        this.histories = histories;
+        this.lineages = lineages;
         this.snapshotAfter = snapshotAfter;
         this.node = node;
         this.follower = follower;
@@ -125,7 +125,7 @@ public final class RaftHandlers {
         }
         Function<RpcRequestClosure, @Nullable Message> append =
                 done -> follower.append(afterSnapshot(request), paced(request, done));
-        if (request.getTerm() > term.getAsLong() || !histories.follows(request)) {
+        if (request.getTerm() > term.getAsLong() || !lineages.follows(request)) {
             laterIfAdmitted(request, answer, append);
         } else {
             handle(answer, append);
@@ -249,7 +249,7 @@ public final class RaftHandlers {
             Message request,
             Answer answer,
             Function<RpcRequestClosure, @Nullable Message> handler) {
-        String refusal = histories.refusal(request);
+        String refusal = lineages.refusal(request);
         if (refusal == null) {
             handle(answer, handler);
         } else {

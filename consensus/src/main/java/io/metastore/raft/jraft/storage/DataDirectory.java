@@ -45,8 +45,8 @@ public final class DataDirectory {
         return root.resolve("vote");
     }
 
-    public HistoryFile historyFile() {
-        return new HistoryFile(root.resolve("history"));
+    public LineageFile lineageFile() {
+        return new LineageFile(root.resolve("history"));
     }
 
     /**
@@ -56,7 +56,7 @@ public final class DataDirectory {
      */
     public LineageStore openLineage(ConsensusConfig config, Executor background) {
         try {
-            return new LineageStore(historyFile(), config, background);
+            return new LineageStore(lineageFile(), config, background);
         } catch (CorruptLogException e) {
             throw corrupt(e);
         } catch (IOException e) {

@@ -72,8 +72,8 @@ public final class DirectoryInspection {
         }
     }
 
-    public HistoryFile historyFile() {
-        return files.historyFile();
+    public LineageFile lineageFile() {
+        return files.lineageFile();
     }
 
     /** Whether a member with this term must have a log. */

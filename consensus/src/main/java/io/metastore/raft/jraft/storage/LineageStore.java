@@ -10,7 +10,7 @@ import io.metastore.raft.ConsensusConfig;
 import io.metastore.raft.EntryId;
 import io.metastore.raft.Lineage;
 import io.metastore.raft.Operations;
-import io.metastore.raft.OtherHistoryException;
+import io.metastore.raft.OtherLineageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +34,7 @@ import org.jboss.logging.Logger;
  * thread; the synchronized methods wait for the disk.
  */
 public final class LineageStore {
-    /** Terms that are remembered. For older ones, only the root of the history is compared. */
+    /** Terms that are remembered. For older ones, only the root of the lineage is compared. */
     static final int TERMS_MAX = 512;
 
     /** Members in each list of the record. Those of the restore come first, and matter most. */
@@ -43,7 +43,7 @@ public final class LineageStore {
     private static final long SAVE_SECONDS = 10;
     private static final Logger LOG = Logger.getLogger(LineageStore.class);
 
-    private final HistoryFile file;
+    private final LineageFile file;
     private final HistoryInfo upgraded;
     private final Executor background;
     private final SecureRandom random = new SecureRandom();
@@ -66,7 +66,7 @@ public final class LineageStore {
     /** The term for which this process has last been a candidate. */
     private volatile TermRecord own = TermRecord.getDefaultInstance();
 
-    /** The ID for the history that this member is to begin by force; 0 if there is none. */
+    /** The ID for the lineage that this member is to begin by force; 0 if there is none. */
     private long forcedId;
 
     private boolean closed;
@@ -75,12 +75,12 @@ public final class LineageStore {
      * Takes over what the file has.
      *
      * @param background runs writes that nobody waits for
-     * @throws OtherHistoryException if the member was left behind, and forces no new cluster
+     * @throws OtherLineageException if the member was left behind, and forces no new cluster
      */
-    LineageStore(HistoryFile file, ConsensusConfig config, Executor background) throws IOException {
+    LineageStore(LineageFile file, ConsensusConfig config, Executor background) throws IOException {
         LineageRecord stored = file.read();
         if (!stored.getLeftBehind().isEmpty() && !config.forceNewCluster()) {
-            throw new OtherHistoryException(stored.getLeftBehind(), false);
+            throw new OtherLineageException(stored.getLeftBehind(), false);
         }
         this.file = file;
         this.background = background;
@@ -202,7 +202,7 @@ public final class LineageStore {
             // The others must be able to learn that this member has joined before it serves.
             saveProgress();
         } else if (entry.term() > before.term()) {
-            // Histories part between two terms, so this is what tells them apart after a crash.
+            // Lineages part between two terms, so this is what tells them apart after a crash.
             saveIn(0);
         } else if (!saveDue.get() && saveDue.compareAndSet(false, true)) {
             saveIn(SAVE_SECONDS);
@@ -220,7 +220,7 @@ public final class LineageStore {
     /** See {@link io.metastore.raft.Consensus#learnFrom}. */
     public void learnFrom(Lineage other) {
         Lineage now = current();
-        if (now.history().getRootId() != other.history().getRootId()) {
+        if (now.info().getRootId() != other.info().getRootId()) {
             return;
         }
         note(admitted, other.record().getAdmittedIdsList());
@@ -240,7 +240,7 @@ public final class LineageStore {
 
     /** Only what is on the disk counts: no crash may make a listed member look freshly restored. */
     private void noteOwnService() {
-        if (saved.history().getCause() == Cause.RESTORED && !saved.isFreshlyRestored()) {
+        if (saved.info().getCause() == Cause.RESTORED && !saved.isFreshlyRestored()) {
             served.add(saved.record().getMemberId());
         }
     }
@@ -258,21 +258,21 @@ public final class LineageStore {
                         .setId(newId())
                         .setPreviousTerm(end.term())
                         .setPreviousIndex(end.index())
-                        .setHistory(historyAfter(end))
+                        .setHistory(infoAfter(end))
                         .build();
         followed = TermRecord.getDefaultInstance();
         saveWith(List.of(drawn));
         own = drawn;
     }
 
-    private HistoryInfo historyAfter(EntryId end) {
+    private HistoryInfo infoAfter(EntryId end) {
         var begun = HistoryInfo.newBuilder().setUnixSeconds(System.currentTimeMillis() / 1000);
         if (end.term() == 0) {
             long id = newId();
             return begun.setId(id).setRootId(id).setCause(Cause.FOUNDED).build();
         }
         Lineage now = current();
-        HistoryInfo before = now.term(end.term()).map(TermRecord::getHistory).orElse(now.history());
+        HistoryInfo before = now.term(end.term()).map(TermRecord::getHistory).orElse(now.info());
         if (before.getId() == forcedId) {
             forcedId = 0;
         }

@@ -76,7 +76,7 @@ final class LibraryCallbackTest {
                         transport,
                         metrics,
                         () -> 5,
-                        new HistoryStamps(Lineages.unsaved(), ReadMode.INDEX)));
+                        new LineageStamps(Lineages.unsaved(), ReadMode.INDEX)));
     }
 
     private static AppendEntriesResponse confirmation(long term) {

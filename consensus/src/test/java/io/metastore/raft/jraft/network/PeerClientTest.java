@@ -45,7 +45,7 @@ class PeerClientTest {
                     transport,
                     new PeerMetrics(ConsensusObserver.NONE, new LateHeartbeatDetector(1, 1)),
                     () -> 1,
-                    new HistoryStamps(Lineages.unsaved(), ReadMode.INDEX));
+                    new LineageStamps(Lineages.unsaved(), ReadMode.INDEX));
     private final ReplicatorGroup replicators = new ReplicatorGroupImpl();
     private final PeerClient client = new PeerClient();
 

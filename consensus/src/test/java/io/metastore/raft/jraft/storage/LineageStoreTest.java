@@ -10,7 +10,7 @@ import io.metastore.raft.CorruptLogException;
 import io.metastore.raft.EntryId;
 import io.metastore.raft.Lineage;
 import io.metastore.raft.Lineage.Presence;
-import io.metastore.raft.OtherHistoryException;
+import io.metastore.raft.OtherLineageException;
 import io.metastore.raft.jraft.RestoredLog;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -78,7 +78,7 @@ final class LineageStoreTest {
         LineageStore b = open("b");
         lead(1, 10, a);
         lead(1, 10, b);
-        assertThat(a.current().history().getCause()).isEqualTo(Cause.FOUNDED);
+        assertThat(a.current().info().getCause()).isEqualTo(Cause.FOUNDED);
         assertThat(diverged(a, b)).isTrue();
     }
 
@@ -118,7 +118,7 @@ final class LineageStoreTest {
         b.endsAt(new EntryId(6, 400));
         lead(8, 510, a);
         lead(1, 5, fresh);
-        assertThat(a.current().history()).isEqualTo(b.current().history());
+        assertThat(a.current().info()).isEqualTo(b.current().info());
         assertThat(diverged(a, b)).isFalse();
         assertThat(diverged(b, fresh)).isTrue();
         fresh.metOlderProgram();
@@ -145,18 +145,18 @@ final class LineageStoreTest {
         a.leftBehind("the reason");
         a.close();
         assertThatThrownBy(() -> open("a"))
-                .isInstanceOf(OtherHistoryException.class)
+                .isInstanceOf(OtherLineageException.class)
                 .hasMessage("the reason");
         LineageStore forced = Lineages.open(root.resolve("a"), true);
         lead(3, 12, forced);
-        var begun = forced.current().history();
+        var begun = forced.current().info();
         lead(4, 14, forced);
         forced.close();
         assertThat(begun.getCause()).isEqualTo(Cause.FORCED);
         assertThat(begun.getRootId())
-                .isEqualTo(a.current().history().getId())
+                .isEqualTo(a.current().info().getId())
                 .isNotEqualTo(begun.getId());
-        assertThat(open("a").current().history()).isEqualTo(begun);
+        assertThat(open("a").current().info()).isEqualTo(begun);
     }
 
     @Test
@@ -172,8 +172,8 @@ final class LineageStoreTest {
 
     private LineageStore restored(String name, long memberId) throws IOException {
         Path directory = Files.createDirectories(root.resolve(name));
-        var history = HistoryInfo.newBuilder().setId(7).setRootId(7).setCause(Cause.RESTORED);
-        RestoredLog.beginHistory(directory, history.build(), DataFigures.getDefaultInstance());
+        var info = HistoryInfo.newBuilder().setId(7).setRootId(7).setCause(Cause.RESTORED);
+        RestoredLog.beginLineage(directory, info.build(), DataFigures.getDefaultInstance());
         return Lineages.open(directory, memberId, false);
     }
 
@@ -203,7 +203,7 @@ final class LineageStoreTest {
         lead(2, 2, second);
         passManyTerms(first, 3);
 
-        assertThat(first.current().history().getRootId()).isEqualTo(7);
+        assertThat(first.current().info().getRootId()).isEqualTo(7);
         assertThat(diverged(first, second)).isTrue();
     }
 

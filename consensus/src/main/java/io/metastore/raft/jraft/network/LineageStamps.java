@@ -18,12 +18,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Adds this member's history to the requests of the library, for the {@link HistoryGuard} of the
+ * Adds this member's lineage to the requests of the library, for the {@link LineageGuard} of the
  * receiver. It travels in {@link ExtraFields}. Each request of a leader has the ID of its term and
  * its read mode. The whole lineage goes with requests for votes, and to each follower until that
  * has answered. Any thread.
  */
-public final class HistoryStamps {
+public final class LineageStamps {
     /** The stamp with the ID of a term, and the members that need no more than that. */
     private record OfTerm(long term, UnknownFieldSet id, Set<Long> introducedTo) {}
 
@@ -32,7 +32,7 @@ public final class HistoryStamps {
     private volatile OfTerm present =
             new OfTerm(0, UnknownFieldSet.getDefaultInstance(), ConcurrentHashMap.newKeySet());
 
-    public HistoryStamps(LineageStore store, ReadMode readMode) {
+    public LineageStamps(LineageStore store, ReadMode readMode) {
         this.readMode = readMode;
         this.store = store;
     }

@@ -1,10 +1,10 @@
-package io.metastore.node.history;
+package io.metastore.node.lineage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.api.admin.HistoryInfo;
 import io.metastore.api.admin.HistoryInfo.Cause;
-import io.metastore.node.history.Encounter.Verdict;
+import io.metastore.node.lineage.Encounter.Verdict;
 import io.metastore.peer.Standing;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,13 +16,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class EncounterTest {
-    private static final HistoryInfo FIRST = history(1, 1, Cause.FOUNDED);
-    private static final HistoryInfo FORCED = history(2, 1, Cause.FORCED);
-    private static final HistoryInfo RESTORED = history(3, 3, Cause.RESTORED);
-    private static final HistoryInfo EMPTY = history(4, 4, Cause.FOUNDED);
+    private static final HistoryInfo FIRST = info(1, 1, Cause.FOUNDED);
+    private static final HistoryInfo FORCED = info(2, 1, Cause.FORCED);
+    private static final HistoryInfo RESTORED = info(3, 3, Cause.RESTORED);
+    private static final HistoryInfo EMPTY = info(4, 4, Cause.FOUNDED);
 
-    /** A higher ID is a later history. */
-    private static HistoryInfo history(long id, long root, Cause cause) {
+    /** A higher ID is a later lineage. */
+    private static HistoryInfo info(long id, long root, Cause cause) {
         return HistoryInfo.newBuilder()
                 .setId(id)
                 .setRootId(root)
@@ -32,10 +32,10 @@ final class EncounterTest {
     }
 
     /** Each member has a branch of its own. IDs with the same last digit have the same address. */
-    private static Standing.Builder member(long id, HistoryInfo history, long... listed) {
+    private static Standing.Builder member(long id, HistoryInfo info, long... listed) {
         var member = Standing.newBuilder().setMemberId(id);
         member.getLineageBuilder()
-                .setHistory(history)
+                .setHistory(info)
                 .setCommittedTerm(5)
                 .setCommittedIndex(50)
                 .addTermsBuilder()
@@ -132,7 +132,7 @@ final class EncounterTest {
                 new Encounter(
                         member(2, FIRST, 1, 2).clearLineage().build(),
                         member(1, FORCED, 1).setRemovedOther(true).build());
-        assertThat(HistoryMessages.stop(encounter, "b", List.of("http://p2")))
+        assertThat(LineageMessages.stop(encounter, "b", List.of("http://p2")))
                 .contains("member add")
                 .doesNotContain("stop the others");
     }
@@ -141,7 +141,7 @@ final class EncounterTest {
     void the_advice_needs_no_entry_in_the_own_list() {
         Encounter lost =
                 wins(member(1, RESTORED, 1, 2, 3).setHasMajority(true), member(13, FIRST, 1, 2));
-        assertThat(HistoryMessages.stop(lost, "c", List.of("http://p3")))
+        assertThat(LineageMessages.stop(lost, "c", List.of("http://p3")))
                 .contains("member remove 3 ");
     }
 
@@ -149,7 +149,7 @@ final class EncounterTest {
     void the_advice_removes_whoever_has_the_address() {
         Encounter lost =
                 wins(member(1, FIRST, 1, 2, 13).setHasMajority(true), member(3, FIRST, 1, 2, 3));
-        assertThat(HistoryMessages.stop(lost, "my name", List.of("http://p3")))
+        assertThat(LineageMessages.stop(lost, "my name", List.of("http://p3")))
                 .contains(
                         " metastore member remove d --endpoints http://c1,http://c2\n",
                         "member add 'my name' --peer-urls http://p3 ");
@@ -211,7 +211,7 @@ final class EncounterTest {
     @Test
     void the_message_has_short_lines_and_gives_up_data_last() {
         String message =
-                HistoryMessages.stop(example(Encounter.Case.OUTRANKED), "a", List.of("http://p1"));
+                LineageMessages.stop(example(Encounter.Case.OUTRANKED), "a", List.of("http://p1"));
 
         assertThat(message.lines()).allMatch(line -> line.length() <= 120);
         assertThat(message)

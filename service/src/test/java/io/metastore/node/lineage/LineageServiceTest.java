@@ -1,4 +1,4 @@
-package io.metastore.node.history;
+package io.metastore.node.lineage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,7 +13,7 @@ import io.metastore.raft.Lineage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-final class HistoryServiceTest {
+final class LineageServiceTest {
     private static final HistoryInfo RESTORED =
             HistoryInfo.newBuilder().setId(8).setSource("tenants: 5").build();
 
@@ -26,8 +26,8 @@ final class HistoryServiceTest {
                                 SnapshotFileFormat.writer(engine),
                                 true,
                                 new SnapshotFormats(List.of())));
-        return new HistoryService(null, null, stores, () -> tenantLife)
-                .history(new Lineage(LineageRecord.newBuilder().setHistory(RESTORED).build()));
+        return new LineageService(null, null, stores, () -> tenantLife)
+                .info(new Lineage(LineageRecord.newBuilder().setHistory(RESTORED).build()));
     }
 
     @Test

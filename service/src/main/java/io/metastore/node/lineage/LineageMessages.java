@@ -1,4 +1,4 @@
-package io.metastore.node.history;
+package io.metastore.node.lineage;
 
 import io.metastore.api.LineageText;
 import io.metastore.api.etcdserverpb.Member;
@@ -11,17 +11,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Tells a person how the data of members differs, and what to do. Pure. */
-final class HistoryMessages {
+final class LineageMessages {
     static final String ENDING =
             "A member with a configuration file takes its settings only from there. See docs/running/histories.md";
 
-    private HistoryMessages() {}
+    private LineageMessages() {}
 
     /** Two lines for each member: what it has, and where that comes from. */
     static String sides(Lineage own, List<Standing> others) {
         return Stream.concat(
                         Stream.of(side("This member", own)),
-                        others.stream().map(HistoryMessages::side))
+                        others.stream().map(LineageMessages::side))
                 .collect(Collectors.joining("\n"));
     }
 
@@ -32,8 +32,7 @@ final class HistoryMessages {
     }
 
     private static String side(String name, Lineage lineage) {
-        return "%s: %s\n    %s"
-                .formatted(name, lineage.contents(), LineageText.of(lineage.history()));
+        return "%s: %s\n    %s".formatted(name, lineage.contents(), LineageText.of(lineage.info()));
     }
 
     private static String nameOf(Standing member) {
@@ -51,7 +50,7 @@ final class HistoryMessages {
             return sides
                     + "\nThis member was restored again after it had served, but the other one was not.";
         }
-        return here.history().getId() == there.history().getId()
+        return here.info().getId() == there.info().getId()
                 ? sides
                         + "\nTheir entries differ, because disks were emptied, restored or put back."
                 : sides;

@@ -29,10 +29,10 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("long")
 @OnCluster(members = 3, products = Product.METASTORE, storages = Storage.MIXED)
-final class HistoriesIT {
+final class LineagesIT {
     private final Launcher launcher;
 
-    HistoriesIT(Launcher launcher) {
+    LineagesIT(Launcher launcher) {
         this.launcher = launcher;
     }
 

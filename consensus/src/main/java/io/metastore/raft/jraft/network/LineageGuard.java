@@ -13,14 +13,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the leaders and candidates of another history from the library. It would join their entries
+ * Keeps the leaders and candidates of another lineage from the library. It would join their entries
  * to this log, confirm entries that it does not have, or take over their term. To Raft, a refusal
  * is a lost message. Any thread.
  *
  * @param lastEntry returns the end of the log, and may wait for the disk
  * @param term the present term
  */
-public record HistoryGuard(LineageStore store, Supplier<EntryId> lastEntry, LongSupplier term) {
+public record LineageGuard(LineageStore store, Supplier<EntryId> lastEntry, LongSupplier term) {
     private static final Lineage OF_OLDER_PROGRAM = new Lineage(LineageRecord.getDefaultInstance());
 
     /** Whether a request comes from the leader that has been checked last. Never waits. */
@@ -28,7 +28,7 @@ public record HistoryGuard(LineageStore store, Supplier<EntryId> lastEntry, Long
         TermRecord followed = store.followed();
         return followed.getTerm() > 0
                 && followed.getTerm() == Terms.ofLeader(request)
-                && followed.getId() == HistoryStamps.termIdIn(request);
+                && followed.getId() == LineageStamps.termIdIn(request);
     }
 
     /** Why the library must not get a request; null if it may. Can wait for the disk. */
@@ -37,8 +37,8 @@ public record HistoryGuard(LineageStore store, Supplier<EntryId> lastEntry, Long
             return null;
         }
         try {
-            Optional<Lineage> sender = HistoryStamps.lineageIn(request);
-            if (sender.isEmpty() && HistoryStamps.termIdIn(request) != 0) {
+            Optional<Lineage> sender = LineageStamps.lineageIn(request);
+            if (sender.isEmpty() && LineageStamps.termIdIn(request) != 0) {
                 return "this member needs the history of the leader";
             }
             store.endsAt(lastEntry.get());

@@ -1,4 +1,4 @@
-package io.metastore.node.history;
+package io.metastore.node.lineage;
 
 import io.metastore.api.admin.HistoryInfo;
 import io.metastore.api.admin.HistoryInfo.Cause;
@@ -84,7 +84,7 @@ record Encounter(Standing own, Standing other) {
             case UNDECIDED ->
                     !other.getHasMajority() || (!hasSameClusterId() && !own.getHasMajority());
             case RESTORED_APART ->
-                    history(own).getCause() == Cause.RESTORED
+                    info(own).getCause() == Cause.RESTORED
                             && !own.getHasMajority()
                             && listEachOther();
             case OTHER_CHOSEN -> prevails(other, own);
@@ -100,12 +100,12 @@ record Encounter(Standing own, Standing other) {
 
     private boolean hasFoundedAloneAgain() {
         return hasSameClusterId()
-                && history(own).getCause() == Cause.FOUNDED
+                && info(own).getCause() == Cause.FOUNDED
                 && own.getHasMajority()
                 && own.getCluster().getMembersCount() == 1
                 && lists(other, own)
                 && lineage(own).hasOtherRootThan(lineage(other))
-                && isYounger(history(own), history(other));
+                && isYounger(info(own), info(other));
     }
 
     /**
@@ -114,7 +114,7 @@ record Encounter(Standing own, Standing other) {
      */
     private boolean isOutranked() {
         if (!hasSameClusterId()) {
-            return isYounger(history(own), history(other));
+            return isYounger(info(own), info(other));
         }
         boolean claimed = placeIn(other, own).isPresent();
         if (own.getRemovedOther() != other.getRemovedOther()) {
@@ -127,11 +127,11 @@ record Encounter(Standing own, Standing other) {
     }
 
     /**
-     * Whether a person has chosen the first history over the second one. The last choice counts.
+     * Whether a person has chosen the first lineage over the second one. The last choice counts.
      */
     private static boolean prevails(Standing first, Standing second) {
-        HistoryInfo chosen = history(first);
-        HistoryInfo rival = history(second);
+        HistoryInfo chosen = info(first);
+        HistoryInfo rival = info(second);
         if (!isChoice(chosen) || chosen.getId() == rival.getId()) {
             return false;
         }
@@ -148,8 +148,8 @@ record Encounter(Standing own, Standing other) {
         return BY_BEGINNING.compare(one, other) > 0;
     }
 
-    private static boolean isChoice(HistoryInfo history) {
-        return history.getCause() == Cause.FORCED || history.getCause() == Cause.RESTORED;
+    private static boolean isChoice(HistoryInfo info) {
+        return info.getCause() == Cause.FORCED || info.getCause() == Cause.RESTORED;
     }
 
     /**
@@ -167,7 +167,7 @@ record Encounter(Standing own, Standing other) {
     boolean isRepairable() {
         return !mustStayStopped()
                 && !lineage(own).isFreshlyRestored()
-                && history(own).getId() == history(other).getId();
+                && info(own).getId() == info(other).getId();
     }
 
     private static boolean lists(Standing lister, Standing listed) {
@@ -197,7 +197,7 @@ record Encounter(Standing own, Standing other) {
         return new Lineage(member.getLineage());
     }
 
-    private static HistoryInfo history(Standing member) {
+    private static HistoryInfo info(Standing member) {
         return member.getLineage().getHistory();
     }
 }

@@ -1,4 +1,4 @@
-package io.metastore.node.history;
+package io.metastore.node.lineage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,17 +26,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class HistorySurveyTest {
-    /** No date can show the beginning of its history, so describing the difference throws. */
+final class LineageSurveyTest {
+    /** No date can show the beginning of its lineage, so describing the difference throws. */
     private static final Standing UNREADABLE =
             Standing.newBuilder().setMemberId(2).setLineage(lineage(2, Long.MAX_VALUE)).build();
 
     private final ManualTimer timer = new ManualTimer();
     private final TestEnvironment environment = new TestEnvironment(timer);
     private final FakeConsensus consensus = new FakeConsensus();
-    private final HistorySurvey survey;
+    private final LineageSurvey survey;
 
-    HistorySurveyTest() {
+    LineageSurveyTest() {
         List<Member> members =
                 List.of(Member.newBuilder().setID(1).build(), Member.newBuilder().setID(2).build());
         var identity = new Identity(0, 1, "one", List.of(), members);
@@ -45,7 +45,7 @@ final class HistorySurveyTest {
         consensus.lineage = Optional.of(new Lineage(lineage(1, 1)));
         consensus.reachAt(List.of(new Peer(2, "127.0.0.1", 1, false)));
         survey =
-                new HistorySurvey(
+                new LineageSurvey(
                         identity,
                         false,
                         cluster,

@@ -1,12 +1,12 @@
 package io.metastore.raft;
 
 /** The data of this member is not that of its cluster. The message says what to do. */
-public final class OtherHistoryException extends RuntimeException {
+public final class OtherLineageException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final boolean repairable;
 
-    public OtherHistoryException(String message, boolean repairable) {
+    public OtherLineageException(String message, boolean repairable) {
         super(message);
         this.repairable = repairable;
     }

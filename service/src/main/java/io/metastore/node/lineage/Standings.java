@@ -1,4 +1,4 @@
-package io.metastore.node.history;
+package io.metastore.node.lineage;
 
 import io.metastore.peer.Standing;
 import io.metastore.peer.TermRecord;

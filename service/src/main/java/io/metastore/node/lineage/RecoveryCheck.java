@@ -1,4 +1,4 @@
-package io.metastore.node.history;
+package io.metastore.node.lineage;
 
 import com.google.common.base.Throwables;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -7,7 +7,7 @@ import io.metastore.member.Identity;
 import io.metastore.peer.PeerRequest;
 import io.metastore.peer.Standing;
 import io.metastore.raft.Lineage;
-import io.metastore.raft.OtherHistoryException;
+import io.metastore.raft.OtherLineageException;
 import io.metastore.raft.Peer;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,7 +58,7 @@ public final class RecoveryCheck {
     }
 
     /**
-     * Checks the first start after a restore, and throws {@link OtherHistoryException} to refuse
+     * Checks the first start after a restore, and throws {@link OtherLineageException} to refuse
      * it.
      */
     public void beforeRestoredStart() {
@@ -74,7 +74,7 @@ To begin with this member alone, name only itself in initial-cluster.""");
     }
 
     /**
-     * Checks a start with {@code --force-new-cluster}, and throws {@link OtherHistoryException} to
+     * Checks a start with {@code --force-new-cluster}, and throws {@link OtherLineageException} to
      * refuse it.
      *
      * @param stored the members that the data directory knows
@@ -128,7 +128,7 @@ To begin with this member alone, name only itself in initial-cluster.""");
             log.accept(
                     LogLine.warn(
                             "forcing a new cluster, although other members run\n"
-                                    + HistoryMessages.sides(own, answers)));
+                                    + LineageMessages.sides(own, answers)));
         }
     }
 
@@ -180,11 +180,11 @@ To begin with this member alone, name only itself in initial-cluster.""");
     }
 
     private void refuse(String mistake, List<Standing> others, String advice) {
-        String facts = mistake + ".\n" + HistoryMessages.sides(own, others);
+        String facts = mistake + ".\n" + LineageMessages.sides(own, others);
         if (!overridden) {
-            throw new OtherHistoryException(
+            throw new OtherLineageException(
                     "%s\nNothing was changed.\n%s\nTo go on all the same, set --%s for one start.\n%s"
-                            .formatted(facts, advice, OVERRIDE, HistoryMessages.ENDING),
+                            .formatted(facts, advice, OVERRIDE, LineageMessages.ENDING),
                     false);
         }
         log.accept(

@@ -1,4 +1,4 @@
-package io.metastore.node.history;
+package io.metastore.node.lineage;
 
 import io.metastore.api.LineageText;
 import io.metastore.api.etcdserverpb.Member;
@@ -18,7 +18,7 @@ import io.metastore.peer.DataFigures;
 import io.metastore.peer.Standing;
 import io.metastore.raft.Consensus;
 import io.metastore.raft.Lineage;
-import io.metastore.raft.OtherHistoryException;
+import io.metastore.raft.OtherLineageException;
 import io.metastore.raft.Peer;
 import java.time.Duration;
 import java.util.HashMap;
@@ -34,20 +34,20 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Compares the history of this member with those of the others, and stops it if it is the wrong
- * one. The log itself only refuses the entries of another history. That would leave a member
+ * Compares the lineage of this member with those of the others, and stops it if it is the wrong
+ * one. The log itself only refuses the entries of another lineage. That would leave a member
  * waiting in silence, and would not keep lost members from forming a second cluster.
  *
  * <p>All members are asked at the start. Afterwards, only those are asked that may have another
- * history. Its state is confined to the timer.
+ * lineage. Its state is confined to the timer.
  */
-public final class HistorySurvey {
+public final class LineageSurvey {
     static final long TICK_MILLIS = 500;
 
     /** The longest time from its start that a member waits for one that is silent. */
     static final long ANSWER_MILLIS_MAX = 2000;
 
-    /** How long a process with another history counts when the member list does not have it. */
+    /** How long a process with another lineage counts when the member list does not have it. */
     private static final long REMEMBERED_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     /** A longer time without a leader is an outage, and no election. */
@@ -77,7 +77,7 @@ public final class HistorySurvey {
 
     private final Map<Long, Standing> firstAnswers = new HashMap<>();
 
-    /** When each process with another history was last seen. */
+    /** When each process with another lineage was last seen. */
     private final Map<Long, Long> foreign = new ConcurrentHashMap<>();
 
     private final CompletableFuture<Void> passed = new CompletableFuture<>();
@@ -96,7 +96,7 @@ public final class HistorySurvey {
      *
      * @param forced whether this start has {@code --force-new-cluster}
      */
-    public HistorySurvey(
+    public LineageSurvey(
             Identity identity,
             boolean forced,
             ClusterView cluster,
@@ -182,7 +182,7 @@ public final class HistorySurvey {
                                     events.happened(
                                             LogLine.info(
                                                     "the data belongs to "
-                                                            + LineageText.of(own.history()))));
+                                                            + LineageText.of(own.info()))));
             passed.complete(null);
         }
     }
@@ -354,7 +354,7 @@ public final class HistorySurvey {
             return;
         }
         if (foreign.put(id, timer.nanoTime()) == null) {
-            events.happened(LogLine.warn(HistoryMessages.refusal(encounter)).event("history"));
+            events.happened(LogLine.warn(LineageMessages.refusal(encounter)).event("history"));
         }
     }
 
@@ -365,7 +365,7 @@ public final class HistorySurvey {
                         .findFirst()
                         .orElseThrow()
                         .getPeerURLsList();
-        String explanation = HistoryMessages.stop(encounter, identity.name(), peerUrls);
+        String explanation = LineageMessages.stop(encounter, identity.name(), peerUrls);
         stopped = true;
         CompletionStage<Void> noted =
                 encounter.mustStayStopped()
@@ -373,7 +373,7 @@ public final class HistorySurvey {
                                 () -> consensus.leftBehind(AT_EARLIER_START + explanation),
                                 environment.background())
                         : CompletableFuture.completedStage(null);
-        var cause = new OtherHistoryException(explanation, encounter.isRepairable());
+        var cause = new OtherLineageException(explanation, encounter.isRepairable());
         // The disk may hang.
         noted.runAfterEither(timer.pause(ANSWER_MILLIS_MAX, timer), () -> events.failed(cause))
                 .whenComplete(Background::reportError);

@@ -1,4 +1,4 @@
-package io.metastore.node.history;
+package io.metastore.node.lineage;
 
 import io.metastore.log.LogLine;
 import io.metastore.node.membership.ClusterView;
@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The members that answer without a usable history. They are logged and counted. Confined to the
+ * The members that answer without a usable lineage. They are logged and counted. Confined to the
  * timer.
  */
 final class UncomparedMembers {

@@ -22,15 +22,15 @@ import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 
 /**
- * The history that a restore begins. Members are restored one by one, so its root is a hash of the
+ * The lineage that a restore begins. Members are restored one by one, so its root is a hash of the
  * data. That is also its ID, until the first leader draws one.
  */
-public final class RestoredHistory {
+public final class RestoredLineage {
     private static final byte[] AUTH_ENABLED =
             "auth/authEnabled".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] OFF = {0};
 
-    private RestoredHistory() {}
+    private RestoredLineage() {}
 
     /** Turns a loaded backup into the first state of a cluster. Reads all of it. */
     public static HistoryInfo begin(Engine state, Identity identity, boolean disableAuth) {

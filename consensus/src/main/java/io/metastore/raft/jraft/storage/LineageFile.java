@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
 /** The file with a member's {@link io.metastore.raft.Lineage}: a CRC-32C, and then the record. */
-public record HistoryFile(Path path) {
+public record LineageFile(Path path) {
     /**
      * Returns an empty record if there is no file.
      *

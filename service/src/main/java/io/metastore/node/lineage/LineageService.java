@@ -1,4 +1,4 @@
-package io.metastore.node.history;
+package io.metastore.node.lineage;
 
 import io.metastore.api.EtcdError;
 import io.metastore.api.admin.HistoryInfo;
@@ -19,8 +19,8 @@ import io.metastore.raft.Lineage;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 
-/** Tells the clients of one tenant which history its data belongs to. Any thread. */
-public final class HistoryService {
+/** Tells the clients of one tenant which lineage its data belongs to. Any thread. */
+public final class LineageService {
     /** The bits that a metric holds without rounding. */
     private static final long METRIC_MASK = (1L << 48) - 1;
 
@@ -36,7 +36,7 @@ public final class HistoryService {
      * @param life the random number that the tenant got when it was added or restored; 0 for
      *     "default"
      */
-    public HistoryService(
+    public LineageService(
             Consensus consensus, LinearizableReads reads, Stores stores, LongSupplier life) {
         this.consensus = consensus;
         this.reads = reads;
@@ -52,7 +52,7 @@ public final class HistoryService {
         meters.gauge(
                 "metastore_history_start_seconds",
                 "When the history began, in seconds since 1970; 0 if that is not known.",
-                () -> history(lineage()).getUnixSeconds());
+                () -> info(lineage()).getUnixSeconds());
     }
 
     /**
@@ -60,28 +60,28 @@ public final class HistoryService {
      */
     private long measuredId() {
         Lineage now = lineage();
-        return now.isFreshlyRestored() ? 0 : history(now).getId() & METRIC_MASK;
+        return now.isFreshlyRestored() ? 0 : info(now).getId() & METRIC_MASK;
     }
 
-    public CompletionStage<HistoryResponse> history(HistoryRequest request, Caller caller) {
+    public CompletionStage<HistoryResponse> describe(HistoryRequest request, Caller caller) {
         return caller.permitted(
                 request,
                 PermissionCheck::signedIn,
-                () -> reads.linearizable(caller.executor()).thenApply(point -> describe(request)));
+                () -> reads.linearizable(caller.executor()).thenApply(point -> response(request)));
     }
 
-    private HistoryResponse describe(HistoryRequest request) {
+    private HistoryResponse response(HistoryRequest request) {
         EntryId applied = stores.applied();
         Lineage lineage = consensus.lineage().orElseThrow(EtcdError.STOPPED::exception);
         var position =
                 HistoryPosition.newBuilder()
-                        .setRootId(lineage.history().getRootId())
+                        .setRootId(lineage.info().getRootId())
                         .setIndex(applied.index())
                         .setTerm(applied.term())
                         .setTermId(lineage.idOf(applied.term()))
                         .setTenantLife(life.getAsLong());
         return HistoryResponse.newBuilder()
-                .setHistory(history(lineage))
+                .setHistory(info(lineage))
                 .setPosition(position)
                 .setRelation(
                         request.hasSince()
@@ -94,7 +94,7 @@ public final class HistoryService {
         if (since.getTenantLife() != life.getAsLong()) {
             return Relation.UNRELATED;
         }
-        boolean sameRoot = since.getRootId() == lineage.history().getRootId();
+        boolean sameRoot = since.getRootId() == lineage.info().getRootId();
         return switch (lineage.find(
                 new EntryId(since.getTerm(), since.getIndex()), since.getTermId())) {
             case PRESENT -> Relation.CONTINUES;
@@ -108,27 +108,27 @@ public final class HistoryService {
     }
 
     /** Tenants and promotions are part of the state, so the log knows nothing of them. */
-    HistoryInfo history(Lineage lineage) {
-        HistoryInfo ofLog = lineage.history();
+    HistoryInfo info(Lineage lineage) {
+        HistoryInfo ofLog = lineage.info();
         if (ofLog.getId() == 0) {
             return ofLog;
         }
-        var history =
+        var info =
                 ofLog.toBuilder()
                         .setId(ofLog.getId() ^ life.getAsLong())
                         .setRootId(ofLog.getRootId() ^ life.getAsLong());
         if (life.getAsLong() != 0) {
             // It counts the other tenants and their keys.
-            history.clearSource();
+            info.clearSource();
         }
         StandbyState mode = stores.standby().committed();
         long promotedSeconds = mode.getPromotion().getUnixSeconds();
         if (mode.hasPromotion() && promotedSeconds >= ofLog.getUnixSeconds()) {
-            history.setId(history.getId() ^ (promotedSeconds * SPREAD))
+            info.setId(info.getId() ^ (promotedSeconds * SPREAD))
                     .setCause(HistoryInfo.Cause.PROMOTED)
                     .setUnixSeconds(promotedSeconds)
                     .clearSource();
         }
-        return history.build();
+        return info.build();
     }
 }

@@ -1,4 +1,4 @@
-package io.metastore.node.history;
+package io.metastore.node.lineage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,7 +8,7 @@ import io.metastore.member.Identity;
 import io.metastore.peer.LineageRecord;
 import io.metastore.peer.Standing;
 import io.metastore.raft.Lineage;
-import io.metastore.raft.OtherHistoryException;
+import io.metastore.raft.OtherLineageException;
 import io.metastore.raft.Peer;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -105,7 +105,7 @@ final class RecoveryCheckTest {
         run(2, log(1, 11), false);
 
         assertThatThrownBy(() -> force(10, OTHERS, OTHERS))
-                .isInstanceOf(OtherHistoryException.class)
+                .isInstanceOf(OtherLineageException.class)
                 .hasMessageContainingAll(
                         "This member: revision 10 of 1970-01-01T00:01:00Z, keys: 4",
                         "Member 2: revision 11",

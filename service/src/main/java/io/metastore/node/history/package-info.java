@@ -1,5 +1,0 @@
-/** Which history the data of this member belongs to, and whether the others have the same. */
-@NullMarked
-package io.metastore.node.history;
-
-import org.jspecify.annotations.NullMarked;
