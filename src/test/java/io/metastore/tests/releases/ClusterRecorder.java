@@ -1,7 +1,6 @@
 package io.metastore.tests.releases;
 
 import static io.metastore.tests.client.Requests.delete;
-import static io.metastore.tests.client.Requests.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.tests.client.Await;
@@ -27,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Lets a released program write each {@link RecordedCluster} that is missing. Only {@code
+ * Lets a released program write a {@link RecordedCluster} for each engine. Only {@code
  * src/test/tools/record.sh} runs this class.
  */
 @Tag("release")
@@ -39,64 +38,46 @@ final class ClusterRecorder {
     private static final int SNAPSHOT_ENTRIES = 200;
 
     private final Launcher launcher;
-    private final Path releases = Path.of(System.getProperty("e2e.release")).getParent();
+    private final Recording recording = Recording.of(System.getProperty("e2e.commit"));
 
     ClusterRecorder(Launcher launcher) {
         this.launcher = launcher;
     }
 
-    static Stream<RecordedCluster> missing() throws IOException {
-        List<String> commits = List.of(System.getProperty("e2e.commit").split(",", -1));
-        return RecordedCluster.all().stream()
-                .filter(one -> commits.contains(one.last().commit()))
-                .filter(one -> !Files.exists(one.archive()));
+    static List<String> engines() {
+        return Recording.ENGINES;
     }
 
     @ParameterizedTest
-    @MethodSource("missing")
-    void record(RecordedCluster recorded) throws IOException {
+    @MethodSource("engines")
+    void record(String engine) throws IOException {
+        var recorded = new RecordedCluster(recording, recording, engine);
+        assertThat(recorded.archive()).as("a recording is never replaced").doesNotExist();
         try (RecordedPorts ports = recorded.reservePorts()) {
             Cluster cluster =
                     launcher.steady()
                             .prepareAt(
                                     ports.ofMembers(),
                                     "--storage",
-                                    recorded.engine(),
+                                    engine,
                                     "--snapshot-count",
                                     Integer.toString(SNAPSHOT_ENTRIES));
-            start(cluster, recorded.founder());
-            writeSnapshots(cluster, recorded.founder());
-            if (!recorded.last().equals(recorded.founder())) {
-                cluster.members().forEach(Member::stop);
-                start(cluster, recorded.last());
-                takeSnapshots(cluster);
-            }
+            cluster.members().forEach(Member::startRelease);
+            cluster.members().forEach(Member::awaitReady);
+            writeSnapshots(cluster);
             writeLogs(cluster, recorded);
         }
     }
 
-    private void start(Cluster cluster, Recording release) {
-        System.setProperty("e2e.release", releases.resolve("release-" + release).toString());
-        cluster.members().forEach(Member::startRelease);
-        cluster.members().forEach(Member::awaitReady);
-    }
-
-    private static void writeSnapshots(Cluster cluster, Recording founder) {
+    private static void writeSnapshots(Cluster cluster) {
         Member leader = cluster.leader();
-        Await.until(
-                "the level of the release",
-                STEP_MAX,
-                () -> Contents.level(leader.client()) >= founder.level());
-        if (founder.hasUsers()) {
-            Users.enable(leader.client());
-            String token = Users.token(leader.client(), Users.ROOT);
-            cluster.members().forEach(member -> member.signIn(token));
-        }
-        Sample.write(leader.client(), 0, founder);
-        if (founder.hasTenants()) {
-            addTenant(leader.client(), TenantSample.ACME, 32 << 20);
-            Sample.writeInTenant(leader.client(), TenantSample.ACME, 0);
-        }
+        Recorder.awaitHighestLevel(leader.client());
+        Users.enable(leader.client());
+        String token = Users.token(leader.client(), Users.ROOT);
+        cluster.members().forEach(member -> member.signIn(token));
+        Sample.write(leader.client(), 0);
+        addTenant(leader.client(), TenantSample.ACME);
+        Sample.writeInTenant(leader.client(), TenantSample.ACME, 0);
         // The log keeps the entries since the snapshot before the last one.
         takeSnapshots(cluster);
         takeSnapshots(cluster);
@@ -122,11 +103,10 @@ final class ClusterRecorder {
         Member behind = cluster.followers().get(1);
         behind.stop();
         long before = leader.client().status().getRaftIndex();
-        writeSecondRound(leader.client(), recorded);
+        writeSecondRound(leader.client());
         Path directory = launcher.newDirectory();
-        List<String> contents = Contents.of(leader.client(), recorded.founder());
-        assertThat(Contents.of(follower.client(), recorded.founder())).isEqualTo(contents);
-        assertThat(Contents.level(leader.client())).isEqualTo(recorded.founder().level());
+        List<String> contents = Contents.of(leader.client(), recording);
+        assertThat(Contents.of(follower.client(), recording)).isEqualTo(contents);
         assertThat(new SnapshotFolder(leader).newestIndex()).isBetween(1L, before);
 
         follower.pause();
@@ -149,32 +129,23 @@ final class ClusterRecorder {
                 directory.resolve(RecordedCluster.ROLES),
                 byRole.stream().map(Member::name).toList());
         Files.write(directory.resolve(RecordedCluster.CONTENTS), contents);
+        Files.createDirectories(recording.directory());
         Zip.pack(directory, recorded.archive());
     }
 
-    private static void writeSecondRound(Client root, RecordedCluster recorded) {
-        Sample.write(root, 1, recorded.founder());
-        if (recorded.founder().hasTenants()) {
-            Sample.writeInTenant(root, TenantSample.ACME, 1);
-            addTenant(root, TenantSample.SHOP, 16 << 20);
-            Sample.writeInTenant(root, TenantSample.SHOP, 1);
-        }
-        if (recorded.hasTightTenant()) {
-            addTenant(root, RecordedCluster.TIGHT, 1 << 20);
-            Client tight = root.inTenant(RecordedCluster.TIGHT);
-            Sample.writeInTenant(root, RecordedCluster.TIGHT, 1);
-            for (int i = 0; i < 20; i++) {
-                tight.kv().put(put("long/" + i + "k".repeat(40_000), "v"));
-            }
-        }
+    private static void writeSecondRound(Client root) {
+        Sample.write(root, 1);
+        Sample.writeInTenant(root, TenantSample.ACME, 1);
+        addTenant(root, TenantSample.SHOP);
+        Sample.writeInTenant(root, TenantSample.SHOP, 1);
     }
 
-    private static void addTenant(Client root, String name, long quotaBytes) {
+    private static void addTenant(Client root, String name) {
         var request = Tenants.request(name).setRootPassword(Users.password(Users.ROOT));
         // Automatic compaction would remove the recorded history.
         request.getSettingsBuilder()
                 .getLimitsBuilder()
-                .setQuotaBytes(quotaBytes)
+                .setQuotaBytes(16 << 20)
                 .setRetentionSeconds(0);
         new Tenants(root).add(request);
     }

@@ -5,13 +5,12 @@ import static io.metastore.tests.client.Requests.timeToLive;
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
-import io.grpc.Status.Code;
-import io.grpc.StatusRuntimeException;
 import io.metastore.api.admin.Index;
 import io.metastore.api.admin.IndexStatus;
 import io.metastore.api.admin.ListIndexesRequest;
 import io.metastore.api.admin.RevisionTimesRequest;
 import io.metastore.api.admin.VersionRequest;
+import io.metastore.api.admin.VersionResponse;
 import io.metastore.api.authpb.Permission;
 import io.metastore.api.etcdserverpb.AuthRoleGetRequest;
 import io.metastore.api.etcdserverpb.AuthRoleListRequest;
@@ -254,18 +253,18 @@ final class Contents {
                                         List.copyOf(member.getPeerURLsList())));
     }
 
+    /** The highest level of a member's program. */
+    static int highestLevel(Client client) {
+        return version(client).getProgram().getHighestLevel();
+    }
+
     /** The level that a member has applied. */
     static int level(Client client) {
-        try {
-            return Await.answer(() -> client.admin().version(VersionRequest.getDefaultInstance()))
-                    .getLevel();
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() != Code.UNIMPLEMENTED) {
-                throw e;
-            }
-            // The programs of level 0 do not have the service.
-            return 0;
-        }
+        return version(client).getLevel();
+    }
+
+    private static VersionResponse version(Client client) {
+        return Await.answer(() -> client.admin().version(VersionRequest.getDefaultInstance()));
     }
 
     @FormatMethod

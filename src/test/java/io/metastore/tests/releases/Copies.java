@@ -52,16 +52,14 @@ final class Copies implements AutoCloseable {
         reached.add(time -> metric(url, "backup_restorable_timestamp_seconds") > time);
     }
 
-    void follow(Member standby, boolean allTenants) throws IOException {
+    void follow(Member standby) throws IOException {
         List<String> command = new ArrayList<>(List.of("standby", "follow"));
         command.addAll(
                 List.of(
                         "--from=" + source.clientUrl(),
                         Users.flag(Users.ROOT).replace("--user", "--from-user"),
-                        "--endpoints=" + standby.clientUrl()));
-        if (allTenants) {
-            command.add("--all-tenants");
-        }
+                        "--endpoints=" + standby.clientUrl(),
+                        "--all-tenants"));
         start(command);
         String url = standby.clientUrl();
         reached.add(

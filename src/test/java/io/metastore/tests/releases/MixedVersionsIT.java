@@ -14,7 +14,6 @@ import io.grpc.StatusRuntimeException;
 import io.metastore.api.admin.FinishUpgradeRequest;
 import io.metastore.api.admin.FinishUpgradeResponse;
 import io.metastore.api.admin.RevisionTimesRequest;
-import io.metastore.api.admin.VersionRequest;
 import io.metastore.api.etcdserverpb.AuthUserListRequest;
 import io.metastore.api.etcdserverpb.HashRequest;
 import io.metastore.api.etcdserverpb.MemberAddRequest;
@@ -215,7 +214,7 @@ final class MixedVersionsIT {
         List<Member> old =
                 cluster.members().stream().filter(member -> !upgraded.contains(member)).toList();
         for (Member member : upgraded) {
-            if (!old.isEmpty() && highestLevel(member) > releaseLevel) {
+            if (!old.isEmpty() && Contents.highestLevel(member.client()) > releaseLevel) {
                 // A member that has just started may not be connected to all others yet.
                 Await.until(
                         member + " names " + old + " as the obstacles",
@@ -250,17 +249,9 @@ final class MixedVersionsIT {
                 .equals(old);
     }
 
-    private static int highestLevel(Member member) {
-        return member.client()
-                .admin()
-                .version(VersionRequest.getDefaultInstance())
-                .getProgram()
-                .getHighestLevel();
-    }
-
     private void finish() {
         Member follower = cluster.followers().get(0);
-        int highest = highestLevel(follower);
+        int highest = Contents.highestLevel(follower.client());
         FinishUpgradeResponse response = follower.client().admin().finishUpgrade(FINISH);
         assertThat(response.getPreviousLevel()).isEqualTo(releaseLevel);
         assertThat(response.getLevel()).isEqualTo(highest);

@@ -51,7 +51,7 @@ record RecordedCluster(Recording founder, Recording last, String engine) {
     }
 
     boolean hasTightTenant() {
-        return founder.level() == 7;
+        return founder.hasTenants() && !founder.backsUpTenantSettings();
     }
 
     Path archive() {

@@ -45,9 +45,9 @@ final class Recorder {
 
     @Test
     void record() throws IOException {
-        // A recording is never replaced.
-        Files.createDirectory(recording.directory());
-        String authority = recording.hasTenants() ? tenants.recordAuthority() : "";
+        assertThat(recording.backup(false)).as("a recording is never replaced").doesNotExist();
+        Files.createDirectories(recording.directory());
+        String authority = tenants.recordAuthority();
         for (String engine : Recording.ENGINES) {
             Member member = launcher.prepare("--storage", engine).member(0);
             writeSnapshot(member, authority);
@@ -59,15 +59,11 @@ final class Recorder {
             member.kill();
             pack(member.dataDir(), recording.dataDirectory(engine));
         }
-        if (recording.hasMarks()) {
-            recordMarks();
-        }
-        if (recording.hasTenants()) {
-            Files.writeString(recording.pool(), PoolSample.FILE);
-            Files.write(
-                    recording.poolContents(),
-                    PoolSample.read(Tool.RELEASE, recording, launcher.newDirectory()));
-        }
+        recordMarks();
+        Files.writeString(recording.pool(), PoolSample.FILE);
+        Files.write(
+                recording.poolContents(),
+                PoolSample.read(Tool.RELEASE, recording, launcher.newDirectory()));
     }
 
     private void recordMarks() throws IOException {
@@ -99,42 +95,34 @@ final class Recorder {
     private void writeSnapshot(Member member, String authority) throws IOException {
         member.startRelease(tenants.flags(member, "--snapshot-count", "50"));
         member.awaitReady();
-        if (recording.hasLevelSix()) {
-            Await.until("level 6", SNAPSHOT_MAX, () -> Contents.level(member.client()) >= 6);
-        }
-        if (recording.hasTenants()) {
-            Await.until("level 7", SNAPSHOT_MAX, () -> Contents.level(member.client()) >= 7);
-        }
-        if (recording.hasLevelTen()) {
-            Await.until("level 10", SNAPSHOT_MAX, () -> Contents.level(member.client()) >= 10);
-        }
-        if (recording.hasUsers()) {
-            Users.enable(member.client());
-            member.signIn(Users.token(member.client(), Users.ROOT));
-        }
-        Sample.write(member.client(), 0, recording);
-        if (recording.hasTenants()) {
-            TenantSample.writeFirstRound(member.client(), authority);
-        }
+        awaitHighestLevel(member.client());
+        Users.enable(member.client());
+        member.signIn(Users.token(member.client(), Users.ROOT));
+        Sample.write(member.client(), 0);
+        TenantSample.writeFirstRound(member.client(), authority);
         Snapshots.awaitAfter(member, member.client().status().getRaftIndex(), SNAPSHOT_MAX);
         member.kill();
+    }
+
+    /** A new cluster gets there by itself. */
+    static void awaitHighestLevel(Client client) {
+        Await.until(
+                "the highest level of the release",
+                SNAPSHOT_MAX,
+                () -> Contents.level(client) == Contents.highestLevel(client));
     }
 
     private void writeLog(Member member, String engine) throws IOException {
         member.startRelease(tenants.flags(member));
         member.awaitReady();
         long before = member.client().status().getRaftIndex();
-        if (recording.hasTenants()) {
-            TenantSample.removeOne(member.client());
-        }
+        TenantSample.removeOne(member.client());
         Runnable write =
                 () -> {
-                    Sample.write(member.client(), 1, recording);
-                    if (recording.hasTenants()) {
-                        TenantSample.writeSecondRound(member.client());
-                    }
+                    Sample.write(member.client(), 1);
+                    TenantSample.writeSecondRound(member.client());
                 };
-        if (recording.hasLevelSix() && engine.equals(Recording.SAVED_ENGINE)) {
+        if (engine.equals(Recording.SAVED_ENGINE)) {
             copyWhile(member, write);
         } else {
             write.run();
@@ -154,11 +142,9 @@ final class Recorder {
         try (Copies copies = new Copies(launcher, member, Tool.RELEASE)) {
             copies.backUp(plain.toString());
             copies.backUp(encrypted.toString(), Recording.keyFlag(launcher.newDirectory()));
-            copies.follow(standby, recording.hasTenants());
+            copies.follow(standby);
             copies.awaitNow();
-            if (recording.hasTenants()) {
-                copies.awaitTenants(1);
-            }
+            copies.awaitTenants(1);
             write.run();
             copies.awaitNow();
             Client copy = standby.client().signedIn(Users.token(standby.client(), Users.ROOT));
@@ -166,13 +152,11 @@ final class Recorder {
                     "the standby has the same leases",
                     SNAPSHOT_MAX,
                     () -> Dump.leases(copy).equals(Dump.leases(member.client())));
-            if (recording.hasTenants()) {
-                copies.awaitTenants(TenantSample.NAMES.size());
-                Await.until(
-                        "the standby has the same tenants",
-                        SNAPSHOT_MAX,
-                        () -> copied(copy).equals(copied(member.client())));
-            }
+            copies.awaitTenants(TenantSample.NAMES.size());
+            Await.until(
+                    "the standby has the same tenants",
+                    SNAPSHOT_MAX,
+                    () -> copied(copy).equals(copied(member.client())));
         }
         standby.kill();
         pack(standby.dataDir(), recording.standby());
@@ -200,20 +184,14 @@ final class Recorder {
 
     private void save(Member member) throws IOException {
         saveSnapshot(member, false);
-        if (recording.hasTenants()) {
-            saveSnapshot(member, true);
-        }
-        if (recording.hasExport()) {
-            Tool.RELEASE.runInto(recording.export(), arguments(member, "export"));
-        }
+        saveSnapshot(member, true);
+        Tool.RELEASE.runInto(recording.export(), arguments(member, "export"));
     }
 
     private List<String> arguments(Member member, String... command) {
         List<String> arguments = new ArrayList<>(List.of(command));
         arguments.addAll(List.of("--endpoints", member.clientUrl(), PATIENCE));
-        if (recording.hasUsers()) {
-            arguments.add(Users.flag(Users.ROOT));
-        }
+        arguments.add(Users.flag(Users.ROOT));
         return arguments;
     }
 

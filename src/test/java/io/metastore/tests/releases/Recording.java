@@ -68,17 +68,6 @@ record Recording(String commit) {
         return hasLevelTen() && !commit.equals(FIRST_WITH_HISTORIES);
     }
 
-    /** The level that the release gives a new cluster. */
-    int level() {
-        if (hasLevelTen()) {
-            return 10;
-        }
-        if (hasTenants()) {
-            return backsUpTenantSettings() ? 8 : 7;
-        }
-        return hasLevelSix() ? 6 : 0;
-    }
-
     Path directory() {
         return root().resolve(commit);
     }

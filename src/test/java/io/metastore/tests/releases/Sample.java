@@ -46,24 +46,16 @@ final class Sample {
     }
 
     /** One round is for the snapshot, and the other for the log behind it. */
-    static void write(Client root, int round, Recording recording) {
+    static void write(Client root, int round) {
         Sample sample = new Sample(root, "round" + round + "/");
         sample.compactedHistory(round);
         sample.keys();
         sample.leases(10L * (round + 1));
         sample.transaction();
-        if (recording.hasLevelSix()) {
-            sample.largeValues();
-        }
-        if (recording.hasLevelTen()) {
-            sample.similarVersions();
-        }
-        if (recording.hasUsers()) {
-            sample.users(USERS.get(round));
-        }
-        if (recording.hasTenants()) {
-            sample.index(round);
-        }
+        sample.largeValues();
+        sample.similarVersions();
+        sample.users(USERS.get(round));
+        sample.index(round);
     }
 
     /** Less, with the same lease IDs and users as in "default". */
