@@ -42,6 +42,9 @@ import java.util.stream.LongStream;
  * every start, which writes to the log.
  */
 final class Contents {
+    /** The lowest level at which this build serves clients. */
+    static final int OLDEST_LEVEL = 10;
+
     /** Starts the lines that a restored backup does not keep, because it is a new cluster. */
     private static final String CLUSTER = "cluster ";
 
@@ -97,11 +100,26 @@ final class Contents {
                 .toList();
     }
 
-    /** Without the cluster's level, which rises when a later program opens the data. */
-    static List<String> withoutLevel(List<String> lines) {
+    /** The lines of {@link #of} after this build has opened the data, and so raised a low level. */
+    static List<String> raised(List<String> lines) {
+        String level = " level=" + Math.max(level(lines), OLDEST_LEVEL);
         return lines.stream()
-                .map(line -> line.startsWith(CLUSTER) ? line.replaceFirst(" level=.*", "") : line)
+                .map(
+                        line ->
+                                line.startsWith(CLUSTER)
+                                        ? line.replaceFirst(" level=.*", level)
+                                        : line)
                 .toList();
+    }
+
+    /** The cluster's level in the lines of {@link #of}. */
+    static int level(List<String> lines) {
+        String line =
+                lines.stream()
+                        .filter(one -> one.startsWith(CLUSTER + "id="))
+                        .findFirst()
+                        .orElseThrow();
+        return Integer.parseInt(line.replaceFirst(".* level=", ""));
     }
 
     /** The last revision of "default" in the lines of {@link #of}. */

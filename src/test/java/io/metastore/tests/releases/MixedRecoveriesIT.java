@@ -49,7 +49,10 @@ final class MixedRecoveriesIT {
         upgraded.start();
         cluster.members().subList(1, 3).forEach(Member::startRelease);
         cluster.members().forEach(Member::awaitReady);
-        Await.until("the level of the release", PATIENCE, () -> Contents.level(client) >= 10);
+        Await.until(
+                "the level of the release",
+                PATIENCE,
+                () -> Contents.level(client) >= Contents.OLDEST_LEVEL);
         Await.answer(() -> client.kv().put(put("kept", "v")));
 
         change(client, Action.YIELD);

@@ -1,9 +1,11 @@
 package io.metastore.tests.releases;
 
+import static io.metastore.tests.client.Refusal.assertRefused;
 import static io.metastore.tests.client.Requests.get;
 import static io.metastore.tests.client.Requests.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.Status.Code;
 import io.metastore.api.etcdserverpb.HashRequest;
 import io.metastore.tests.client.Await;
 import io.metastore.tests.client.Client;
@@ -58,6 +60,11 @@ final class OpenedCluster implements AutoCloseable {
                 .orElseThrow();
     }
 
+    /** The level that the release has left. */
+    int recordedLevel() {
+        return Contents.level(contents);
+    }
+
     /**
      * Starts one member with the one that is behind, so that only it can be elected. The third
      * follows when they serve.
@@ -93,14 +100,18 @@ final class OpenedCluster implements AutoCloseable {
             var tail = Await.answer(() -> root.kv().range(get(RecordedCluster.UNACKNOWLEDGED)));
             assertThat(tail.getCount()).as("the old leader's write at %s", member).isEqualTo(more);
             assertThat(tail.getHeader().getRevision()).isEqualTo(last + more);
-            assertThat(
-                            Contents.withoutLevel(
-                                    Await.answer(() -> Contents.upTo(last, root, founder))))
+            assertThat(Await.answer(() -> Contents.upTo(last, root, founder)))
                     .as("the contents of %s", member)
-                    .containsExactlyElementsOf(Contents.withoutLevel(contents));
+                    .containsExactlyElementsOf(Contents.raised(contents));
+            assertThat(member.dataDir().resolve("member/log/CURRENT"))
+                    .as("a Raft log in RocksDB")
+                    .doesNotExist();
         }
         for (Member member : cluster.members()) {
             assertThatWorkContinues(member);
+        }
+        if (recorded.hasTightTenant()) {
+            assertThatTheTightTenantIsFull();
         }
         SameState.assertSame(cluster.members(), last);
         Await.until("equal hashes of the whole state", STEP_MAX, this::hasOneStateHash);
@@ -115,6 +126,21 @@ final class OpenedCluster implements AutoCloseable {
                 Await.answer(() -> member.client().inTenant(name).kv().put(put("next", "v")));
             }
         }
+    }
+
+    private void assertThatTheTightTenantIsFull() {
+        Await.until(
+                "a member warns of the tenant",
+                STEP_MAX,
+                () ->
+                        cluster.member(0)
+                                .log()
+                                .sinceMark()
+                                .contains("tenant=" + RecordedCluster.TIGHT));
+        Client tight = cluster.client().inTenant(RecordedCluster.TIGHT);
+        assertRefused(
+                Code.RESOURCE_EXHAUSTED,
+                () -> Await.answer(() -> tight.kv().put(put("more", "v"))));
     }
 
     private boolean hasOneStateHash() {

@@ -1,20 +1,45 @@
 package io.metastore.tests.releases;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.metastore.tests.client.Await;
 import io.metastore.tests.cluster.Launcher;
+import io.metastore.tests.cluster.Member;
 import io.metastore.tests.cluster.Product;
 import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.junit.OnCluster;
 import io.metastore.tests.releases.RecordedCluster.Role;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** This build opens the stopped clusters of all releases, whose logs have unequal lengths. */
+/**
+ * This build opens the stopped clusters of all releases, whose logs have unequal lengths, and
+ * raises their level by itself.
+ */
 @OnCluster(members = 3, products = Product.METASTORE, storages = Storage.MEMORY)
 final class StoredClusterIT {
+    private static final String COPYING = "copying the Raft log into its new format";
+    private static final String RAISING = "raising the data directory to level";
+    private static final String DELETING = "deleting the Raft log of the old format";
+    private static final String RAISED = "the cluster is at level";
+    private static final String READY = "ready to serve client requests";
+
+    /** Below it, the Raft log is in RocksDB. */
+    private static final int SEGMENTS_LEVEL = 3;
+
+    private static final Duration STEP_MAX = Duration.ofSeconds(60);
+
     private final Launcher launcher;
 
     StoredClusterIT(Launcher launcher) {
@@ -44,6 +69,61 @@ final class StoredClusterIT {
     void each_opens_whole_with_the_last_write_of_its_old_leader(RecordedCluster recorded)
             throws IOException {
         open(recorded, Role.LEADER);
+    }
+
+    @Tag("upgrade-long")
+    @ParameterizedTest
+    @MethodSource("all")
+    void each_opens_whole_after_a_kill_at_each_step(RecordedCluster recorded) throws IOException {
+        try (var cluster = new OpenedCluster(launcher, recorded)) {
+            int level = cluster.recordedLevel();
+            if (level < Contents.OLDEST_LEVEL) {
+                // A kill may come a step late, so each step gets a directory that is untouched.
+                boolean movesLog = level < SEGMENTS_LEVEL;
+                killAt(cluster.members(Role.LEADER), movesLog ? COPYING : RAISING);
+                killAt(cluster.members(Role.BEHIND), RAISING);
+                killAt(cluster.members(Role.FOLLOWER), movesLog ? DELETING : RAISING);
+
+                List<Member> majority = cluster.members(Role.FOLLOWER, Role.BEHIND);
+                // The line about a new leader comes only after the raise.
+                Path vote = cluster.member(Role.BEHIND).dataDir().resolve("member/vote");
+                byte[] before = read(vote);
+                killWhen(majority, "an election", () -> !Arrays.equals(read(vote), before));
+                // The raise is not logged again if it has reached the log before that kill.
+                killAt(majority, RAISED, READY);
+            }
+            cluster.startLedBy(Role.FOLLOWER);
+            cluster.assertWhole(false);
+        }
+    }
+
+    /** Starts the members, and kills all of them as soon as one has logged one of these lines. */
+    private static void killAt(List<Member> members, String... lines) {
+        killWhen(members, lines[0], () -> members.stream().anyMatch(one -> hasLogged(one, lines)));
+    }
+
+    private static void killWhen(List<Member> members, String step, BooleanSupplier isReached) {
+        members.forEach(Member::start);
+        long deadline = System.nanoTime() + Await.patience(STEP_MAX).toNanos();
+        // Await.until looks too seldom for steps that take milliseconds.
+        while (!isReached.getAsBoolean()) {
+            assertThat(members).as("members before %s", step).allMatch(Member::isAlive);
+            assertThat(deadline - System.nanoTime()).as("time until %s", step).isPositive();
+            Await.pause(Duration.ofMillis(1));
+        }
+        members.forEach(Member::kill);
+    }
+
+    private static boolean hasLogged(Member member, String... lines) {
+        return Stream.of(lines).anyMatch(member.log().sinceMark()::contains);
+    }
+
+    private static byte[] read(Path file) {
+        try {
+            return Files.readAllBytes(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void open(RecordedCluster recorded, Role leader) throws IOException {

@@ -90,8 +90,8 @@ final class StoredDataIT {
 
         Client root = start(member, recording, tenants.flags(member));
 
-        assertThat(Contents.withoutLevel(Contents.of(root, recording)))
-                .containsExactlyElementsOf(Contents.withoutLevel(recorded));
+        assertThat(Contents.of(root, recording))
+                .containsExactlyElementsOf(Contents.raised(recorded));
         assertThatWorkContinues(member, root, recording);
         tenants.assertThatClientsAreServed(member, root);
     }
@@ -333,6 +333,7 @@ final class StoredDataIT {
     }
 
     private static void assertThatWorkContinues(Member member, Client root, Recording recording) {
+        assertThat(Contents.level(root)).isGreaterThanOrEqualTo(Contents.OLDEST_LEVEL);
         long last = root.revision();
         assertThat(root.kv().put(put("next", "v")).getHeader().getRevision()).isEqualTo(last + 1);
         if (recording.hasUsers()) {
