@@ -279,7 +279,7 @@ public final class MembershipController {
         consensus
                 .lineage()
                 .filter(own -> own.record().hasHistory() && !leadership.isKnown())
-                .ifPresent(own -> description.setWaitingHistory(own.history()));
+                .ifPresent(own -> description.setWaitingHistory(own.info()));
         return description.build();
     }
 
