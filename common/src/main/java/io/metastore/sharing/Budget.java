@@ -5,8 +5,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A number of bytes that several owners share. They count what they take, and ask before. Any
- * thread.
+ * A number of bytes, or of watchers, that several owners share. They count what they take, and ask
+ * before. Any thread.
  */
 public final class Budget {
     /** A tenant has at most one part in so many of what the member has for all. */
@@ -30,24 +30,24 @@ public final class Budget {
         return new Budget(() -> Math.min(limit.getAsLong() / shares, ownLimit.getAsLong()), this);
     }
 
-    public long limitBytes() {
+    public long limit() {
         return limit.getAsLong();
     }
 
-    public long usedBytes() {
+    public long used() {
         return used.get();
     }
 
     /** Negative beyond the limit. */
-    public long freeBytes() {
+    public long free() {
         long free = limit.getAsLong() - used.get();
-        return whole == null ? free : Math.min(free, whole.freeBytes());
+        return whole == null ? free : Math.min(free, whole.free());
     }
 
-    public void add(long bytes) {
-        used.addAndGet(bytes);
+    public void add(long amount) {
+        used.addAndGet(amount);
         if (whole != null) {
-            whole.add(bytes);
+            whole.add(amount);
         }
     }
 }

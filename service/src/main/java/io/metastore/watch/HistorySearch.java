@@ -158,7 +158,7 @@ final class HistorySearch {
         int stepRows = STEP_PAGES * pageRevisions;
         long watchers = Math.max(1, stats.slowWatchers());
         // All spans together take at most a quarter of the free memory.
-        long affordable = environment.memory().freeBytes() / 4 / HistorySpans.SPAN_BYTES / watchers;
+        long affordable = environment.memory().free() / 4 / HistorySpans.SPAN_BYTES / watchers;
         int spansMax = (int) Math.min(pageRevisions, Math.max(SPANS_MIN, affordable));
         for (int rows = 0; rows < stepRows && !lookups.isEmpty(); ) {
             Request first = lookups.first();

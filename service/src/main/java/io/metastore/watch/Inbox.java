@@ -84,7 +84,7 @@ final class Inbox {
                     waiting.size() + taken.size() < limits.bufferedResponsesMax()
                             && waitingBytes + takenBytes < limits.bufferedBytesMax()
                             && !ended
-                            && (!blocked || memory.freeBytes() > 0);
+                            && (!blocked || memory.free() > 0);
         }
         return admitting;
     }

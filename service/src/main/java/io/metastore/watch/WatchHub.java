@@ -351,7 +351,7 @@ public final class WatchHub implements AutoCloseable {
     }
 
     private boolean isFarTooMuch() {
-        return environment.memory().usedBytes() / 2 > environment.memory().limitBytes();
+        return environment.memory().used() / 2 > environment.memory().limit();
     }
 
     /** Advances the watchers of a page of history. If it was full, returns the next read. */

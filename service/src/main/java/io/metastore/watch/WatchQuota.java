@@ -34,9 +34,9 @@ public final class WatchQuota {
         boolean counts = !permission.isAdministrator() || reserved.size() >= RESERVED_MAX;
         if (ofStream >= ofStreamMax) {
             LimitWarning.STREAM_WATCHERS.reached();
-        } else if (counts && watchers.usedBytes() > 0 && watchers.freeBytes() <= 0) {
+        } else if (counts && watchers.used() > 0 && watchers.free() <= 0) {
             LimitWarning.WATCHERS.reached();
-        } else if (WatcherSpec.keyBytes(range) > Math.max(0, keyBytes.freeBytes())) {
+        } else if (WatcherSpec.keyBytes(range) > Math.max(0, keyBytes.free())) {
             LimitWarning.WATCHED_KEYS.reached();
         } else {
             return true;

@@ -242,7 +242,7 @@ final class ResumeTest {
             // Until nobody has anything left to do.
         }
         assertThat(hub.stats().slowWatchers()).isZero();
-        assertThat(environment.memory().usedBytes()).isZero();
+        assertThat(environment.memory().used()).isZero();
     }
 
     /** Counts the moves of all cursors that come from an engine. */

@@ -41,7 +41,7 @@ class WatchMemoryTest {
                             time,
                             new WatchQuota(
                                     ofMember.part(1, () -> Long.MAX_VALUE),
-                                    new Budget(memory::limitBytes))),
+                                    new Budget(memory::limit))),
                     WatchLimits.defaults(),
                     history.revision());
 
@@ -73,12 +73,12 @@ class WatchMemoryTest {
 
         large.close();
 
-        assertThat(memory.usedBytes()).isZero();
+        assertThat(memory.used()).isZero();
     }
 
     @Test
     void events_that_wait_for_other_clients_keep_no_watcher_out() {
-        memory.add(memory.limitBytes());
+        memory.add(memory.limit());
 
         assertThat(open(watch("k".repeat(1200)), 1).take()).noneMatch(WatchResponse::getCanceled);
     }
@@ -94,7 +94,7 @@ class WatchMemoryTest {
 
         assertThat(LimitWarning.WATCHERS.times()).isEqualTo(warnings + 2);
         stream.close();
-        assertThat(ofMember.usedBytes()).isEqualTo(998);
+        assertThat(ofMember.used()).isEqualTo(998);
     }
 
     @Test
@@ -106,14 +106,14 @@ class WatchMemoryTest {
             hub.publish(history.write(key));
             settle();
         }
-        assertThat(memory.usedBytes()).isBetween(10_000L, 10_500L);
+        assertThat(memory.used()).isBetween(10_000L, 10_500L);
 
         sink.setCredit(Long.MAX_VALUE);
         stream.onReady();
         settle();
 
         assertThat(sink.takeEvents()).hasSize(500).doesNotHaveDuplicates();
-        assertThat(memory.usedBytes()).isZero();
+        assertThat(memory.used()).isZero();
     }
 
     @Test

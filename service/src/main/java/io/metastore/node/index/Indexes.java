@@ -77,7 +77,7 @@ public final class Indexes {
     }
 
     public long memoryBytes() {
-        return memory.usedBytes();
+        return memory.used();
     }
 
     /** Lets the indexes catch up. Costs nothing without any. */
@@ -174,7 +174,7 @@ public final class Indexes {
             if (built == null
                     && otherwise != State.BUILDING
                     && startNanos - retryNanos < 0
-                    && memory.freeBytes() <= retryBytes) {
+                    && memory.free() <= retryBytes) {
                 return false;
             }
             try (ReadTxn txn = store.read()) {
@@ -206,7 +206,7 @@ public final class Indexes {
             boolean more = current.step(txn, goesOn);
             memory.add(current.sizeBytes() - bytes);
             bytes = current.sizeBytes();
-            if (memory.freeBytes() < 0 && bytes > 0) {
+            if (memory.free() < 0 && bytes > 0) {
                 warn(
                         "does not fit into the memory for indexes, so searches scan; remove it, or raise index-memory-bytes");
                 // With less than a quarter more, it would hardly get further.

@@ -69,7 +69,6 @@ public final class MemberLimits {
     /** The part of that memory that long keys take. Events that wait keep no watcher out. */
     final Budget watchedKeys;
 
-    /** Counts watchers, not bytes. */
     final Budget watchers;
 
     private final Stores stores;
@@ -94,7 +93,7 @@ public final class MemberLimits {
         this.tenants = tenants;
         heapBytes = settings.space().heapBytes();
         watchMemory = new Budget(() -> HeapShares.watchBytes(heapBytes));
-        watchedKeys = new Budget(watchMemory::limitBytes);
+        watchedKeys = new Budget(watchMemory::limit);
         backupMemory = new Budget(() -> HeapShares.backupBytes(heapBytes));
         cache = new SharedCache(HeapShares.cacheBytes(heapBytes));
         resident =
@@ -135,13 +134,13 @@ public final class MemberLimits {
             case LOG -> HeapShares.logBytes(heapBytes);
             case UNSYNCED -> log.unsyncedBytes().getAsLong();
             case UNCOMMITTED -> log.uncommittedBytes().getAsLong();
-            case INDEXES -> indexMemory.usedBytes();
+            case INDEXES -> indexMemory.used();
             case USERS -> resident.usersBytes();
             case LEASES -> resident.leasesBytes();
             case TENANTS -> resident.tenantsBytes();
             case CACHES -> HeapShares.cacheBytes(heapBytes);
-            case BACKUPS -> backupMemory.usedBytes();
-            case WATCHES -> watchMemory.usedBytes() + watchers.usedBytes() * WATCHER_BYTES;
+            case BACKUPS -> backupMemory.used();
+            case WATCHES -> watchMemory.used() + watchers.used() * WATCHER_BYTES;
             case CONNECTIONS -> messages.connections() * CONNECTION_BYTES;
         };
     }
@@ -171,20 +170,19 @@ public final class MemberLimits {
         alarms.measure(meters);
         messages.measure(meters);
         ledger.measure(meters);
-        meters.gauge(
-                "metastore_index_memory_bytes", "Memory of all indexes.", indexMemory::usedBytes);
+        meters.gauge("metastore_index_memory_bytes", "Memory of all indexes.", indexMemory::used);
         meters.gauge(
                 "metastore_index_memory_limit_bytes",
                 "The limit of that memory.",
-                indexMemory::limitBytes);
+                indexMemory::limit);
         meters.gauge(
                 "metastore_watch_memory_bytes",
                 "Memory for long keys of watchers, and for events that wait for clients who do not read.",
-                watchMemory::usedBytes);
+                watchMemory::used);
         meters.gauge(
                 "metastore_watch_memory_limit_bytes",
                 "The limit of that memory.",
-                watchMemory::limitBytes);
+                watchMemory::limit);
     }
 
     /** Counts an applied entry. Apply thread. */

@@ -153,7 +153,7 @@ public final class BackupService {
     /** Clients leave half of the memory to the administrator. */
     private boolean takeMemory(Caller caller) {
         memory.add(BACKUP_BYTES);
-        boolean fits = memory.freeBytes() >= (caller.hasEntered() ? 0 : memory.limitBytes() / 2);
+        boolean fits = memory.free() >= (caller.hasEntered() ? 0 : memory.limit() / 2);
         if (!fits) {
             memory.add(-BACKUP_BYTES);
         }

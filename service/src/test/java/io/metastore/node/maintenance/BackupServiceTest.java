@@ -139,18 +139,18 @@ final class BackupServiceTest {
 
     @Test
     void a_backup_waits_for_the_memory_that_those_of_other_tenants_hold() throws Exception {
-        memory.add(memory.limitBytes());
+        memory.add(memory.limit());
         CompletableFuture<BackupStream> next = openWhenFree();
         timer.passMillis(10 * BackupService.RETRY_MILLIS);
         assertThat(next).isNotDone();
 
-        memory.add(-memory.limitBytes());
+        memory.add(-memory.limit());
         timer.passMillis(BackupService.RETRY_MILLIS);
 
-        assertThat(memory.usedBytes()).isEqualTo(BackupService.BACKUP_BYTES);
+        assertThat(memory.used()).isEqualTo(BackupService.BACKUP_BYTES);
         assertThat(receiveAll(next.join())).hasSizeGreaterThan(20);
         end();
-        assertThat(memory.usedBytes()).isZero();
+        assertThat(memory.used()).isZero();
     }
 
     private CompletableFuture<BackupStream> openWhenFree() {
