@@ -44,6 +44,14 @@ public final class Budget {
         return whole == null ? free : Math.min(free, whole.free());
     }
 
+    /** For an owner that counts everything anew. */
+    public void set(long amount) {
+        long before = used.getAndSet(amount);
+        if (whole != null) {
+            whole.add(amount - before);
+        }
+    }
+
     public void add(long amount) {
         used.addAndGet(amount);
         if (whole != null) {

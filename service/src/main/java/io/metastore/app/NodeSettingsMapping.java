@@ -37,7 +37,7 @@ import io.metastore.raft.ConsensusConfig;
 import io.metastore.raft.Peer;
 import io.metastore.raft.ReadMode;
 import io.metastore.settings.SettingValues;
-import io.metastore.sharing.HeapShares;
+import io.metastore.sharing.HeapUse;
 import io.metastore.watch.WatchLimits;
 import java.net.URI;
 import java.util.LinkedHashMap;
@@ -127,7 +127,8 @@ public final class NodeSettingsMapping {
         long configured = config.values().get(MESSAGE_MEMORY_BYTES);
         return configured > 0
                 ? configured
-                : HeapShares.messageBytes(Runtime.getRuntime().maxMemory(), isStateOnHeap(config));
+                : HeapUse.MESSAGES.shareBytes(
+                        Runtime.getRuntime().maxMemory(), isStateOnHeap(config));
     }
 
     private static boolean isStateOnHeap(NodeConfig config) {
@@ -137,7 +138,7 @@ public final class NodeSettingsMapping {
     /** What the memory engine keeps must fit the heap, whatever the quota says. */
     static long quotaBytes(NodeConfig config) {
         long configured = configuredQuotaBytes(config);
-        long fitting = HeapShares.stateBytes(Runtime.getRuntime().maxMemory());
+        long fitting = HeapUse.STATE.shareBytes(Runtime.getRuntime().maxMemory(), true);
         return !isStateOnHeap(config) || (configured >= 0 && configured <= fitting)
                 ? configured
                 : fitting;

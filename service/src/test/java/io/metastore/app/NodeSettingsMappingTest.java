@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.metastore.app.config.CurrentConfig;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.config.NodeConfigMapping;
-import io.metastore.sharing.HeapShares;
+import io.metastore.sharing.HeapUse;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -27,9 +27,10 @@ final class NodeSettingsMappingTest {
     @Test
     void a_state_on_the_heap_has_a_quota_that_fits_the_heap() {
         assertThat(quotaBytes("memory", TOO_MUCH))
-                .isEqualTo(HeapShares.stateBytes(HEAP_BYTES))
+                .isEqualTo(HeapUse.STATE.shareBytes(HEAP_BYTES, true))
                 .isLessThan(HEAP_BYTES / 2);
-        assertThat(quotaBytes("memory", "-1")).isEqualTo(HeapShares.stateBytes(HEAP_BYTES));
+        assertThat(quotaBytes("memory", "-1"))
+                .isEqualTo(HeapUse.STATE.shareBytes(HEAP_BYTES, true));
         assertThat(quotaBytes("memory", "1000")).isEqualTo(1000);
     }
 

@@ -44,7 +44,7 @@ import io.metastore.raft.jraft.storage.LineageStore;
 import io.metastore.raft.jraft.storage.RaftLog;
 import io.metastore.raft.jraft.storage.StorageFactory;
 import io.metastore.raft.jraft.storage.VoteFile;
-import io.metastore.sharing.HeapShares;
+import io.metastore.sharing.HeapUse;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -107,8 +107,10 @@ final class RunningNode implements AutoCloseable {
         this.node = new GuardedNode(config.group(), self);
         voteFile.anticipate(node::comingVote);
         this.log = directory.raftLog(observer);
-        long logBytes = HeapShares.logBytes(Runtime.getRuntime().maxMemory());
-        this.unsynced = new UnsyncedEntries(logBytes, log::syncedIndex);
+        long heapBytes = Runtime.getRuntime().maxMemory();
+        long logBytes = HeapUse.LOG.shareBytes(heapBytes);
+        this.unsynced =
+                new UnsyncedEntries(HeapUse.UNSYNCED.shareBytes(heapBytes), log::syncedIndex);
         this.driver =
                 new StateMachineDriver(
                         machine,
@@ -166,7 +168,9 @@ final class RunningNode implements AutoCloseable {
         this.readIndexes =
                 new ReadIndexes(config, node, driver, status::leaderId, network.calls(), lineage);
         var backlog = new Backlog(logBytes / 2, driver.appliedIndex()::get);
-        this.uncommitted = new UncommittedEntries(logBytes, node, log, backlog);
+        this.uncommitted =
+                new UncommittedEntries(
+                        HeapUse.UNCOMMITTED.shareBytes(heapBytes), node, log, backlog);
         this.election = new EarlyElection(node, network.transport(), network.slowThreads());
         handleRequests(backlog);
     }

@@ -8,7 +8,7 @@ import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.LogId;
 import io.metastore.Eventually;
 import io.metastore.raft.jraft.network.PeerOptions;
-import io.metastore.sharing.HeapShares;
+import io.metastore.sharing.HeapUse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -75,7 +75,7 @@ final class StalledLogTest {
         try (TestGroup group = new TestGroup(directory, 3).start()) {
             TestMember leader = group.leader();
             group.others(leader).forEach(follower -> stall(leader, follower));
-            long bytesMax = HeapShares.logBytes(Runtime.getRuntime().maxMemory());
+            long bytesMax = HeapUse.LOG.shareBytes(Runtime.getRuntime().maxMemory());
             var entry = new byte[(8 << 20) - 1];
             try {
                 for (long bytes = 0; bytes < bytesMax; bytes += 8 << 20) {
@@ -143,7 +143,7 @@ final class StalledLogTest {
     @Test
     void a_follower_keeps_only_so_many_uncommitted_bytes_in_memory_and_applies_them_all() {
         try (var peers = new ScriptedPeers(directory, 5)) {
-            long bytesMax = HeapShares.logBytes(Runtime.getRuntime().maxMemory());
+            long bytesMax = HeapUse.LOG.shareBytes(Runtime.getRuntime().maxMemory());
             long first = peers.write(1);
             var log = ((ElectingNode) peers.member().node().orElseThrow()).fields.log();
             LogEntry inMemory = log.getEntry(first);

@@ -2,42 +2,32 @@ package io.metastore.node.limits;
 
 import io.metastore.engine.Engine;
 import io.metastore.metrics.Meters;
-import io.metastore.sharing.HeapShares;
+import io.metastore.sharing.HeapUse;
+import java.util.EnumSet;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 
 /**
- * Keeps the sum of all {@link HeapShares} within the heap. Each share has its own limit, but they
+ * Keeps the sum of the shares of {@link HeapUse} within the heap. Each has its own limit, but they
  * do not fit if all are full. Two can give way without losing anything: first messages get up to
  * half less, so that clients wait longer, and then slow snapshots lose their earlier states. One
  * thread balances.
  */
 final class HeapLedger {
     /** What takes memory and cannot give way. */
-    enum Use {
-        PROGRAM,
-        STATE,
-        LOG,
-        UNSYNCED,
-        UNCOMMITTED,
-        INDEXES,
-        USERS,
-        LEASES,
-        TENANTS,
-        CACHES,
-        BACKUPS,
-        WATCHES,
-        CONNECTIONS
-    }
+    private static final Set<HeapUse> FIRM = EnumSet.complementOf(EnumSet.of(HeapUse.MESSAGES));
 
     private final long heapBytes;
-    private final ToLongFunction<Use> usedBytes;
+    private final ToLongFunction<HeapUse> usedBytes;
     private final MessageMemory messages;
     private final Engine engine;
 
     HeapLedger(
-            long heapBytes, ToLongFunction<Use> usedBytes, MessageMemory messages, Engine engine) {
+            long heapBytes,
+            ToLongFunction<HeapUse> usedBytes,
+            MessageMemory messages,
+            Engine engine) {
         this.heapBytes = heapBytes;
         this.usedBytes = usedBytes;
         this.messages = messages;
@@ -50,14 +40,15 @@ final class HeapLedger {
         long messageBytes =
                 Math.min(
                         messages.bytesMax(),
-                        HeapShares.messageBytes(heapBytes, usedBytes.applyAsLong(Use.STATE) > 0));
-        long spare = heapBytes - messageBytes - Stream.of(Use.values()).mapToLong(usedBytes).sum();
+                        HeapUse.MESSAGES.shareBytes(
+                                heapBytes, usedBytes.applyAsLong(HeapUse.STATE) > 0));
+        long spare = heapBytes - messageBytes - FIRM.stream().mapToLong(usedBytes).sum();
         engine.limitOldStates(spare + messageBytes / 2);
         messages.lend(engine.oldStatesBytes() - spare);
     }
 
     void measure(Meters meters) {
-        for (Use use : Use.values()) {
+        for (HeapUse use : FIRM) {
             meters.gauge(
                     "metastore_memory_ledger_bytes",
                     "Memory that is counted against the heap, besides messages and earlier states.",

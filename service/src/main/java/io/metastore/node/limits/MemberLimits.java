@@ -15,7 +15,7 @@ import io.metastore.node.runtime.TaskScheduler;
 import io.metastore.node.state.Stores;
 import io.metastore.settings.SettingValues;
 import io.metastore.sharing.Budget;
-import io.metastore.sharing.HeapShares;
+import io.metastore.sharing.HeapUse;
 import io.metastore.sharing.SharedCache;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -92,14 +92,12 @@ public final class MemberLimits {
         this.log = log;
         this.tenants = tenants;
         heapBytes = settings.space().heapBytes();
-        watchMemory = new Budget(() -> HeapShares.watchBytes(heapBytes));
+        watchMemory = new Budget(() -> HeapUse.WATCHES.shareBytes(heapBytes));
         watchedKeys = new Budget(watchMemory::limit);
-        backupMemory = new Budget(() -> HeapShares.backupBytes(heapBytes));
-        cache = new SharedCache(HeapShares.cacheBytes(heapBytes));
+        backupMemory = new Budget(() -> HeapUse.BACKUPS.shareBytes(heapBytes));
+        cache = new SharedCache(HeapUse.CACHES.shareBytes(heapBytes));
         resident =
-                new ResidentMemory(
-                        HeapShares.residentBytes(heapBytes, stores.storage().writesWholeState()),
-                        tenants::totals);
+                new ResidentMemory(heapBytes, stores.storage().writesWholeState(), tenants::totals);
         long timeoutMillis = settings.proposals().timeoutMillis();
         alarms =
                 new Alarms(
@@ -118,27 +116,29 @@ public final class MemberLimits {
                         timeoutMillis,
                         values().get(CONNECTION_STALL_TIMEOUT).toMillis(),
                         environment.nanoTime());
-        indexMemory =
-                new Budget(
-                        () -> HeapShares.indexBytes(values().get(INDEX_MEMORY_BYTES), heapBytes));
+        indexMemory = new Budget(this::indexBytesMax);
         watchersMax = settings.watchersMax();
         watchers = new Budget(() -> watchersMax);
         ledger = new HeapLedger(heapBytes, this::usedBytes, messages, stores.engine());
     }
 
-    private long usedBytes(HeapLedger.Use use) {
+    private long indexBytesMax() {
+        long setting = values().get(INDEX_MEMORY_BYTES);
+        return setting > 0 ? setting : HeapUse.INDEXES.shareBytes(heapBytes);
+    }
+
+    private long usedBytes(HeapUse use) {
         return switch (use) {
-            case PROGRAM -> HeapShares.OWN_BYTES;
             case STATE -> stores.storage().writesWholeState() ? stores.engine().sizeBytes() : 0;
-            // It can fill between two looks, so its whole share counts.
-            case LOG -> HeapShares.logBytes(heapBytes);
+            case MESSAGES -> messages.usedBytes();
+            // The log can fill between two looks, so its whole share counts.
+            case PROGRAM, LOG, CACHES -> use.shareBytes(heapBytes);
             case UNSYNCED -> log.unsyncedBytes().getAsLong();
             case UNCOMMITTED -> log.uncommittedBytes().getAsLong();
             case INDEXES -> indexMemory.used();
-            case USERS -> resident.usersBytes();
-            case LEASES -> resident.leasesBytes();
-            case TENANTS -> resident.tenantsBytes();
-            case CACHES -> HeapShares.cacheBytes(heapBytes);
+            case USERS -> resident.users.used();
+            case LEASES -> resident.leases.used();
+            case TENANTS -> resident.tenants.used();
             case BACKUPS -> backupMemory.used();
             case WATCHES -> watchMemory.used() + watchers.used() * WATCHER_BYTES;
             case CONNECTIONS -> messages.connections() * CONNECTION_BYTES;

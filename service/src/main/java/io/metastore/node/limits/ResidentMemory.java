@@ -1,6 +1,7 @@
 package io.metastore.node.limits;
 
-import java.util.concurrent.atomic.AtomicLong;
+import io.metastore.sharing.Budget;
+import io.metastore.sharing.HeapUse;
 import java.util.function.Supplier;
 
 /**
@@ -18,58 +19,53 @@ final class ResidentMemory {
     /** A tenant gets so many leases, whatever the others have taken. */
     static final int FEW_LEASES = 256;
 
-    private final long bytesMax;
-    private final Supplier<TenantUse.Totals> totals;
-    private volatile TenantUse.Totals counted = new TenantUse.Totals(0, 0, 0);
+    final Budget users;
+    final Budget leases;
+    final Budget tenants;
 
     /** What has been admitted since the last count. */
-    private final AtomicLong admittedBytes = new AtomicLong();
+    private final Budget admitted;
 
-    ResidentMemory(long bytesMax, Supplier<TenantUse.Totals> totals) {
-        this.bytesMax = bytesMax;
+    private final Budget all;
+    private final long tenantsBelowBytes;
+    private final Supplier<TenantUse.Totals> totals;
+
+    ResidentMemory(long heapBytes, boolean stateOnHeap, Supplier<TenantUse.Totals> totals) {
         this.totals = totals;
+        tenantsBelowBytes = HeapUse.TENANTS.shareBytes(heapBytes, stateOnHeap);
+        all = new Budget(() -> HeapUse.LEASES.shareBytes(heapBytes, stateOnHeap));
+        users = all.part(1, all::limit);
+        leases = all.part(1, all::limit);
+        tenants = all.part(1, all::limit);
+        admitted = all.part(1, all::limit);
     }
 
     /** Visits all tenants, so it is not for each request. */
     void recount() {
-        admittedBytes.set(0);
-        counted = totals.get();
-    }
-
-    long usersBytes() {
-        return counted.usersBytes();
-    }
-
-    long leasesBytes() {
-        return counted.leases() * LEASE_BYTES;
-    }
-
-    long tenantsBytes() {
-        return counted.addedTenants() * TENANT_BYTES;
+        admitted.set(0);
+        TenantUse.Totals counted = totals.get();
+        users.set(counted.usersBytes());
+        leases.set(counted.leases() * LEASE_BYTES);
+        tenants.set(counted.addedTenants() * TENANT_BYTES);
     }
 
     boolean hasRoom() {
-        return usedBytes() < bytesMax;
+        return all.free() > 0;
     }
 
     boolean admitLease(int leasesOfTenant) {
-        return admit(LEASE_BYTES, leasesOfTenant < FEW_LEASES ? Long.MAX_VALUE : bytesMax);
+        return admit(LEASE_BYTES, leasesOfTenant < FEW_LEASES ? Long.MAX_VALUE : all.limit());
     }
 
-    /** New tenants leave a quarter to the leases and users of those that exist. */
     boolean admitTenant() {
-        return admit(TENANT_BYTES, bytesMax / 4 * 3);
+        return admit(TENANT_BYTES, tenantsBelowBytes);
     }
 
     private boolean admit(long bytes, long usedMax) {
-        boolean fits = usedBytes() + bytes <= usedMax;
+        boolean fits = all.used() + bytes <= usedMax;
         if (fits) {
-            admittedBytes.addAndGet(bytes);
+            admitted.add(bytes);
         }
         return fits;
-    }
-
-    private long usedBytes() {
-        return usersBytes() + leasesBytes() + tenantsBytes() + admittedBytes.get();
     }
 }

@@ -13,7 +13,7 @@ import io.metastore.node.runtime.NodeExecutors;
 import io.metastore.node.runtime.TaskScheduler;
 import io.metastore.node.state.Stores;
 import io.metastore.sharing.Budget;
-import io.metastore.sharing.HeapShares;
+import io.metastore.sharing.HeapUse;
 import io.metastore.sharing.SharedCache;
 import io.metastore.watch.WatchQuota;
 import io.metastore.watch.WatchTime;
@@ -70,7 +70,7 @@ public final class TenantShare {
                 new UserLimits(
                         stores,
                         member.tenants,
-                        HeapShares.usersBytes(member.heapBytes),
+                        HeapUse.USERS.shareBytes(member.heapBytes),
                         member.settings.bcryptCost());
         Proposer queue;
         if (hasOwnLimits) {

@@ -21,8 +21,8 @@
  *       {@link TenantProposer} gives each tenant one line in the queue for the log.
  *   <li>A <b>reservation</b> holds memory until it is released. Requests and responses reserve
  *       {@link MessageMemory}, and wait for it. Watchers and indexes reserve a part of a {@link
- *       io.metastore.sharing.Budget}. {@link io.metastore.sharing.HeapShares} divides the heap
- *       among them, and {@link HeapLedger} keeps their sum within it.
+ *       io.metastore.sharing.Budget}. {@link io.metastore.sharing.HeapUse} divides the heap among
+ *       them, and {@link HeapLedger} keeps their sum within it.
  * </ul>
  *
  * <p>{@link MemberLimits} has what the member allows all tenants together, and {@link TenantShare}

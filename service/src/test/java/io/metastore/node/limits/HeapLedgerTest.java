@@ -6,8 +6,7 @@ import com.google.protobuf.StringValue;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.WriteBatch;
 import io.metastore.engine.memory.MemoryEngine;
-import io.metastore.node.limits.HeapLedger.Use;
-import io.metastore.sharing.HeapShares;
+import io.metastore.sharing.HeapUse;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -17,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class HeapLedgerTest {
-    private final Map<Use, Long> used = new EnumMap<>(Use.class);
+    private final Map<HeapUse, Long> used = new EnumMap<>(HeapUse.class);
     private final MemoryEngine engine = MemoryEngine.forHeap(280_000);
 
     private HeapLedger ledger(long heapBytes, MessageMemory messages) {
@@ -28,18 +27,19 @@ final class HeapLedgerTest {
     @CsvSource({"256, true", "256, false", "512, true", "4096, true", "4096, false"})
     void all_shares_fit_into_the_heap_when_each_is_full(long mebibytes, boolean stateOnHeap) {
         long heap = mebibytes << 20;
-        var messages = new MessageMemory(HeapShares.messageBytes(heap, stateOnHeap), 1, 1, () -> 0);
+        var messages =
+                new MessageMemory(HeapUse.MESSAGES.shareBytes(heap, stateOnHeap), 1, 1, () -> 0);
         HeapLedger ledger = ledger(heap, messages);
-        used.put(Use.PROGRAM, HeapShares.OWN_BYTES);
-        used.put(Use.STATE, stateOnHeap ? HeapShares.stateBytes(heap) : 0);
-        used.put(Use.CACHES, HeapShares.cacheBytes(heap));
-        used.put(Use.LOG, HeapShares.logBytes(heap));
-        used.put(Use.WATCHES, HeapShares.watchBytes(heap));
+        used.put(HeapUse.PROGRAM, HeapUse.PROGRAM.shareBytes(heap));
+        used.put(HeapUse.STATE, HeapUse.STATE.shareBytes(heap, stateOnHeap));
+        used.put(HeapUse.CACHES, HeapUse.CACHES.shareBytes(heap));
+        used.put(HeapUse.LOG, HeapUse.LOG.shareBytes(heap));
+        used.put(HeapUse.WATCHES, HeapUse.WATCHES.shareBytes(heap));
         ledger.balance();
         assertThat(messages.lentBytes()).as("lent beside a full quota alone").isZero();
 
-        used.put(Use.INDEXES, HeapShares.indexBytes(0, heap));
-        used.put(Use.LEASES, HeapShares.residentBytes(heap, stateOnHeap));
+        used.put(HeapUse.INDEXES, HeapUse.INDEXES.shareBytes(heap));
+        used.put(HeapUse.LEASES, HeapUse.LEASES.shareBytes(heap, stateOnHeap));
         ledger.balance();
 
         long others = used.values().stream().mapToLong(Long::longValue).sum();
@@ -51,7 +51,7 @@ final class HeapLedgerTest {
         var messages = new MessageMemory(70_000, 1, 1, () -> 0);
         HeapLedger ledger = ledger(280_000, messages);
         var ended = new AtomicBoolean();
-        used.put(Use.STATE, 210_000L);
+        used.put(HeapUse.STATE, 210_000L);
         overwrite();
         try (var unused = engine.slowSnapshot(() -> ended.set(true))) {
             ledger.balance();
@@ -60,7 +60,7 @@ final class HeapLedgerTest {
             assertThat(messages.lentBytes()).isBetween(30_000L, 31_000L);
             assertThat(ended).isFalse();
 
-            used.put(Use.INDEXES, 30_000L);
+            used.put(HeapUse.INDEXES, 30_000L);
             ledger.balance();
             overwrite();
 

@@ -20,7 +20,7 @@ final class UserLimitsTest {
 
     private final Engine engine = new MemoryEngine();
     private final VirtualMember member = new VirtualMember(engine);
-    private long residentBytes = Long.MAX_VALUE;
+    private long heapBytes = Long.MAX_VALUE;
 
     @Test
     void a_tenant_has_a_quarter_of_the_memory() {
@@ -43,7 +43,7 @@ final class UserLimitsTest {
 
     @Test
     void users_get_no_room_that_leases_and_tenants_have_taken() {
-        residentBytes = 0;
+        heapBytes = 0;
 
         assertThat(hasRoom(withRoles("a", 1))).isFalse();
     }
@@ -68,7 +68,7 @@ final class UserLimitsTest {
         return new UserLimits(stores, member.node.tenants(), MEMORY_BYTES, 4)
                 .fitsInMemory(
                         addRole(tenant, 99),
-                        new ResidentMemory(residentBytes, member.node.tenants()::totals));
+                        new ResidentMemory(heapBytes, true, member.node.tenants()::totals));
     }
 
     private static Command addRole(Tenant tenant, int role) {

@@ -89,7 +89,7 @@ final class CallRewriter {
     }
 
     private @Nullable Handle replacement(String owner, String name, String descriptor) {
-        return owner.startsWith("java/") || owner.endsWith("/HeapShares") || name.equals("<init>")
+        return owner.startsWith("java/") || owner.endsWith("/HeapUse") || name.equals("<init>")
                 ? replacements.get(owner + "." + name + parameters(descriptor))
                 : null;
     }

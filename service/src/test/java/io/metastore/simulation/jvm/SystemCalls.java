@@ -1,5 +1,6 @@
 package io.metastore.simulation.jvm;
 
+import io.metastore.sharing.HeapUse;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.concurrent.CompletableFuture;
@@ -36,9 +37,12 @@ public final class SystemCalls {
         return 1 << 30;
     }
 
-    @Replaces("io/metastore/sharing/HeapShares.logBytes")
-    public static long logBytes(long heapBytes) {
-        return Jvm.current() == null ? heapBytes / 16 : Jvm.current().logBytes;
+    @Replaces("io/metastore/sharing/HeapUse.shareBytes")
+    public static long shareBytes(HeapUse use, long heapBytes) {
+        boolean ofLog = use == HeapUse.LOG || use == HeapUse.UNSYNCED || use == HeapUse.UNCOMMITTED;
+        return ofLog && Jvm.current() != null
+                ? Jvm.current().logBytes
+                : use.shareBytes(heapBytes, true);
     }
 
     @Replaces("java/util/concurrent/ThreadLocalRandom.nextInt")
