@@ -29,6 +29,7 @@ public final class TextInput extends Reader {
             "it contains NUL, so it is damaged, no text, or UTF-16 without a byte order mark; convert it to UTF-8";
 
     private final Reader decoded;
+    private boolean lineBegins = true;
 
     public TextInput(InputStream in) throws IOException {
         this(in, InputStream.nullInputStream());
@@ -98,13 +99,25 @@ public final class TextInput extends Reader {
     @Override
     public int read(char[] target, int offset, int length) throws IOException {
         try {
-            int count = decoded.read(target, offset, length);
-            for (int i = offset; i < offset + count; i++) {
-                if (target[i] == 0) {
-                    throw new IOException(HAS_NUL);
+            int kept = 0;
+            while (kept == 0 && length > 0) {
+                int count = decoded.read(target, offset, length);
+                if (count < 0) {
+                    return count;
+                }
+                for (int i = offset; i < offset + count; i++) {
+                    char next = target[i];
+                    if (next == 0) {
+                        throw new IOException(HAS_NUL);
+                    }
+                    // Joined files have more marks, which nobody sees in a password or a name.
+                    if (next != ByteOrderMark.UTF_BOM || !lineBegins) {
+                        target[offset + kept++] = next;
+                        lineBegins = next == '\n' || next == '\r';
+                    }
                 }
             }
-            return count;
+            return kept;
         } catch (CharacterCodingException e) {
             throw new IOException(
                     "it is not UTF-8, nor UTF-16 with a byte order mark; convert it to UTF-8", e);

@@ -24,6 +24,15 @@ final class TextInputTest {
     }
 
     @ParameterizedTest
+    @EnumSource
+    void the_marks_of_joined_files_are_no_part_of_a_line(SavedAs form) throws IOException {
+        byte[] saved = form.bytes("\uFEFFa\n\uFEFFb\uFEFF\n");
+
+        assertThat(TextInput.lines(new ByteArrayInputStream(saved)))
+                .containsExactly("a", "b\uFEFF");
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "610a5afc72, is not UTF-8",
         "610ac3, is not UTF-8",
