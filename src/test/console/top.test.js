@@ -105,7 +105,7 @@ test('each member has a row, and only the one that is the cause is marked', asyn
     'm1 CPU 31% Heap 120 MiB ≤ 1 s ≤ 2 ms 0%',
     'm2 Leader Slow CPU 31% Heap 120 MiB ≤ 4 ms ≤ 2 ms 78%',
     'm3 Slow CPU 31% Heap 120 MiB ≤ 1 s > 12.3 s 0%',
-    'm4 Too many measurements – – –',
+    'm4 Busy – – –',
     'm5 No response – – –',
   ]);
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);

@@ -260,7 +260,7 @@ export default {
   'top.member.unreachable': '{name} does not respond.',
   'top.member.busy': '{name} runs too many measurements.',
   'top.state.unreachable': 'No response',
-  'top.state.busy': 'Too many measurements',
+  'top.state.busy': 'Busy',
   'top.isSlow': 'Slow',
   'top.slow.paused': '{name} is slow: its process did not run for {percent} of the time.',
   'top.slow.disk': '{name} is slow: its disk syncs slowly.',
