@@ -55,26 +55,10 @@ spec:
         env:
         - name: "_JAVA_OPTIONS"
           value: "-Xms32m -Xmn16m -XX:MinHeapFreeRatio=10 -Dhttps.proxyHost=proxy"
-        - name: "AWS_ACCESS_KEY_ID"
-          valueFrom:
-            secretKeyRef:
-              key: "AWS_ACCESS_KEY_ID"
-              name: "s3-credentials"
         - name: "AWS_ACCESS_KEY_ID_FILE"
           value: "/etc/metastore/s3/AWS_ACCESS_KEY_ID"
-        - name: "AWS_SECRET_ACCESS_KEY"
-          valueFrom:
-            secretKeyRef:
-              key: "AWS_SECRET_ACCESS_KEY"
-              name: "s3-credentials"
         - name: "AWS_SECRET_ACCESS_KEY_FILE"
           value: "/etc/metastore/s3/AWS_SECRET_ACCESS_KEY"
-        - name: "AWS_SESSION_TOKEN"
-          valueFrom:
-            secretKeyRef:
-              key: "AWS_SESSION_TOKEN"
-              name: "s3-credentials"
-              optional: true
         - name: "AWS_SESSION_TOKEN_FILE"
           value: "/etc/metastore/s3/AWS_SESSION_TOKEN"
         image: "example.com/metastore:1.2.3"

@@ -44,6 +44,7 @@ spec:
         - "--from=https://a.example.com:2379,https://b.example.com:2379"
         - "--listen-metrics-url=http://0.0.0.0:2381"
         - "--work-dir=/tmp"
+        - "--all-tenants"
         - "--backup=s3://backups/first-continuous"
         - "--from-cacert=/etc/metastore/primary/ca.crt"
         - "--cacert=/etc/metastore/tls/ca.crt"
@@ -52,11 +53,6 @@ spec:
         - "--key-file=/etc/metastore/key/backup.key"
         - "--spool-bytes=8589934592"
         env:
-        - name: "METASTORE_FROM_PASSWORD"
-          valueFrom:
-            secretKeyRef:
-              key: "password"
-              name: "primary"
         - name: "METASTORE_FROM_PASSWORD_FILE"
           value: "/etc/metastore/primary/password"
         - name: "METASTORE_FROM_USER"

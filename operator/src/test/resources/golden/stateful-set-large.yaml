@@ -93,8 +93,10 @@ spec:
           value: "-Xmx2g"
         - name: "TZ"
           value: "UTC"
-        - name: "JDK_JAVA_OPTIONS"
-          value: "-Dmetastore.auto-repair=true -Dmetastore.override-file=/etc/metastore/settings/overrides"
+        - name: "METASTORE_AUTO_REPAIR"
+          value: "true"
+        - name: "METASTORE_OVERRIDE_FILE"
+          value: "/etc/metastore/settings/overrides"
         image: "example.com/metastore:2.0.0"
         livenessProbe:
           failureThreshold: 6

@@ -84,8 +84,10 @@ spec:
               key: "state"
               name: "small-join"
               optional: false
-        - name: "JDK_JAVA_OPTIONS"
-          value: "-Dmetastore.auto-repair=true -Dmetastore.override-file=/etc/metastore/settings/overrides"
+        - name: "METASTORE_AUTO_REPAIR"
+          value: "true"
+        - name: "METASTORE_OVERRIDE_FILE"
+          value: "/etc/metastore/settings/overrides"
         image: "example.com/metastore:1.2.3"
         livenessProbe:
           failureThreshold: 6

@@ -45,16 +45,12 @@ spec:
         - "--from=https://a.example.com:2379,https://b.example.com:2379"
         - "--yes"
         - "--work-dir=/tmp"
+        - "--all-tenants"
         - "--from-cacert=/etc/metastore/primary/ca.crt"
         - "--cacert=/etc/metastore/tls/ca.crt"
         - "--cert=/etc/metastore/tls/tls.crt"
         - "--key=/etc/metastore/tls/tls.key"
         env:
-        - name: "METASTORE_FROM_PASSWORD"
-          valueFrom:
-            secretKeyRef:
-              key: "password"
-              name: "primary"
         - name: "METASTORE_FROM_PASSWORD_FILE"
           value: "/etc/metastore/primary/password"
         - name: "METASTORE_FROM_USER"

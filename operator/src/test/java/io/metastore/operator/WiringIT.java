@@ -43,7 +43,7 @@ final class WiringIT {
     @TestHTTPResource("/q/")
     URI pages;
 
-    /** Its definitions lack a field each, as those of an earlier release do. */
+    /** Its definition of clusters lacks a field of the status, as that of 0.7.0 does. */
     public static final class ApiServer implements QuarkusTestResourceLifecycleManager {
         private FakeApiServer server;
 
@@ -54,7 +54,7 @@ final class WiringIT {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            server.undeclared.add("observedGeneration");
+            server.undeclared.add("expectedVoters");
             return Map.of(
                     "quarkus.kubernetes-client.api-server-url", server.config().getMasterUrl());
         }

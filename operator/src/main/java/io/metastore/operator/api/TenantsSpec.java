@@ -14,11 +14,6 @@ public record TenantsSpec(
         @JsonPropertyDescription(
                         "Whether the quotas of the tenants may add up to more than that of the cluster (default: false).")
                 @Nullable Boolean overcommit) {
-    /** The first level of a cluster at which it can have tenants. */
-    public static final int LEVEL = 7;
-
-    /** From this level on, a tenant can wait for its data, and one command promotes all. */
-    public static final int RECOVERY_LEVEL = 8;
 
     static final String NAME = "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$";
     static final TenantsSpec DEFAULT = new TenantsSpec(null, null);

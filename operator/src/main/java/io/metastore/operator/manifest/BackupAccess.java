@@ -54,7 +54,7 @@ record BackupAccess(
         List<EnvVar> all = new ArrayList<>(variables);
         for (String name :
                 List.of("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN")) {
-            all.add(variable(name, secret, name, name.equals("AWS_SESSION_TOKEN")));
+
             all.add(fileVariable(name, S3_DIRECTORY + "/" + name));
         }
         return new BackupAccess(address, options, all, mounts)
@@ -82,7 +82,7 @@ record BackupAccess(
                 new Mount(volume, KEY_DIRECTORY));
     }
 
-    /** A variable, because programs before 0.8.0 would exit at the flag. */
+    /** A variable, because 0.7.0 would exit at the flag. */
     BackupAccess allowingNoKey() {
         var allowed = new EnvVar("METASTORE_BACKUP_ALLOW_UNENCRYPTED", "true", null);
         return new BackupAccess(address, options, joined(variables, List.of(allowed)), mounts);
@@ -110,11 +110,8 @@ record BackupAccess(
                 case TlsSecrets.AUTHORITY -> flags.add("--from-cacert=" + file);
                 case TlsSecrets.CERTIFICATE -> flags.add("--from-cert=" + file);
                 case TlsSecrets.KEY -> flags.add("--from-key=" + file);
-                case "username" -> all.add(variable("METASTORE_FROM_USER", secret, entry, false));
-                case "password" -> {
-                    all.add(variable("METASTORE_FROM_PASSWORD", secret, entry, false));
-                    all.add(fileVariable("METASTORE_FROM_PASSWORD", file));
-                }
+                case "username" -> all.add(variable("METASTORE_FROM_USER", secret, entry));
+                case "password" -> all.add(fileVariable("METASTORE_FROM_PASSWORD", file));
                 default -> {}
             }
         }
@@ -147,19 +144,16 @@ record BackupAccess(
         return options;
     }
 
-    /**
-     * The kubelet renews files, but not variables. Programs that know this variable prefer its
-     * file. Older ones ignore it, whereas they would exit at a flag.
-     */
+    /** A secret is given as a file, because the kubelet renews files, but not variables. */
     private static EnvVar fileVariable(String name, String file) {
         return new EnvVar(name + "_FILE", file, null);
     }
 
-    private static EnvVar variable(String name, String secret, String key, boolean optional) {
+    private static EnvVar variable(String name, String secret, String key) {
         return new EnvVarBuilder()
                 .withName(name)
                 .withNewValueFrom()
-                .withNewSecretKeyRef(key, secret, optional ? Boolean.TRUE : null)
+                .withNewSecretKeyRef(key, secret, null)
                 .endValueFrom()
                 .build();
     }

@@ -7,8 +7,8 @@ import java.util.List;
 
 /** The job that succeeds only if the specified image can run at a level. */
 public final class ImageChecks {
-    /** Programs of level 0 fail because they do not know this flag. */
-    public static final String FLAG = "--require-level";
+    /** The name of the container of the job. */
+    public static final String CONTAINER = "image-check";
 
     /** Ends a job whose image cannot be pulled. */
     private static final long JOB_SECONDS_MAX = 900;
@@ -21,8 +21,8 @@ public final class ImageChecks {
     /** The name depends on the pod, so another image, level or pull secret gives another job. */
     public static Job job(MetaStoreCluster cluster, Images images, int level) {
         Names names = Names.of(cluster);
-        List<String> args = List.of("version", FLAG + "=" + level);
-        var tool = new Tool("image-check", args, List.of(), ToolJobs.smallResources(), List.of());
+        List<String> args = List.of("version", "--require-level=" + level);
+        var tool = new Tool(CONTAINER, args, List.of(), ToolJobs.smallResources(), List.of());
         Job job = ToolJobs.job(names.cluster(), cluster, images, tool);
         job.getMetadata()
                 .setName(names.imageJob(MemberPods.templateId(job.getSpec().getTemplate())));

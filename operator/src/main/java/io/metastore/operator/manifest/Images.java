@@ -19,6 +19,11 @@ public record Images(String repository, String version, @Nullable String pinned)
         return new Images(repository, version, image);
     }
 
+    /** Whether the image is the one that comes with the operator. */
+    public boolean isDefault(String image) {
+        return image.equals(repository + ":" + version);
+    }
+
     public String of(ClusterSpec spec) {
         if (pinned != null) {
             return pinned;

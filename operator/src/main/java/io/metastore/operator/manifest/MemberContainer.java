@@ -180,8 +180,7 @@ final class MemberContainer {
         if (RecoveryRequest.of(cluster).filter(RecoveryRequest::forcing).isPresent()) {
             env.add(new EnvVar("ETCD_FORCE_NEW_CLUSTER", "true", null));
             // 0.7.0 raises the revision only with this, and later members then save no snapshot
-            // besides that of the job. Older ones ignore it, and would refuse a flag or
-            // METASTORE_*.
+            // besides that of the job.
             env.add(new EnvVar("ETCD_FORCE_NEW_CLUSTER_BUMP", "true", null));
         }
         return env;

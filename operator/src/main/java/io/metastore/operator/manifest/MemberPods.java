@@ -54,11 +54,6 @@ public final class MemberPods {
         return member(pod).getImage();
     }
 
-    /** Whether the status of such a pod gets the end of the log when its member fails. */
-    public static boolean keepsLastWords(PodSpec pod) {
-        return LAST_WORDS.equals(member(pod).getTerminationMessagePolicy());
-    }
-
     /** The flags of the member in a pod, by their names. */
     public static Map<String, String> flags(PodSpec pod) {
         Map<String, String> flags = new TreeMap<>();
@@ -87,7 +82,7 @@ public final class MemberPods {
         member(base.getSpec()).setArgs(List.of());
         annotations.put(Names.BASE_ANNOTATION, templateId(base));
         template.getMetadata().setAnnotations(annotations);
-        MemberProperties.addProperties(cluster.getSpec(), template);
+        MemberSettings.addVariables(cluster.getSpec(), template);
         Standbys.addToken(cluster, template);
         // No part of the digest, because it is not worth a restart.
         member(template.getSpec()).setTerminationMessagePolicy(LAST_WORDS);
@@ -140,7 +135,7 @@ public final class MemberPods {
                         .endSpec()
                         .build();
         requireSpread(cluster.getSpec().spread(), names, template.getSpec());
-        MemberProperties.addChosen(cluster.getSpec(), template);
+        MemberSettings.addChosen(cluster.getSpec(), template);
         return template;
     }
 

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 
 /** The job that restores a backup to the volume of the first member. */
 public final class Restores {
-    private static final Pattern IMAGE_BEFORE_0_8 =
-            Pattern.compile(".*:v?0\\.[0-7]\\.[^/:]+(:\\p{XDigit}+)?");
+    private static final Pattern IMAGE_OF_0_7 =
+            Pattern.compile(".*:v?0\\.7\\.[^/:]+(:\\p{XDigit}+)?");
 
     /** A second restore lands above the first, unless the cluster has written faster than this. */
     private static final long REVISIONS_PER_SECOND = 10_000;
@@ -59,12 +59,12 @@ public final class Restores {
     }
 
     /**
-     * Programs before 0.8.0 repeat revisions after the restore of a snapshot, unless they are asked
-     * not to. Only the name tells a snapshot from a directory, which must not get these flags.
+     * 0.7.0 repeats revisions after the restore of a snapshot, unless it is asked not to. Only the
+     * name tells a snapshot from a directory, which must not get these flags.
      */
     private static List<String> raise(
             MetaStoreCluster cluster, RestoreSource source, String image) {
-        if (!IMAGE_BEFORE_0_8.matcher(image).matches()
+        if (!IMAGE_OF_0_7.matcher(image).matches()
                 || !String.valueOf(source.file()).endsWith(".db")) {
             return List.of();
         }

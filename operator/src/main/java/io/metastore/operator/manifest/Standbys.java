@@ -6,12 +6,10 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
-import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.Promotion;
 import io.metastore.operator.api.StandbyBackup;
 import io.metastore.operator.api.StandbySpec;
-import io.metastore.operator.api.TenantsSpec;
 import io.metastore.operator.manifest.ToolJobs.Tool;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,9 +55,8 @@ public final class Standbys {
         Names names = Names.of(cluster);
         List<String> args = new ArrayList<>(command(names, "follow", "--from=" + spec.from()));
         args.addAll(Agents.FLAGS);
-        if (followsTenants(cluster)) {
-            args.add("--all-tenants");
-        }
+        // 0.7.0 needs the flag.
+        args.add("--all-tenants");
         BackupAccess access = BackupAccess.NONE;
         StandbyBackup backup = spec.backup();
         if (backup != null) {
@@ -78,25 +75,6 @@ public final class Standbys {
         return follower;
     }
 
-    /** Programs before 0.8.0 need the flag, and those without tenants would exit at it. */
-    private static boolean followsTenants(MetaStoreCluster cluster) {
-        Integer level = cluster.getStatus() == null ? null : cluster.getStatus().level();
-        return level != null && level >= TenantsSpec.LEVEL;
-    }
-
-    public static boolean coversTenants(Job promotion) {
-        var pod = promotion.getSpec().getTemplate().getSpec();
-        return pod.getContainers().get(0).getArgs().contains("--all-tenants");
-    }
-
-    /** The program must know the flag, but the upgrade to its level need not be finished. */
-    private static boolean promotesTenants(MetaStoreCluster cluster) {
-        ClusterStatus status = cluster.getStatus();
-        return status != null
-                && Objects.requireNonNullElse(status.targetLevel(), 0)
-                        >= TenantsSpec.RECOVERY_LEVEL;
-    }
-
     /**
      * The job that carries out {@code promote}. A forced promotion needs nothing of the primary.
      *
@@ -111,9 +89,7 @@ public final class Standbys {
                 planned
                         ? command(names, "switch", from, "--yes", Agents.WORK_DIRECTORY)
                         : command(names, "promote", from, "--accept-data-loss");
-        if (promotesTenants(cluster)) {
-            args = BackupAccess.joined(args, List.of("--all-tenants"));
-        }
+        args = BackupAccess.joined(args, List.of("--all-tenants"));
         if (!planned && spec.lostTenants() != null && !spec.lostTenants().isEmpty()) {
             String lost = "--lost-tenants=" + String.join(",", spec.lostTenants());
             args = BackupAccess.joined(args, List.of(lost));

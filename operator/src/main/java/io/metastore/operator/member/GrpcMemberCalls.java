@@ -107,15 +107,11 @@ public final class GrpcMemberCalls implements MemberCalls {
                             .withDeadlineAfter(QUESTION_MILLIS_MAX, TimeUnit.MILLISECONDS)
                             .version(VersionRequest.getDefaultInstance()));
         } catch (StatusRuntimeException e) {
-            // Programs of level 0 do not have this service.
-            return isUnknown(e)
+            // A program without this service counts as one of level 0, which is too old.
+            return e.getStatus().getCode() == Status.Code.UNIMPLEMENTED
                     ? Optional.of(VersionResponse.getDefaultInstance())
                     : Optional.empty();
         }
-    }
-
-    private static boolean isUnknown(StatusRuntimeException e) {
-        return e.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
     }
 
     private static MemberDuties duties(StatusResponse status, VersionResponse version) {
@@ -129,47 +125,25 @@ public final class GrpcMemberCalls implements MemberCalls {
                                                 ? 0
                                                 : Long.parseUnsignedLong(alarm.group(1)))
                         .collect(Collectors.toSet());
-        return new MemberDuties(
-                corrupt,
-                version.getCanRepair(),
-                version.getRepairObstacle(),
-                version.hasLeaderPriority());
+        return new MemberDuties(corrupt, version.getRepairObstacle());
     }
 
     @Override
     public Optional<ModeReport> mode(MemberAddress address) {
         var request = StandbyStatusRequest.getDefaultInstance();
-        try {
-            return Optional.of(
-                    ModeReport.of(
-                            call(
-                                    address,
-                                    AdminGrpc.getStandbyStatusMethod(),
-                                    request,
-                                    QUESTION_MILLIS_MAX)));
-        } catch (StatusRuntimeException e) {
-            return isUnknown(e) ? Optional.of(ModeReport.UNSUPPORTED) : Optional.empty();
-        }
+        return question(address, AdminGrpc.getStandbyStatusMethod(), request, QUESTION_MILLIS_MAX)
+                .map(ModeReport::of);
     }
 
     @Override
-    public Optional<Lineage> lineage(MemberAddress address) {
+    public Lineage lineage(MemberAddress address) {
         var request = HistoryRequest.getDefaultInstance();
-        try {
-            var told =
-                    call(address, AdminGrpc.getHistoryMethod(), request, QUESTION_MILLIS_MAX)
-                            .getHistory();
-            long seconds = told.getUnixSeconds();
-            Instant began = seconds == 0 ? Instant.MAX : Instant.ofEpochSecond(seconds);
-            return told.getId() == 0
-                    ? Optional.empty()
-                    : Optional.of(new Lineage(told.getId(), began));
-        } catch (StatusRuntimeException e) {
-            if (isUnknown(e)) {
-                return Optional.empty();
-            }
-            throw new MemberCallException("History", address.target(), e);
-        }
+        var told =
+                require(address, AdminGrpc.getHistoryMethod(), request, QUESTION_MILLIS_MAX)
+                        .getHistory();
+        long seconds = told.getUnixSeconds();
+        return new Lineage(
+                told.getId(), seconds == 0 ? Instant.MAX : Instant.ofEpochSecond(seconds));
     }
 
     @Override

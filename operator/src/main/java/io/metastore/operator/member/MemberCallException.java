@@ -23,7 +23,6 @@ public final class MemberCallException extends RuntimeException {
     }
 
     static ErrorReason reasonOf(Throwable failure) {
-        return ErrorReasons.of(failure)
-                .orElseGet(() -> ReleasedWords.reason(Status.fromThrowable(failure)));
+        return ErrorReasons.of(failure).orElse(ErrorReason.REASON_UNSPECIFIED);
     }
 }

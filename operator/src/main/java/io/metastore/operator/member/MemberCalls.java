@@ -15,11 +15,11 @@ public interface MemberCalls {
     Optional<ModeReport> mode(MemberAddress address);
 
     /**
-     * The ID of the lineage that the data belongs to; empty if the program knows no lineages.
+     * The lineage that the data belongs to.
      *
      * @throws MemberCallException if the call was rejected or not answered
      */
-    Optional<Lineage> lineage(MemberAddress address);
+    Lineage lineage(MemberAddress address);
 
     /** The linearizable member list; empty if the member cannot read it. */
     Optional<List<MemberEntry>> members(MemberAddress address);

@@ -18,13 +18,10 @@ public record ModeReport(
         long lagRevisions,
         Stage stage,
         String obstacle) {
-    /** Of a program or a level that has no standby. */
-    public static final ModeReport UNSUPPORTED =
-            new ModeReport(Mode.Primary, "", 0, 0, Stage.Unsupported, "");
 
     /** What has happened last. */
     public enum Stage {
-        Unsupported,
+
         /** Nothing arrives. */
         Idle,
         Following,
@@ -36,9 +33,7 @@ public record ModeReport(
     }
 
     static ModeReport of(StandbyStatusResponse response) {
-        if (response.getImportBytesMax() == 0) {
-            return UNSUPPORTED;
-        }
+
         StandbyState state = response.getState();
         Mode mode =
                 switch (state.getMode()) {

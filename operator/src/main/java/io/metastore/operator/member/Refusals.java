@@ -50,7 +50,6 @@ final class Refusals {
     static List<MemberTrouble> troubles(StatusResponse status) {
         return status.getErrorsList().stream()
                 .flatMap(error -> MemberTrouble.parse(error).stream())
-                .map(told -> told.cause() == null ? ReleasedWords.trouble(told.text()) : told)
                 .toList();
     }
 

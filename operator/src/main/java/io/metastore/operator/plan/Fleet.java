@@ -3,17 +3,12 @@ package io.metastore.operator.plan;
 /**
  * The stateful set: its number of pods and the template for new ones.
  *
- * @param incomplete whether the template lacks something that is not worth a restart
  * @param missingPod the trouble of each pod that it should have and does not
  * @param otherClaimSize whether it creates claims of another size than the desired one
  */
-public record Fleet(
-        int replicas,
-        String template,
-        boolean incomplete,
-        Trouble missingPod,
-        boolean otherClaimSize) {
+public record Fleet(int replicas, String template, Trouble missingPod, boolean otherClaimSize) {
+
     public Fleet(int replicas, String template) {
-        this(replicas, template, false, Trouble.RESTARTING, false);
+        this(replicas, template, Trouble.RESTARTING, false);
     }
 }

@@ -38,7 +38,10 @@ public record Health(
                 expected,
                 outage,
                 fault.filter(problem -> problem.reason() != Reason.Starting).or(() -> missing),
-                fault.map(problem -> excused(state, problem)).or(() -> difference(state)));
+                state.upgrade().image().holdsStart()
+                        ? heldImage(state)
+                        : fault.map(problem -> excused(state, problem))
+                                .or(() -> difference(state)));
     }
 
     private static Optional<Problem> outageOf(ObservedState state) {
@@ -141,6 +144,10 @@ public record Health(
         if (desired.rolls() && !state.pods().stream().allMatch(state::hasCurrentTemplate)) {
             return problem(Reason.Updating, "not all pods have the specified template");
         }
+        return heldImage(state);
+    }
+
+    private static Optional<Problem> heldImage(ObservedState state) {
         ImageVerdict image = state.upgrade().image();
         return switch (image.stage()) {
             case Accepted, Queued -> Optional.empty();

@@ -161,8 +161,7 @@ public record ObservedState(
                 upgrade,
                 recovery,
                 trial,
-                fleet.map(
-                        set -> new Fleet(set.replicas(), present, false, set.missingPod(), false)),
+                fleet.map(set -> new Fleet(set.replicas(), present, set.missingPod(), false)),
                 joinList,
                 pods,
                 volumes,

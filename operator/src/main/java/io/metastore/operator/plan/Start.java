@@ -34,6 +34,9 @@ final class Start {
         if (state.fleet().isPresent()) {
             return Optional.empty();
         }
+        if (state.upgrade().image().holdsStart()) {
+            return Upgrade.heldImage(state);
+        }
         int held = podsOfVolumes(state);
         boolean existing = held > 0 || state.joinList().filter(JoinList::existing).isPresent();
         Optional<Decision> restore = existing ? Optional.empty() : restore(state);
@@ -92,7 +95,6 @@ final class Start {
     static Optional<Decision> template(ObservedState state) {
         boolean current =
                 state.fleet()
-                        .filter(fleet -> !fleet.incomplete())
                         .filter(fleet -> fleet.template().equals(state.desired().template()))
                         .isPresent();
         return current

@@ -956,7 +956,8 @@ final class OperatorIT {
 
     @Test
     @Order(33)
-    void a_cluster_of_the_last_release_is_upgraded_and_then_rejects_that_image() throws Exception {
+    void a_cluster_begins_with_the_last_release_but_no_older_one_and_is_upgraded()
+            throws Exception {
         assertThat(System.getProperty("e2e.release"))
                 .as("-De2e.release=$(src/test/builders/build.sh release)")
                 .isNotNull();
@@ -965,33 +966,64 @@ final class OperatorIT {
                 apiVersion: metastore.io/v1alpha1
                 kind: MetaStoreCluster
                 metadata: {name: old, namespace: default}
-                spec: {replicas: 1, version: release}
+                spec: {replicas: 1, version: older}
                 """);
+        lab.await("the rejection", () -> hasReason("old", "Ready", "ImageRejected"));
+        assertThat(lab.status("old").step()).contains("its highest level is 8");
+        assertThat(lab.members("old")).isEmpty();
+
+        lab.patch("old", "{\"version\":\"release\"}");
         lab.await("one member", () -> lab.isSettled("old", 1));
         Kv.put(lab.addressOf("old-0"), KEY, VALUE);
-        int before = lab.status("old").level();
+        String release = lab.status("old").programVersion();
+        upgradeWithAllMembersStopped();
+        assertThat(lab.status("old").programVersion()).isNotEqualTo(release);
 
+        lab.patch("old", "{\"version\":\"release\"}");
+        lab.await("the way back", () -> lab.isSettled("old", 1));
+        assertThat(lab.status("old").programVersion()).isEqualTo(release);
         lab.patch("old", "{\"version\":null}");
         lab.await("this build", () -> lab.isSettled("old", 1));
-        int highest = lab.status("old").targetLevel();
-        assertThat(highest).isEqualTo(lab.status("from-s3").level());
-        assertThat(lab.status("old").level()).isEqualTo(before);
-
-        lab.patch("old", "{\"upgrade\":{\"finish\":\"Immediately\"}}");
-        lab.await("the highest level", () -> lab.status("old").level() == highest);
 
         List<String> pods = KubeLab.uids(lab.members("old"));
-        if (highest > before) {
-            lab.patch("old", "{\"version\":\"release\"}");
-            lab.await(
-                    "the rejection",
-                    () ->
-                            KubeLab.condition(lab.status("old"), "ImageAccepted")
-                                    .getStatus()
-                                    .equals("False"));
-        }
+        lab.patch("old", "{\"version\":\"older\"}");
+        lab.await("the rejection", () -> hasReason("old", "ImageAccepted", "Rejected"));
         assertThat(KubeLab.uids(lab.members("old"))).isEqualTo(pods);
         assertThat(Kv.get(lab.addressOf("old-0"), KEY)).isEqualTo(VALUE);
+        assertThat(
+                        lab.kubectl("get", "events", "--field-selector=reason=TooOld", "-o", "name")
+                                .lines())
+                .hasSize(1);
+    }
+
+    private static boolean hasReason(String cluster, String type, String reason) {
+        return lab.cluster(cluster)
+                .lastCondition(type)
+                .filter(condition -> condition.getReason().equals(reason))
+                .isPresent();
+    }
+
+    /** The steps of the manual. The status stands in for an old member, once that has stopped. */
+    private static void upgradeWithAllMembersStopped() throws Exception {
+        lab.patch("old", "{\"paused\":true}");
+        lab.await("the pause", () -> hasReason("old", "Progressing", "Paused"));
+        lab.kubectl("scale", "statefulset/old", "--replicas=0");
+        lab.await(
+                "no pod", () -> lab.members("old").isEmpty() && lab.status("old").replicas() == 0);
+        lab.kubectl(
+                "patch",
+                "msc/old",
+                "--subresource=status",
+                "--type=merge",
+                "-p",
+                "status: {programVersion: 0.6.0}");
+        lab.await("the refusal", () -> hasReason("old", "Ready", "TooOld"));
+
+        lab.patch("old", "{\"paused\":false,\"version\":\"new\"}");
+        String image = lab.status("old").image().replace(":release", ":new");
+        lab.kubectl("set", "image", "statefulset/old", "metastore=" + image);
+        lab.kubectl("scale", "statefulset/old", "--replicas=1");
+        lab.await("the new image", () -> lab.isSettled("old", 1));
     }
 
     @Test

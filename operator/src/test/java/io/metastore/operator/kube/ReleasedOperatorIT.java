@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** This operator takes over from that of release 0.6.0, whose image the members keep. */
+/** This operator takes over from that of release 0.7.0, whose image the members keep. */
 @Tag("released-operator")
 final class ReleasedOperatorIT {
     private static final String NAME = "old";
@@ -157,6 +157,6 @@ final class ReleasedOperatorIT {
         assertThat(lab.kubectl("wait", "msc/old", "--for=condition=Recovered", "--timeout=5m"))
                 .contains("condition met");
         assertThat(KubeLab.condition(lab.status(NAME), "Recovered").getMessage())
-                .contains("restart clients that watch");
+                .contains("the revision was raised");
     }
 }

@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -234,21 +233,20 @@ final class ManifestTest {
     }
 
     @Test
-    void the_options_of_the_user_follow_the_properties_of_the_operator() {
+    void the_settings_of_the_operator_replace_variables_of_the_user() {
         String spec =
-                SMALL.replace("3}", "3, pod: {env: [{name: JDK_JAVA_OPTIONS, value: -Da=b}]}}");
+                SMALL.replace("3}", "3, pod: {env: [{name: METASTORE_AUTO_REPAIR, value: 'no'}]}}");
         assertThat(variables(MemberPods.template(cluster(spec), IMAGES)))
-                .endsWith(
-                        "USER_JDK_JAVA_OPTIONS=-Da=b",
-                        "JDK_JAVA_OPTIONS=-Dmetastore.auto-repair=true"
-                                + " -Dmetastore.override-file=/etc/metastore/settings/overrides"
-                                + " $(USER_JDK_JAVA_OPTIONS)");
+                .filteredOn(variable -> variable.startsWith("METASTORE_"))
+                .containsExactly(
+                        "METASTORE_AUTO_REPAIR=true",
+                        "METASTORE_OVERRIDE_FILE=/etc/metastore/settings/overrides");
         assertThat(
                         variables(
                                 MemberPods.template(
                                         cluster(SMALL.replace("3}", "3, autoRepair: false}")),
                                         IMAGES)))
-                .noneMatch(variable -> variable.contains("auto-repair"));
+                .noneMatch(variable -> variable.contains("AUTO_REPAIR"));
     }
 
     @Test
@@ -325,7 +323,8 @@ final class ManifestTest {
         assertThat(pod.getMetadata().getLabels()).containsKey("team").doesNotContainKey("apart");
         assertThat(variables(pod))
                 .contains("TZ=UTC", "_JAVA_OPTIONS=-Dhttps.proxyHost=proxy -Dnote=\"a -Xb\"")
-                .doesNotContain("AWS_ACCESS_KEY_ID=other");
+                .as("a file, which overrides the variable of the user")
+                .contains("AWS_ACCESS_KEY_ID_FILE=/etc/metastore/s3/AWS_ACCESS_KEY_ID");
     }
 
     private static List<String> variables(PodTemplateSpec pod) {
@@ -371,7 +370,7 @@ final class ManifestTest {
     }
 
     @Test
-    void secrets_are_files_that_get_renewed_and_variables_for_older_programs() {
+    void secrets_are_files_that_get_renewed() {
         MetaStoreCluster standby =
                 cluster(STANDBY.replace("bucket: backups", "bucket: b, credentialsSecret: keys"));
 
@@ -379,12 +378,11 @@ final class ManifestTest {
 
         assertThat(variables(pod))
                 .contains(
-                        "AWS_ACCESS_KEY_ID=null",
                         "AWS_ACCESS_KEY_ID_FILE=/etc/metastore/s3/AWS_ACCESS_KEY_ID",
                         "AWS_SECRET_ACCESS_KEY_FILE=/etc/metastore/s3/AWS_SECRET_ACCESS_KEY",
                         "AWS_SESSION_TOKEN_FILE=/etc/metastore/s3/AWS_SESSION_TOKEN",
-                        "METASTORE_FROM_PASSWORD=null",
-                        "METASTORE_FROM_PASSWORD_FILE=/etc/metastore/primary/password");
+                        "METASTORE_FROM_PASSWORD_FILE=/etc/metastore/primary/password")
+                .doesNotContain("AWS_SECRET_ACCESS_KEY=null", "METASTORE_FROM_PASSWORD=null");
         assertThat(pod.getSpec().getContainers().get(0).getVolumeMounts())
                 .extracting(VolumeMount::getMountPath)
                 .contains("/etc/metastore/s3", "/etc/metastore/primary");
@@ -530,7 +528,7 @@ final class ManifestTest {
         "b:0.7.0, a-continuous, false",
         "b:0.8.0, a.db, false"
     })
-    void an_older_program_is_asked_to_raise_the_revision_of_a_snapshot(
+    void the_previous_release_is_asked_to_raise_the_revision_of_a_snapshot(
             String image, String file, boolean asked) {
         String spec = "3, image: '%s', restore: {claimName: a, file: %s}}".formatted(image, file);
         MetaStoreCluster restored = cluster(SMALL.replace("3}", spec));
@@ -542,27 +540,6 @@ final class ManifestTest {
         assertThat(pod.getContainers().get(0).getArgs())
                 .filteredOn(flag -> flag.matches("--(bump|mark)-.*"))
                 .isEqualTo(asked ? raising : List.of());
-    }
-
-    @Test
-    void a_standby_follows_all_tenants_if_its_program_can() {
-        MetaStoreCluster standby =
-                cluster(
-                        "metadata: {name: b, namespace: team}\nspec: {standby: {from: 'http://a:1'}}");
-        Supplier<List<String>> flags =
-                () ->
-                        Standbys.follower(standby, IMAGES, Set.of(), "")
-                                .getSpec()
-                                .getTemplate()
-                                .getSpec()
-                                .getContainers()
-                                .get(0)
-                                .getArgs();
-
-        standby.setStatus(Serialization.unmarshal("level: 6", ClusterStatus.class));
-        assertThat(flags.get()).doesNotContain("--all-tenants");
-        standby.setStatus(Serialization.unmarshal("level: 7", ClusterStatus.class));
-        assertThat(flags.get()).contains("--all-tenants");
     }
 
     @Test

@@ -33,8 +33,7 @@ final class RefusalsTest {
         "'', 1.0, DisksFull",
         "'', 2, DisksFull",
         "memberID:7 alarm:NOSPACE, 0, NoSpace",
-        "not ready: in other words (cause=commit), 0, WritesStuck",
-        "not ready: no majority has stored a write for 12 s, 0, WritesStuck"
+        "not ready: in other words (cause=commit), 0, WritesStuck"
     })
     void the_status_and_the_metrics_of_the_leader_tell_why_writes_fail(
             String error, String level, Refusal expected) throws IOException {

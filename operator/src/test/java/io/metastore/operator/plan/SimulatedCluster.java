@@ -213,7 +213,6 @@ final class SimulatedCluster {
                                 new Fleet(
                                         set.replicas(),
                                         set.template(),
-                                        false,
                                         set.missingPod(),
                                         otherClaimSize)),
                 joinList,

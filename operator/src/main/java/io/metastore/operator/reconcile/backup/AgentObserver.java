@@ -12,7 +12,6 @@ import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.manifest.BackupAgents;
 import io.metastore.operator.manifest.BackupKeys;
 import io.metastore.operator.manifest.Names;
-import io.metastore.operator.member.ReleasedWords;
 import io.metastore.operator.reconcile.Conditions;
 import io.metastore.operator.reconcile.Finding;
 import io.metastore.operator.reconcile.JobTroubles;
@@ -88,13 +87,10 @@ public final class AgentObserver {
         long second = restorable.get().longValue();
         String advice = "; see kubectl logs " + agent;
         var ready = pod.flatMap(running -> get(running, "/readyz")).orElse(new Response(false, ""));
-        boolean trouble =
-                value(metrics, AgentMetrics.LOCATION_TROUBLE)
-                        .map(flag -> flag > 0)
-                        .orElseGet(() -> ReleasedWords.hasLocationTrouble(ready.text()));
+        boolean trouble = value(metrics, AgentMetrics.LOCATION_TROUBLE).orElse(0.0) > 0;
         String until = second == 0 ? null : Instant.ofEpochSecond(second).toString();
         var status = new ContinuousStatus(location, until, known(cluster, location).verification());
-        // An agent before 0.8.0 lacks the metric, and runs with a key only where it is needed.
+        // An agent of 0.7.0 lacks the metric, and runs with a key only where it is needed.
         Optional<Finding> encryption =
                 value(metrics, AgentMetrics.ENCRYPTED)
                         .map(flag -> flag > 0)

@@ -21,7 +21,6 @@ import io.metastore.operator.reconcile.ErrorStatus;
 import io.metastore.operator.reconcile.Events;
 import io.metastore.operator.reconcile.Retries;
 import io.metastore.operator.reconcile.StatusPatch;
-import io.metastore.operator.reconcile.StatusSchema;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -41,13 +40,11 @@ public final class BackupReconciler implements Reconciler<MetaStoreBackup> {
     private final BackupJobs jobs;
     private final Events events;
     private final Clock clock;
-    private final StatusSchema<BackupStatus> schema;
 
     BackupReconciler(BackupJobs jobs, Events events, Clock clock) {
         this.clock = clock;
         this.jobs = jobs;
         this.events = events;
-        this.schema = new StatusSchema<>(BackupStatus.class, clock);
     }
 
     @Override
@@ -73,7 +70,7 @@ public final class BackupReconciler implements Reconciler<MetaStoreBackup> {
         if (before != null && before.hasEnded()) {
             return describeEnded(backup, before);
         }
-        BackupStatus status = schema.fit(withReadiness(backup, jobs.advance(backup)));
+        BackupStatus status = withReadiness(backup, jobs.advance(backup));
         if (status.equals(before)) {
             return UpdateControl.<MetaStoreBackup>noUpdate().rescheduleAfter(WHILE_UNFINISHED);
         }
@@ -85,7 +82,7 @@ public final class BackupReconciler implements Reconciler<MetaStoreBackup> {
     /** A backup that has ended under an operator before 0.6.0 lacks its condition. */
     private UpdateControl<MetaStoreBackup> describeEnded(
             MetaStoreBackup backup, BackupStatus before) {
-        BackupStatus status = schema.fit(withReadiness(backup, before));
+        BackupStatus status = withReadiness(backup, before);
         return status.equals(before)
                 ? UpdateControl.noUpdate()
                 : UpdateControl.patchStatus(StatusPatch.of(new MetaStoreBackup(), backup, status));
@@ -119,9 +116,7 @@ public final class BackupReconciler implements Reconciler<MetaStoreBackup> {
     @Override
     public ErrorStatusUpdateControl<MetaStoreBackup> updateErrorStatus(
             MetaStoreBackup backup, Context<MetaStoreBackup> context, Exception failure) {
-        if (schema.learnFrom(failure)) {
-            return ErrorStatusUpdateControl.noStatusUpdate();
-        }
+
         return new ErrorStatus(failure, clock)
                 .patch(new MetaStoreBackup(), backup, BackupStatus.class);
     }

@@ -68,9 +68,7 @@ public class BackupScheduler {
         if (desired == null || desired.schedule() == null) {
             return;
         }
-        // For a program without lineages, the UID at least tells a new resource from an old one.
-        long standIn = Integer.toUnsignedLong(cluster.getMetadata().getUid().hashCode());
-        Lineage lineage = calls.lineage(leader).orElse(new Lineage(standIn, Instant.MAX));
+        Lineage lineage = calls.lineage(leader);
         BackupPlan plan =
                 new BackupPlan(
                         cluster.getMetadata().getName(),

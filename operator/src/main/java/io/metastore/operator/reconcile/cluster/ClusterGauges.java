@@ -70,7 +70,7 @@ public class ClusterGauges {
                 .ifPresent(time -> values.put("observed.timestamp.seconds", seconds(time)));
     }
 
-    /** The status of an older operator or definition has no time of its observation. */
+    /** For a status that has no time of an observation. */
     private static Optional<String> unseenSince(ClusterStatus status) {
         return Optional.ofNullable(status.conditions()).orElse(List.of()).stream()
                 .filter(

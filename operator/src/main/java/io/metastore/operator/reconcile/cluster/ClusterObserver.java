@@ -22,7 +22,6 @@ import io.metastore.operator.member.MemberReport;
 import io.metastore.operator.member.MemberResponse;
 import io.metastore.operator.plan.DesiredState;
 import io.metastore.operator.plan.Fleet;
-import io.metastore.operator.plan.ImageVerdict;
 import io.metastore.operator.plan.Member;
 import io.metastore.operator.plan.ObservedState;
 import io.metastore.operator.plan.Restore;
@@ -34,6 +33,7 @@ import io.metastore.operator.reconcile.JobState;
 import io.metastore.operator.reconcile.JobTroubles;
 import io.metastore.operator.reconcile.MemberConnections;
 import io.metastore.operator.reconcile.PodReports;
+import io.metastore.operator.reconcile.TooOld;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Instant;
@@ -87,7 +87,9 @@ public class ClusterObserver {
         pods.forEach(
                 (ordinal, pod) -> PodReports.target(pod).ifPresent(t -> targets.put(ordinal, t)));
         Map<Integer, MemberAddress> addresses = connections.to(cluster, targets);
-        Map<Integer, MemberResponse> responses = podReports.ask(addresses);
+        Optional<ConfigMap> joinList =
+                Optional.ofNullable(objects.named(client.configMaps(), names.joinList()).get());
+        Map<Integer, MemberResponse> responses = ask(addresses, joinList);
         Map<Integer, MemberReport> reports = new TreeMap<>();
         responses.forEach(
                 (ordinal, response) -> response.report().ifPresent(r -> reports.put(ordinal, r)));
@@ -98,15 +100,16 @@ public class ClusterObserver {
                         reports,
                         podReports.members(addresses, reports),
                         statefulSet(objects),
+                        joinList,
                         byOrdinal(objects.claims(), names.claims()));
         Optional<ClusterStatus> before = Optional.ofNullable(cluster.getStatus());
-        int level = Levels.level(before, reports.values()).orElse(0);
+        Optional<Integer> level = Levels.level(before, reports.values());
         ImageChoice image =
                 imageGate.choose(
                         cluster,
                         level,
                         seen.set().map(set -> set.getSpec().getTemplate()),
-                        seen.capableOf(level),
+                        seen.capableOf(level.orElse(TooOld.LEVEL)),
                         queue);
         Instant now = clock.instant();
         boolean complete = seen.isComplete(names, image.template());
@@ -128,7 +131,22 @@ public class ClusterObserver {
                 levels,
                 Spreading.of(state, pods, nodes),
                 sizes,
-                Evictions.due(state, pods, now));
+                Evictions.due(state, pods, now),
+                TooOld.observed(cluster, reports, seen.images()));
+    }
+
+    /** The first member of a new cluster is still starting while 0.7.0 has not raised its level. */
+    private Map<Integer, MemberResponse> ask(
+            Map<Integer, MemberAddress> addresses, Optional<ConfigMap> joinList) {
+        Map<Integer, MemberResponse> responses = new TreeMap<>(podReports.ask(addresses));
+        if (joinList.map(Observations::joinList).filter(list -> !list.existing()).isPresent()) {
+            responses.replaceAll(
+                    (ordinal, response) ->
+                            response.report().filter(TooOld::keepsLowerLevel).isPresent()
+                                    ? new MemberResponse(Optional.empty(), true)
+                                    : response);
+        }
+        return responses;
     }
 
     /** The pods and what their members have said, by ordinal. */
@@ -138,12 +156,19 @@ public class ClusterObserver {
             Map<Integer, MemberReport> reports,
             Optional<List<MemberEntry>> entries,
             Optional<StatefulSet> set,
+            Optional<ConfigMap> joinList,
             Map<Integer, PersistentVolumeClaim> claims) {
         /** The digest of a pod's template, or none if the pod has to restart anyway. */
-        String template(Pod pod, boolean repairs) {
+        String template(Pod pod) {
             boolean asked =
                     set.isPresent() && Observations.awaitsRestart(pod.getMetadata(), set.get());
-            return asked ? "" : Repairs.template(pod.getMetadata(), repairs);
+            return asked ? "" : Observations.template(pod.getMetadata());
+        }
+
+        Map<Integer, String> images() {
+            Map<Integer, String> images = new TreeMap<>();
+            pods.forEach((ordinal, pod) -> images.put(ordinal, MemberPods.image(pod.getSpec())));
+            return images;
         }
 
         List<Pod> capableOf(int level) {
@@ -180,15 +205,10 @@ public class ClusterObserver {
 
     private ObservedState state(
             MetaStoreCluster cluster, Seen seen, String template, Upgrade upgrade, Sizes sizes) {
-        boolean accepted = upgrade.image().stage() == ImageVerdict.Stage.Accepted;
-        boolean repairs =
-                seen.reports().values().stream().anyMatch(report -> report.duties().canRepair())
-                        && accepted;
+
         Names names = Names.of(cluster);
         Map<Integer, Pod> pods = seen.pods();
-        var objects = new ClusterObjects(client, names);
-        Optional<ConfigMap> joinList =
-                Optional.ofNullable(objects.named(client.configMaps(), names.joinList()).get());
+        Optional<ConfigMap> joinList = seen.joinList();
         long bytes =
                 Quantity.getAmountInBytes(
                                 new Quantity(cluster.getSpec().storageOrDefault().sizeOrDefault()))
@@ -207,7 +227,7 @@ public class ClusterObserver {
             } else if (!plain.ready()) {
                 plain = plain.withTrouble(memberTroubles.ofUnready(pod.getValue()));
             }
-            observed.add(plain.withTemplate(seen.template(pod.getValue(), repairs)));
+            observed.add(plain.withTemplate(seen.template(pod.getValue())));
         }
         List<Volume> volumes = new ArrayList<>();
         for (var claim : seen.claims().entrySet()) {
@@ -223,7 +243,7 @@ public class ClusterObserver {
                 Recoveries.observe(client, cluster)
                         .map(recovery -> recovery.heldBy(sizes.memoryObstacle())),
                 trials.observe(cluster, observed),
-                seen.set().map(set -> fleet(set, pods.keySet(), repairs, accepted, bytes)),
+                seen.set().map(set -> fleet(set, pods.keySet(), bytes)),
                 joinList.map(Observations::joinList),
                 observed,
                 volumes,
@@ -268,18 +288,11 @@ public class ClusterObserver {
                 .filter(set -> set.getMetadata().getDeletionTimestamp() == null);
     }
 
-    /** The template stays as it is until the image is accepted. */
-    private Fleet fleet(
-            StatefulSet set,
-            Set<Integer> pods,
-            boolean repairs,
-            boolean accepted,
-            long claimBytes) {
-        var template = set.getSpec().getTemplate();
+    private Fleet fleet(StatefulSet set, Set<Integer> pods, long claimBytes) {
+
         return new Fleet(
                 set.getSpec().getReplicas(),
-                Repairs.template(template.getMetadata(), repairs),
-                accepted && !MemberPods.keepsLastWords(template.getSpec()),
+                Observations.template(set.getSpec().getTemplate().getMetadata()),
                 memberTroubles.ofMissingPod(set, pods),
                 Quantity.getAmountInBytes(StatefulSets.claimSize(set)).longValue() != claimBytes);
     }

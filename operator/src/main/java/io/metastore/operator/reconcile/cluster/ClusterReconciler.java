@@ -36,7 +36,7 @@ import io.metastore.operator.reconcile.Failures;
 import io.metastore.operator.reconcile.Finding;
 import io.metastore.operator.reconcile.Retries;
 import io.metastore.operator.reconcile.StatusPatch;
-import io.metastore.operator.reconcile.StatusSchema;
+import io.metastore.operator.reconcile.TooOld;
 import io.metastore.operator.reconcile.backup.BackupScheduler;
 import io.metastore.operator.reconcile.cluster.dependent.BackupAgent;
 import io.metastore.operator.reconcile.cluster.dependent.BackupAgentService;
@@ -100,7 +100,7 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
     private final SiteKeeper sites;
     private final PodSettings settings;
     private final Reporter reporter;
-    private final StatusSchema<ClusterStatus> schema;
+    private final StatusSchema schema;
 
     ClusterReconciler(
             ClusterSecurity security,
@@ -118,7 +118,7 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
         this.stepTaker = stepTaker;
         this.backupScheduler = backupScheduler;
         this.reporter = reporter;
-        this.schema = new StatusSchema<>(ClusterStatus.class, clock);
+        this.schema = new StatusSchema(clock);
     }
 
     @Override
@@ -172,6 +172,25 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
         if (security.completeSpecification(cluster)) {
             return UpdateControl.<MetaStoreCluster>noUpdate().rescheduleAfter(AFTER_STEP);
         }
+        var queue = new ImageQueue(() -> context.getPrimaryCache().list());
+        // Other clusters are observed later, because that needs their certificates.
+        return TooOld.recorded(cluster)
+                .flatMap(last -> observer.observe(cluster, queue).tooOld())
+                .map(refusal -> refuse(cluster, refusal))
+                .orElseGet(() -> keep(cluster, context, queue));
+    }
+
+    private UpdateControl<MetaStoreCluster> refuse(MetaStoreCluster cluster, String refusal) {
+        String step =
+                security.keepOwnersOfVolumes(cluster)
+                        .map(failure -> refusal + ". Also: " + failure)
+                        .orElse(refusal);
+        return answer(cluster, schema.fit(reporter.tooOld(cluster, refusal, step)))
+                .rescheduleAfter(WHILE_SETTLED);
+    }
+
+    private UpdateControl<MetaStoreCluster> keep(
+            MetaStoreCluster cluster, Context<MetaStoreCluster> context, ImageQueue queue) {
         var failures = new Failures();
         security.keepVolumes(cluster).ifPresent(failures::add);
         if (!cluster.getSpec().isPaused()) {
@@ -181,8 +200,10 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
         List<Finding> others = new ArrayList<>(List.of(ClusterSecurity.audience(cluster)));
         failures.attempt(() -> security.keepCertificates(cluster).ifPresent(others::add));
         schema.finding().ifPresent(others::add);
-        var queue = new ImageQueue(() -> context.getPrimaryCache().list());
         Observation first = observer.observe(cluster, queue);
+        if (first.tooOld().isPresent()) {
+            return refuse(cluster, first.tooOld().get());
+        }
         boolean changed = failures.test(() -> settings.update(cluster, first));
         Observation observation = changed ? observer.observe(cluster, queue) : first;
         OldClaims.finding(cluster, observation.state()).ifPresent(others::add);

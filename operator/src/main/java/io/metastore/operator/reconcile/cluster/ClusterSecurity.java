@@ -64,9 +64,13 @@ public class ClusterSecurity {
         };
     }
 
-    /** Also for a paused cluster, which can be deleted like any other. */
+    /** Also for a cluster that is paused or too old, which can be deleted like any other. */
+    Optional<String> keepOwnersOfVolumes(MetaStoreCluster cluster) {
+        return attempt(() -> volumes.keep(cluster));
+    }
+
     Optional<String> keepVolumes(MetaStoreCluster cluster) {
-        return attempt(() -> volumes.keep(cluster))
+        return keepOwnersOfVolumes(cluster)
                 .or(() -> attempt(cluster, () -> volumes.recordNodes(cluster)))
                 .or(() -> attempt(cluster, () -> volumes.recordOrigin(cluster)))
                 .or(() -> attempt(cluster, () -> volumes.releaseDeletedClaims(cluster)));

@@ -68,11 +68,6 @@ final class Following {
 
     private static Finding ofPrimary(ModeReport report) {
         return switch (report.stage()) {
-            case Unsupported ->
-                    Finding.fails(
-                            CONDITION,
-                            "LevelTooLow",
-                            "this cluster cannot be a standby at its level; specify a newer image and finish the upgrade");
             case Promoted ->
                     Finding.lacks(
                             CONDITION,

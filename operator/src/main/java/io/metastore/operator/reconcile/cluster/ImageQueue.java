@@ -2,6 +2,7 @@ package io.metastore.operator.reconcile.cluster;
 
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.reconcile.Conditions;
+import io.metastore.operator.reconcile.TooOld;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -27,6 +28,7 @@ record ImageQueue(Supplier<Stream<MetaStoreCluster>> clusters) {
                         other ->
                                 followsDefault(other)
                                         && !other.getSpec().isPaused()
+                                        && TooOld.recorded(other).isEmpty()
                                         && !other.isMarkedForDeletion())
                 .filter(other -> !isReadyWith(other, image))
                 .map(ImageQueue::name)

@@ -120,10 +120,7 @@ final class LeaderZones {
         if (best.get().equals(zones.get(leader.get().ordinal()))) {
             return Finding.holds(CONDITION, "InZone", "the leader is in " + best.get());
         }
-        if (observation.leader().filter(report -> report.duties().hasPriority()).isEmpty()) {
-            String cause = "the program of the members has no priorities; specify a newer image";
-            return Finding.fails(CONDITION, "ProgramTooOld", cause);
-        }
+
         String text =
                 "the leadership moves to %s when a member there has kept up for 30 seconds, or ten minutes after a move by hand";
         return Finding.lacks(CONDITION, "AwaitingMove", text.formatted(best.get()));

@@ -4,6 +4,7 @@ import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.UpgradeFinish;
 import io.metastore.operator.member.MemberLevels;
 import io.metastore.operator.member.MemberReport;
+import io.metastore.operator.reconcile.TooOld;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -23,7 +24,7 @@ public record Levels(int level, int target, Optional<Instant> since) {
     public static final String CONDITION = "UpgradeFinished";
     private static final Duration DAY = Duration.ofDays(1);
 
-    /** The level alone; empty if no member has ever told it. */
+    /** The level alone; empty if no member has ever told one that the operator works with. */
     static Optional<Integer> level(
             Optional<ClusterStatus> before, Collection<MemberReport> reports) {
         Stream<MemberLevels> ofLeader =
@@ -35,7 +36,8 @@ public record Levels(int level, int target, Optional<Instant> since) {
         Stream<Integer> recorded =
                 before.map(ClusterStatus::level).filter(level -> level <= possible).stream();
         return Stream.concat(recorded, told(reports).stream().map(MemberLevels::applied))
-                .max(Integer::compare);
+                .max(Integer::compare)
+                .filter(level -> level >= TooOld.LEVEL);
     }
 
     /**

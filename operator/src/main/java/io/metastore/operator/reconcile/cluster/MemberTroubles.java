@@ -7,7 +7,6 @@ import io.metastore.api.MemberExitCodes;
 import io.metastore.api.MemberExitLine;
 import io.metastore.operator.api.ClusterSpec;
 import io.metastore.operator.manifest.Names;
-import io.metastore.operator.member.ReleasedWords;
 import io.metastore.operator.plan.Trouble;
 import io.metastore.operator.plan.Trouble.Kind;
 import io.metastore.operator.reconcile.JobTroubles;
@@ -124,9 +123,7 @@ final class MemberTroubles {
         if (hasOtherLineage(pod)) {
             return new Trouble(Kind.OtherLineage, withHeadline(output, cause));
         }
-        Optional<Long> emptied =
-                MemberExitLine.memberWithoutData(output)
-                        .or(() -> ReleasedWords.memberWithoutData(output));
+        Optional<Long> emptied = MemberExitLine.memberWithoutData(output);
         return emptied.isPresent()
                 ? new Trouble(
                         Kind.Other,
@@ -146,12 +143,8 @@ final class MemberTroubles {
 
     private static boolean hasOtherLineage(Pod pod) {
         return JobTroubles.lastEnd(pod)
-                        .filter(
-                                end ->
-                                        Objects.equals(
-                                                end.getExitCode(), MemberExitCodes.OTHER_LINEAGE))
-                        .isPresent()
-                || ReleasedWords.hasOtherLineage(JobTroubles.lastOutput(pod));
+                .filter(end -> Objects.equals(end.getExitCode(), MemberExitCodes.OTHER_LINEAGE))
+                .isPresent();
     }
 
     /**
@@ -189,7 +182,6 @@ final class MemberTroubles {
                                         explained(end.getExitCode()), pod.getMetadata().getName()));
     }
 
-    /** Code 3 stays unexplained: with a member of 0.6.0, it has two meanings. */
     private static String explained(Integer code) {
         return code
                 + (Objects.equals(code, MemberExitCodes.OTHER_LINEAGE)

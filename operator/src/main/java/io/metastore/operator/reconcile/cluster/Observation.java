@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param entries the member list; empty if there is no quorum
  * @param levels empty if no member has ever told the level
  * @param spreading empty while the cluster lacks voters
+ * @param tooOld why the operator must leave the cluster alone; nothing else may be used then
  */
 record Observation(
         Names names,
@@ -31,7 +32,8 @@ record Observation(
         Optional<Levels> levels,
         Optional<Finding> spreading,
         Sizes sizes,
-        List<Evictions.Change> evictions) {
+        List<Evictions.Change> evictions,
+        Optional<String> tooOld) {
 
     /** The address of the healthiest member, for requests that every member can execute. */
     Optional<MemberAddress> anyAddress() {

@@ -6,17 +6,15 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.manifest.MemberPods;
-import io.metastore.operator.manifest.MemberProperties;
+import io.metastore.operator.manifest.MemberSettings;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.member.MemberAddress;
 import io.metastore.operator.member.MemberCalls;
 import io.metastore.operator.reconcile.ClusterObjects;
 import io.metastore.operator.reconcile.Events;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.net.HttpURLConnection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -90,15 +88,7 @@ public class PodSettings {
         if (!calls.acceptsOverrides(address, values)) {
             return false;
         }
-        try {
-            write(client, pod, values, Map.of(Names.TEMPLATE_ANNOTATION, digest));
-        } catch (KubernetesClientException e) {
-            // With the role of an earlier operator, restarts still work.
-            if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
-                return false;
-            }
-            throw e;
-        }
+        write(client, pod, values, Map.of(Names.TEMPLATE_ANNOTATION, digest));
         String text =
                 "change the settings of pod %s without a restart"
                         .formatted(pod.getMetadata().getName());
@@ -120,7 +110,7 @@ public class PodSettings {
     static Map<String, String> overrides(Pod pod) {
         Map<String, String> values = new TreeMap<>();
         Map<String, String> annotations = pod.getMetadata().getAnnotations();
-        String text = annotations.getOrDefault(MemberProperties.OVERRIDES_ANNOTATION, "");
+        String text = annotations.getOrDefault(MemberSettings.OVERRIDES_ANNOTATION, "");
         try {
             JSON.readTree(text)
                     .properties()
@@ -139,7 +129,7 @@ public class PodSettings {
             Map<String, String> others) {
         Map<String, String> annotations = new HashMap<>(others);
         annotations.put(
-                MemberProperties.OVERRIDES_ANNOTATION, JSON.valueToTree(overrides).toString());
+                MemberSettings.OVERRIDES_ANNOTATION, JSON.valueToTree(overrides).toString());
         var metadata = Map.of("uid", pod.getMetadata().getUid(), "annotations", annotations);
         String patch = JSON.valueToTree(Map.of("metadata", metadata)).toString();
         client.resource(pod).patch(KubernetesSteps.MERGE, patch);

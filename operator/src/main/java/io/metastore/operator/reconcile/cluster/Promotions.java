@@ -97,7 +97,7 @@ final class Promotions {
                                 .map(ClusterStatus::tenants)
                                 .isPresent();
         boolean done =
-                (job != null && !outdated && mayLackTenants && Standbys.coversTenants(job))
+                (job != null && !outdated && mayLackTenants)
                         ? isPrimary(report) && JobState.of(job) == JobState.COMPLETE
                         : primary;
         if (done) {
@@ -147,7 +147,7 @@ final class Promotions {
             return Finding.fails(
                     CONDITION,
                     "TenantsLeftOut",
-                    "tenants are still standbys. Remove those that the old primary no longer had with metastore tenant remove. A program below level 8 promotes none. "
+                    "tenants are still standbys. Remove those that the old primary no longer had with metastore tenant remove. "
                             + AGAIN);
         }
         return Finding.fails(

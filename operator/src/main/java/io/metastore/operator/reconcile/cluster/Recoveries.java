@@ -20,7 +20,6 @@ import io.metastore.operator.reconcile.JobState;
 import io.metastore.operator.reconcile.JobTroubles;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * Follows {@code spec.recover}. Once its condition is true or false, it stays so until the field is
@@ -29,8 +28,6 @@ import java.util.regex.Pattern;
 final class Recoveries {
     /** A bump leads at least to this revision. */
     private static final long RAISED_REVISION_MIN = 2_000_000_000L;
-
-    private static final Pattern VERSION_WITHOUT_BUMP = Pattern.compile("(0\\.[0-6]\\..*)?");
 
     private Recoveries() {}
 
@@ -115,8 +112,7 @@ final class Recoveries {
     }
 
     private static boolean hasRaisedRevision(MemberReport survivor) {
-        return survivor.revision() >= RAISED_REVISION_MIN
-                && !VERSION_WITHOUT_BUMP.matcher(survivor.programVersion()).matches();
+        return survivor.revision() >= RAISED_REVISION_MIN;
     }
 
     private static Finding recovered(RecoveryRequest request, Observation observation) {

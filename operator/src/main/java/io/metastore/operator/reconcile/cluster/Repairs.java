@@ -1,8 +1,6 @@
 package io.metastore.operator.reconcile.cluster;
 
-import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.metastore.operator.api.MetaStoreCluster;
-import io.metastore.operator.manifest.MemberProperties;
 import io.metastore.operator.member.MemberReport;
 import io.metastore.operator.reconcile.Finding;
 import java.util.Optional;
@@ -25,12 +23,7 @@ final class Repairs {
         if (leader.isEmpty() || observation.entries().isEmpty()) {
             return Finding.lacks(CONDITION, "NoQuorum", "nothing is repaired without a majority");
         }
-        if (!leader.get().duties().canRepair()) {
-            String text =
-                    "repairs need a higher level: specify a newer image and finish the upgrade"
-                            + byHand;
-            return Finding.lacks(CONDITION, "LevelTooLow", text);
-        }
+
         String obstacle = leader.get().duties().repairObstacle();
         if (!obstacle.isEmpty()) {
             return Finding.fails(CONDITION, "RepairRefused", obstacle);
@@ -44,17 +37,5 @@ final class Repairs {
                 CONDITION,
                 "Enabled",
                 "a member with wrong or damaged data is replaced by a fresh copy");
-    }
-
-    /**
-     * The digest of a template as the planner sees it. The digest does not cover the setting for
-     * repairs, so pods from an earlier operator are outdated only once the cluster can use it.
-     */
-    static String template(ObjectMeta metadata, boolean possible) {
-        boolean lacking =
-                possible
-                        && !metadata.getAnnotations()
-                                .containsKey(MemberProperties.REPAIR_ANNOTATION);
-        return lacking ? "" : Observations.template(metadata);
     }
 }

@@ -4,6 +4,8 @@ import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.plan.Health;
 import io.metastore.operator.reconcile.ErrorStatus;
+import io.metastore.operator.reconcile.Finding;
+import io.metastore.operator.reconcile.TooOld;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
 
@@ -42,6 +44,14 @@ public class Reporter {
         ClusterStatus status = statuses.status(cluster, observation, findings);
         gauges.show(cluster, status);
         return status;
+    }
+
+    /** Reports a cluster that the operator leaves alone. */
+    ClusterStatus tooOld(MetaStoreCluster cluster, String refusal, String step) {
+        Finding unsupported = Finding.fails(TooOld.CONDITION, TooOld.REASON, refusal);
+        journal.record(cluster, unsupported);
+        gauges.showUnobserved(cluster);
+        return statuses.frozen(cluster, unsupported, step);
     }
 
     /** Reports a cluster that could not be observed. */

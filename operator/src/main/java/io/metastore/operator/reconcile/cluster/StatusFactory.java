@@ -1,6 +1,9 @@
 package io.metastore.operator.reconcile.cluster;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.ClusterStatusBuilder;
 import io.metastore.operator.api.MemberStatus;
@@ -16,6 +19,7 @@ import io.metastore.operator.plan.SnapshotRoom;
 import io.metastore.operator.plan.Usage;
 import io.metastore.operator.reconcile.Conditions;
 import io.metastore.operator.reconcile.ErrorStatus;
+import io.metastore.operator.reconcile.Finding;
 import io.metastore.operator.reconcile.backup.BackupState;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.lang.module.ModuleDescriptor;
@@ -30,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the status of a cluster. */
@@ -117,6 +122,38 @@ public class StatusFactory {
                 .members(members.isEmpty() && before != null ? silent(before) : members)
                 .conditions(all)
                 .build();
+    }
+
+    /**
+     * The last status, which stops vouching for the cluster. The rest of it stays, because it is
+     * the memory of the operator that goes on with the cluster.
+     */
+    ClusterStatus frozen(MetaStoreCluster cluster, Finding cause, String step) {
+        ClusterStatus before =
+                Optional.ofNullable(cluster.getStatus())
+                        .orElseGet(() -> new ClusterStatusBuilder().build());
+        Long generation = cluster.getMetadata().getGeneration();
+        var conditions = new Conditions(clock, before.conditions(), generation);
+        List<Condition> all = new ArrayList<>();
+        Stream.of(
+                        Finding.unknown(Conditions.AVAILABLE, cause.reason(), cause.message()),
+                        Finding.lacks(Conditions.PROGRESSING, cause.reason(), cause.message()),
+                        Finding.unknown(Conditions.DEGRADED, cause.reason(), cause.message()),
+                        Finding.lacks(Conditions.READY, cause.reason(), cause.message()),
+                        cause)
+                .map(conditions::of)
+                .forEach(all::add);
+        for (Condition old : Optional.ofNullable(before.conditions()).orElse(List.of())) {
+            if (Conditions.find(all, old.getType()).isEmpty()) {
+                all.add(old);
+            }
+        }
+        ObjectMapper json = Serialization.jsonMapper();
+        ObjectNode status = json.valueToTree(before);
+        status.put("observedGeneration", generation)
+                .put("step", step)
+                .set("conditions", json.valueToTree(all));
+        return json.convertValue(status, ClusterStatus.class);
     }
 
     private @Nullable String observedAt(@Nullable ClusterStatus before, Observation observation) {

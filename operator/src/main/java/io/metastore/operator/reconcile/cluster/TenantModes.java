@@ -5,7 +5,6 @@ import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantPlace;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.TenantNumbers;
-import io.metastore.operator.api.TenantsSpec;
 import io.metastore.operator.member.MemberCallException;
 import io.metastore.operator.member.TenantCalls;
 import io.metastore.operator.reconcile.Finding;
@@ -25,8 +24,7 @@ final class TenantModes {
     /** Null without tenants. While the leader does not tell, the last numbers stay. */
     @Nullable TenantNumbers count(MetaStoreCluster cluster, Observation observation) {
         TenantNumbers before = cluster.getStatus() == null ? null : cluster.getStatus().tenants();
-        if (observation.leader().isEmpty()
-                || observation.levels().map(Levels::level).orElse(0) < TenantsSpec.LEVEL) {
+        if (observation.leader().isEmpty()) {
             return before;
         }
         try {

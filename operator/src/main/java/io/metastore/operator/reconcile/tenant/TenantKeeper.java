@@ -14,10 +14,8 @@ import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantLimits;
 import io.metastore.api.tenant.TenantSettings;
 import io.metastore.api.tenant.Texts;
-import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.MetaStoreTenant;
-import io.metastore.operator.api.TenantsSpec;
 import io.metastore.operator.api.VolumePolicy;
 import io.metastore.operator.certificate.Authority;
 import io.metastore.operator.certificate.Issued;
@@ -31,6 +29,7 @@ import io.metastore.operator.member.TenantCalls;
 import io.metastore.operator.reconcile.Conditions;
 import io.metastore.operator.reconcile.MemberConnections;
 import io.metastore.operator.reconcile.PodReports;
+import io.metastore.operator.reconcile.TooOld;
 import io.metastore.operator.reconcile.backup.BackupState;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.net.HttpURLConnection;
@@ -147,13 +146,7 @@ public class TenantKeeper {
                             "NoTls",
                             "the cluster has no spec.tls, and certificates tell tenants apart; create one that has"));
         }
-        String text =
-                "tenants need level %d, and the cluster is at %d; upgrade it, and set its spec.upgrade.finish";
-        return Optional.ofNullable(cluster.getStatus())
-                .map(ClusterStatus::level)
-                .filter(level -> level < TenantsSpec.LEVEL)
-                .map(level -> text.formatted(TenantsSpec.LEVEL, level))
-                .map(cause -> new TenantObstacle("UpgradeNotFinished", cause));
+        return Optional.empty();
     }
 
     /** Why a cluster that responds takes no writes. The details are for its administrator. */
@@ -200,10 +193,15 @@ public class TenantKeeper {
         return targets;
     }
 
-    static void requireNotPaused(MetaStoreCluster cluster) {
+    static void requireChangeable(MetaStoreCluster cluster) {
         if (cluster.getSpec().isPaused()) {
             throw new TenantObstacle(
                     "Paused", "the cluster is paused, so its tenants are not changed");
+        }
+        if (TooOld.recorded(cluster).isPresent()) {
+            throw new TenantObstacle(
+                    "ClusterTooOld",
+                    "the cluster is too old for the operator, so its tenants are not changed; its status says how to upgrade it");
         }
     }
 
@@ -266,15 +264,7 @@ public class TenantKeeper {
     }
 
     private Link add(Link link, TenantSettings settings, boolean hadData) {
-        int level =
-                Optional.ofNullable(link.cluster().getStatus()).map(ClusterStatus::level).orElse(0);
-        // An older member would ignore the request to wait, and serve an empty tenant.
-        if (hadData && level < TenantsSpec.RECOVERY_LEVEL) {
-            throw new TenantObstacle(
-                    "DataMissing",
-                    "the cluster has lost this tenant, and adds it again at level %d. Have its upgrade finished, or the cluster created from a backup. %s"
-                            .formatted(TenantsSpec.RECOVERY_LEVEL, BEGIN_EMPTY));
-        }
+
         var request =
                 AddTenantRequest.newBuilder()
                         .setName(link.name())
@@ -302,7 +292,7 @@ public class TenantKeeper {
         if (unfit(cluster).isPresent()) {
             return;
         }
-        requireNotPaused(cluster);
+        requireChangeable(cluster);
         Link link = link(cluster, tenant);
         if (link.info().isEmpty() || isOfAnotherOwner(link, tenant)) {
             return;
@@ -355,7 +345,7 @@ public class TenantKeeper {
             var namespace = client.namespaces().withName(tenant.getMetadata().getNamespace()).get();
             return new Seal(namespace == null ? Seal.UNKNOWN : namespace.getMetadata().getUid());
         } catch (KubernetesClientException e) {
-            // The access must also end with the role of an earlier operator.
+            // The access must also end with the role of 0.7.0.
             if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
                 return new Seal(Seal.UNKNOWN);
             }

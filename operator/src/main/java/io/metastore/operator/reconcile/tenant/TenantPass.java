@@ -152,7 +152,7 @@ public final class TenantPass {
         Link found = keeper.link(cluster, tenant);
         keeper.requireOwner(found, tenant);
         link = found;
-        TenantKeeper.requireNotPaused(cluster);
+        TenantKeeper.requireChangeable(cluster);
         Mode mode = state.map(ClusterStatus::standby).map(StandbyStatus::mode).orElse(null);
         if (cluster.getSpec().standby() != null && mode != Mode.Primary) {
             if (mode != null) {

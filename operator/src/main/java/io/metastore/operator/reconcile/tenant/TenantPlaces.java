@@ -117,8 +117,8 @@ public class TenantPlaces {
                     "the cluster %s has other data under the name %s; have that removed with metastore tenant remove"
                             .formatted(to, tenant.nameInCluster()));
         }
-        TenantKeeper.requireNotPaused(source);
-        TenantKeeper.requireNotPaused(target.cluster().orElseThrow());
+        TenantKeeper.requireChangeable(source);
+        TenantKeeper.requireChangeable(target.cluster().orElseThrow());
     }
 
     /** New connections go to this cluster. Those that exist remain. */

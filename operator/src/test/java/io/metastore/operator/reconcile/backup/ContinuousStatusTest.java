@@ -53,7 +53,6 @@ final class ContinuousStatusTest extends ReconcilerFixture {
     private volatile boolean ready = true;
     private volatile String readiness = "behind";
 
-    /** Empty for an agent of 0.6.0. */
     private volatile String moreMetrics = "";
 
     @BeforeEach
@@ -294,6 +293,7 @@ final class ContinuousStatusTest extends ReconcilerFixture {
     void a_lineage_that_awaits_a_decision_has_the_words_of_the_agent() {
         reconcile();
         ready = false;
+        moreMetrics = AgentMetrics.LOCATION_TROUBLE + " 1\n";
         readiness = "undecided: the cluster has another history";
 
         reconcile();
@@ -322,6 +322,7 @@ final class ContinuousStatusTest extends ReconcilerFixture {
         reconcile();
         restorable = "0.0";
         ready = false;
+        moreMetrics = AgentMetrics.LOCATION_TROUBLE + " 1\n";
         readiness = "damaged: segments/7 is missing";
 
         reconcile();

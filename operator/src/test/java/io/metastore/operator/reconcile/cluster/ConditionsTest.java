@@ -2,10 +2,8 @@ package io.metastore.operator.reconcile.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.AggregatedOperatorException;
-import io.metastore.operator.manifest.MemberPods;
 import io.metastore.operator.manifest.StatefulSets;
 import io.metastore.operator.plan.Refusal;
 import io.metastore.operator.reconcile.ClusterObjects;
@@ -141,27 +139,9 @@ final class ConditionsTest extends ReconcilerFixture {
     }
 
     @Test
-    void the_template_of_an_earlier_operator_is_completed_without_a_restart() {
-        StatefulSet set = statefulSet();
-        set.getSpec()
-                .getTemplate()
-                .getSpec()
-                .getContainers()
-                .get(0)
-                .setTerminationMessagePolicy("File");
-        client.resource(set).serverSideApply();
-
-        settle();
-
-        assertThat(MemberPods.keepsLastWords(statefulSet().getSpec().getTemplate().getSpec()))
-                .isTrue();
-        assertThat(eventReasons()).doesNotContain("RestartPod");
-    }
-
-    @Test
     void a_majority_without_a_ready_pod_is_an_outage() {
         loseNodeOf(1);
-        members.start(1, address(1), 0);
+        members.start(1, address(1), 10);
         pods().forEach(ordinal -> changePod(ordinal, "status: {conditions: []}"));
 
         reconcile();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.metastore.api.MemberTrouble;
 import io.metastore.operator.api.AuthSpec;
 import io.metastore.operator.api.ManagedAccess;
+import io.metastore.operator.api.Mode;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.member.Lineage;
 import io.metastore.operator.member.MemberAddress;
@@ -17,6 +18,7 @@ import io.metastore.operator.member.MemberResponse;
 import io.metastore.operator.member.ModeReport;
 import io.metastore.operator.plan.Refusal;
 import io.metastore.operator.plan.Usage;
+import io.metastore.operator.reconcile.TooOld;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -40,7 +42,7 @@ final class FakeMembers implements MemberCalls {
 
     @Nullable AuthSpec secured;
     ManagedAccess deletable = ManagedAccess.NONE;
-    int level;
+    int level = TooOld.LEVEL;
     long dataBytes = 1;
     long revision = 1;
     long lineage = 1;
@@ -50,7 +52,7 @@ final class FakeMembers implements MemberCalls {
     /** Whether the handshake of a request for the status succeeds. */
     Predicate<MemberAddress> connects = address -> true;
 
-    /** The settings that the members can change; empty for programs that change none. */
+    /** The settings that the members can change. */
     Set<String> reloadable = Set.of();
 
     MemberDuties duties = MemberDuties.NONE;
@@ -59,7 +61,10 @@ final class FakeMembers implements MemberCalls {
     /** What members say about themselves, by the address of their pod. */
     final Map<String, List<MemberTrouble>> troubles = new ConcurrentSkipListMap<>();
 
-    ModeReport mode = ModeReport.UNSUPPORTED;
+    ModeReport mode = new ModeReport(Mode.Primary, "", 0, 0, ModeReport.Stage.Idle, "");
+
+    /** The versions of programs that are not this one, by the address of their pod. */
+    final Map<String, String> versions = new ConcurrentSkipListMap<>();
 
     /** The highest level of the program by the address of its pod. */
     private final Map<String, Integer> programs = new ConcurrentSkipListMap<>();
@@ -125,7 +130,9 @@ final class FakeMembers implements MemberCalls {
                                                 dataBytes,
                                                 usage,
                                                 "3.7.3",
-                                                "0.%d.0".formatted(8 + entry.id()),
+                                                versions.getOrDefault(
+                                                        address.target(),
+                                                        "0.%d.0".formatted(8 + entry.id())),
                                                 levels,
                                                 duties,
                                                 refusal,
@@ -140,8 +147,8 @@ final class FakeMembers implements MemberCalls {
     }
 
     @Override
-    public synchronized Optional<Lineage> lineage(MemberAddress address) {
-        return Optional.of(new Lineage(lineage, Instant.EPOCH));
+    public synchronized Lineage lineage(MemberAddress address) {
+        return new Lineage(lineage, Instant.EPOCH);
     }
 
     @Override

@@ -25,7 +25,7 @@ final class HealingTest extends ReconcilerFixture {
         assertThat(members.list()).hasSize(3);
 
         clock.now = clock.now.plus(Duration.ofMinutes(1));
-        crash(1, "See docs/running/histories.md");
+        crash(1, MemberExitCodes.OTHER_LINEAGE, "in other words");
         reconcile();
         assertThat(members.list()).hasSize(3);
         assertThat(trials()).isEmpty();
@@ -79,7 +79,7 @@ final class HealingTest extends ReconcilerFixture {
         assertThat(members.list()).hasSize(3);
         assertThat(trials()).isEmpty();
 
-        members.start(1, address(1), 0);
+        members.start(1, address(1), 10);
         reconcile();
         assertThat(Observations.hasOtherLineage(ClusterObjects.of(client, cluster).claim(1).get()))
                 .isFalse();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.metastore.operator.member.MemberDuties;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,7 +16,7 @@ import org.junit.jupiter.api.Test;
 final class LeaderZonesTest extends ReconcilerFixture {
     @BeforeEach
     void place() {
-        members.duties = new MemberDuties(Set.of(), false, "", true);
+
         specify("{replicas: 3, leaderZones: [west, east]}");
         settle();
         List<String> zones = List.of("east", "west", "north");
@@ -72,12 +71,5 @@ final class LeaderZonesTest extends ReconcilerFixture {
         assertThat(priorities()).containsExactly("2", "3", "1");
         assertThat(client.pods().inNamespace("team").list().getItems())
                 .allMatch(pod -> PodSettings.overrides(pod).containsKey("log-level"));
-    }
-
-    @Test
-    void an_old_program_is_named_as_the_reason() {
-        members.duties = MemberDuties.NONE;
-        reconcile();
-        assertThat(conditionOf("LeaderInZone").getReason()).isEqualTo("ProgramTooOld");
     }
 }

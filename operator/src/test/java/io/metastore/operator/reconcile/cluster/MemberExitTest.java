@@ -24,12 +24,10 @@ final class MemberExitTest {
     @CsvSource({
         "78, in other words, OtherLineage",
         "78, '', OtherLineage",
-        "3, See docs/running/histories.md, OtherLineage",
         "3, Terminating due to java.lang.OutOfMemoryError: Java heap space, Other",
         "1, in other words, Other"
     })
-    void another_lineage_is_known_by_its_code_or_by_the_words_of_a_release(
-            int code, String output, Trouble.Kind kind) {
+    void another_lineage_is_known_by_its_code(int code, String output, Trouble.Kind kind) {
         assertThat(MemberTroubles.ofFailure(pod(code, output), output).kind()).isEqualTo(kind);
     }
 
@@ -37,10 +35,9 @@ final class MemberExitTest {
     @ValueSource(
             strings = {
                 "in other words member-without-data=fedcba9876543210\nstopped",
-                "{\"msg\":\"in other words\",\"member-without-data\":\"fedcba9876543210\"}",
-                "member fedcba9876543210 has already been bootstrapped; its data is missing here."
+                "{\"msg\":\"in other words\",\"member-without-data\":\"fedcba9876543210\"}"
             })
-    void an_emptied_volume_is_known_by_its_field_or_by_the_words_of_a_release(String output) {
+    void an_emptied_volume_is_known_by_its_field(String output) {
         assertThat(MemberTroubles.ofFailure(pod(1, output), output).withoutData())
                 .hasValue(0xfedcba9876543210L);
     }

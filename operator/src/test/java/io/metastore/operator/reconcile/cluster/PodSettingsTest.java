@@ -73,7 +73,7 @@ final class PodSettingsTest extends ReconcilerFixture {
     }
 
     @Test
-    void members_with_an_older_program_are_restarted() {
+    void members_that_do_not_take_the_settings_are_restarted() {
         members.reloadable = Set.of();
 
         change("quota: 1Mi");

@@ -24,6 +24,7 @@ import io.metastore.operator.reconcile.Events;
 import io.metastore.operator.reconcile.FakeApiServer;
 import io.metastore.operator.reconcile.MemberConnections;
 import io.metastore.operator.reconcile.PodReports;
+import io.metastore.operator.reconcile.TooOld;
 import io.metastore.operator.reconcile.backup.BackupScheduler;
 import io.metastore.operator.reconcile.tenant.FakeTenants;
 import io.metastore.operator.reconcile.tenant.TenantExtras;
@@ -165,12 +166,28 @@ public abstract class ReconcilerFixture {
     protected void settle() {
         for (int round = 0; round < ROUNDS_MAX; round++) {
             reconcile();
+            passImageChecks();
             runPods();
             if (cluster.getStatus().step().endsWith("members are healthy")) {
                 return;
             }
         }
         throw new AssertionError("not settled: " + cluster.getStatus());
+    }
+
+    /** The checks of images succeed, and their jobs go once the stateful set has the image. */
+    private void passImageChecks() {
+        for (Job job : jobs("demo-image-")) {
+            var pod = job.getSpec().getTemplate().getSpec();
+            StatefulSet set = statefulSet();
+            if (set != null
+                    && MemberPods.image(set.getSpec().getTemplate().getSpec())
+                            .equals(MemberPods.image(pod))) {
+                client.resource(job).delete();
+            } else {
+                end(job, "Complete");
+            }
+        }
     }
 
     protected void reconcile() {
@@ -212,12 +229,12 @@ public abstract class ReconcilerFixture {
         return ordinals;
     }
 
-    /** The image {@code level:2} has a program of level 2, all others one of level 0. */
+    /** The image {@code level:12} has a program of level 12, all others one of the oldest level. */
     private static int highestLevel(StatefulSet set) {
         String image = MemberPods.image(set.getSpec().getTemplate().getSpec());
         return image.startsWith("level:")
                 ? Integer.parseInt(image.substring("level:".length()))
-                : 0;
+                : TooOld.LEVEL;
     }
 
     protected static String address(int ordinal) {
@@ -303,15 +320,23 @@ public abstract class ReconcilerFixture {
 
     /** The jobs that try whether a node can take a new member. */
     List<Job> trials() {
+        return jobs("demo-trial-");
+    }
+
+    private List<Job> jobs(String prefix) {
         return client.batch().v1().jobs().inNamespace("team").list().getItems().stream()
-                .filter(job -> job.getMetadata().getName().startsWith("demo-trial-"))
+                .filter(job -> job.getMetadata().getName().startsWith(prefix))
                 .toList();
     }
 
     /** Gives the only one of them this condition. */
     void endTrial(String condition) {
+        end(trials().get(0), condition);
+    }
+
+    void end(Job job, String condition) {
         String status = "{\"status\":{\"conditions\":[{\"type\":\"%s\",\"status\":\"True\"}]}}";
-        client.resource(trials().get(0)).patch(KubernetesSteps.MERGE, status.formatted(condition));
+        client.resource(job).patch(KubernetesSteps.MERGE, status.formatted(condition));
     }
 
     /** The status and the reason of a condition. */

@@ -51,8 +51,8 @@ final class SafeChangesTest extends ReconcilerFixture {
 
     @Test
     void the_default_image_waits_until_the_earlier_clusters_are_ready_with_it() {
-        members.level = 1;
-        specify("{replicas: 1, image: 'level:1'}");
+
+        specify("{replicas: 1, image: 'level:11'}");
         settle();
         specify("{replicas: 1}");
 
@@ -60,13 +60,14 @@ final class SafeChangesTest extends ReconcilerFixture {
         assertThat(beside("a", "{}", "metastore:1", "False")).isEqualTo("Queued");
         assertThat(beside("a", "{}", "metastore:1", "True")).isEqualTo("Checking");
         assertThat(beside("a", "{version: old}", "old", "False")).isEqualTo("Checking");
+        assertThat(beside("a", "{}", "old, level: 8", "False")).as("too old").isEqualTo("Checking");
         assertThat(beside("z", "{}", "old", "True")).isEqualTo("Checking");
     }
 
     @Test
     void a_cluster_that_waits_for_the_default_image_is_ready_and_takes_other_changes() {
-        members.level = 1;
-        specify("{replicas: 1, image: 'level:1'}");
+
+        specify("{replicas: 1, image: 'level:11'}");
         settle();
         specify("{replicas: 1}");
         assertThat(beside("a", "{}", "old", "False")).isEqualTo("Queued");
@@ -76,7 +77,7 @@ final class SafeChangesTest extends ReconcilerFixture {
         reconcile();
 
         var member = statefulSet().getSpec().getTemplate().getSpec().getContainers().get(0);
-        assertThat(member.getImage()).isEqualTo("level:1");
+        assertThat(member.getImage()).isEqualTo("level:11");
         assertThat(member.getResources().getLimits()).containsKey("memory");
     }
 
@@ -85,7 +86,7 @@ final class SafeChangesTest extends ReconcilerFixture {
                 """
                 metadata: {name: %s, namespace: team}
                 spec: %s
-                status: {image: '%s', conditions: [{type: Ready, status: '%s'}]}
+                status: {image: %s, conditions: [{type: Ready, status: '%s'}]}
                 """;
         var other =
                 Serialization.unmarshal(

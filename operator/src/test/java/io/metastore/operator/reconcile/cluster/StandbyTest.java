@@ -9,7 +9,6 @@ import io.metastore.operator.api.MetaStoreBackup;
 import io.metastore.operator.api.Mode;
 import io.metastore.operator.api.StandbyStatus;
 import io.metastore.operator.api.TenantNumbers;
-import io.metastore.operator.api.TenantsSpec;
 import io.metastore.operator.member.ModeReport;
 import io.metastore.operator.member.ModeReport.Stage;
 import java.util.List;
@@ -21,16 +20,12 @@ import org.junit.jupiter.api.Test;
 final class StandbyTest extends ReconcilerFixture {
     private static final String FROM = "http://primary:2379";
 
-    private String image = "metastore:1";
-
     private void is(Mode mode, Stage stage, long lagMillis) {
         members.mode = new ModeReport(mode, FROM, lagMillis, 7, stage, "");
     }
 
     private void promote(String how) {
-        specify(
-                "{replicas: 1, image: '%s', standby: {from: '%s', promote: %s}}"
-                        .formatted(image, FROM, how));
+        specify("{replicas: 1,  standby: {from: '%s', promote: %s}}".formatted(FROM, how));
         twice();
     }
 
@@ -209,17 +204,16 @@ final class StandbyTest extends ReconcilerFixture {
                         .build());
     }
 
-    private void followWithATenant(int level) {
-        members.level = TenantsSpec.LEVEL;
+    private void followWithATenant() {
         hasTenant("shop.acme", "standby", false);
-        image = "level:" + level;
+
         follow();
         twice();
     }
 
     @Test
     void a_promotion_is_complete_only_with_all_tenants_and_can_be_repeated_for_the_rest() {
-        followWithATenant(8);
+        followWithATenant();
         assertThat(conditionOf("TenantsWritable").getStatus()).isEqualTo("False");
         assertThat(eventReasons()).doesNotContain("Standbys");
         promote("Switch");
@@ -242,7 +236,7 @@ final class StandbyTest extends ReconcilerFixture {
 
     @Test
     void a_failover_is_not_complete_if_its_job_misses_a_tenant() {
-        followWithATenant(8);
+        followWithATenant();
         promote("AcceptDataLoss");
         is(Mode.Primary, Stage.Promoted, 0);
         hasTenant("shop.acme", "primary", false);
@@ -255,7 +249,7 @@ final class StandbyTest extends ReconcilerFixture {
 
     @Test
     void a_failover_asks_for_all_tenants_although_none_has_arrived_and_gives_up_the_named() {
-        image = "level:8";
+
         follow();
         twice();
         promote("AcceptDataLoss");
@@ -271,7 +265,7 @@ final class StandbyTest extends ReconcilerFixture {
 
     @Test
     void a_tenant_that_the_old_primary_has_removed_does_not_fail_a_switch() {
-        followWithATenant(8);
+        followWithATenant();
         promote("Switch");
         is(Mode.Primary, Stage.Promoted, 0);
         endJob("Complete");
@@ -286,19 +280,20 @@ final class StandbyTest extends ReconcilerFixture {
                 "gone",
                 TenantInfo.newBuilder().setName("gone").setMode("standby").setEnded(true).build());
 
-        followWithATenant(8);
+        followWithATenant();
 
         assertThat(cluster.getStatus().tenants()).isEqualTo(new TenantNumbers(2, 1, 0));
     }
 
     @Test
-    void tenants_that_an_old_program_leaves_out_are_reported() {
-        followWithATenant(7);
+    void tenants_that_are_still_standbys_when_the_job_is_gone_are_reported() {
+        followWithATenant();
         promote("Switch");
-        assertThat(command()).doesNotContain("--all-tenants");
 
         is(Mode.Primary, Stage.Promoted, 0);
         endJob("Complete");
+        client.resource(jobs().get(0)).delete();
+        twice();
         assertThat(conditionOf("Promoted").getReason()).isEqualTo("TenantsLeftOut");
     }
 
@@ -306,7 +301,7 @@ final class StandbyTest extends ReconcilerFixture {
     void tenants_that_wait_for_their_data_are_counted_apart() {
         hasTenant("shop.lost", "loading", true);
         hasTenant("shop.lost+restore", "loading", false);
-        followWithATenant(8);
+        followWithATenant();
 
         assertThat(cluster.getStatus().tenants()).isEqualTo(new TenantNumbers(2, 1, 1));
         assertThat(conditionOf("TenantsWritable").getReason()).isEqualTo("AwaitingData");
@@ -344,13 +339,5 @@ final class StandbyTest extends ReconcilerFixture {
         twice();
         assertThat(members.secured).isNotNull();
         assertThat(cluster.getStatus().standby()).isNull();
-    }
-
-    @Test
-    void an_old_program_gets_no_follower() {
-        promote("null");
-        settle();
-        assertThat(cluster.getStatus().standby().mode()).isEqualTo(Mode.Primary);
-        assertThat(conditionOf("Following").getReason()).isEqualTo("LevelTooLow");
     }
 }

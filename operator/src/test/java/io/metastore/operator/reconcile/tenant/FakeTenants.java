@@ -3,6 +3,8 @@ package io.metastore.operator.reconcile.tenant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status;
+import io.metastore.api.ErrorReasons;
+import io.metastore.api.admin.ErrorReason;
 import io.metastore.api.tenant.AddTenantRequest;
 import io.metastore.api.tenant.ListTenantsResponse;
 import io.metastore.api.tenant.TenantInfo;
@@ -23,6 +25,8 @@ public final class FakeTenants implements TenantCalls {
 
     /** The response to changes. */
     Status refusal = Status.OK;
+
+    ErrorReason reason = ErrorReason.REASON_UNSPECIFIED;
 
     /** The response to clients. */
     Status reads = Status.OK;
@@ -77,9 +81,9 @@ public final class FakeTenants implements TenantCalls {
         return ID;
     }
 
-    private static void require(Status response) {
+    private void require(Status response) {
         if (!response.isOk()) {
-            throw new MemberCallException("call", "member", response.asRuntimeException());
+            throw new MemberCallException("call", "member", ErrorReasons.failure(response, reason));
         }
     }
 }

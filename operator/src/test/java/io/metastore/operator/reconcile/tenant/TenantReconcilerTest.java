@@ -12,12 +12,12 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.grpc.Status;
 import io.metastore.api.TenantLimit;
+import io.metastore.api.admin.ErrorReason;
 import io.metastore.api.tenant.TenantLimits;
 import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MetaStoreTenant;
 import io.metastore.operator.api.TenantSpec;
 import io.metastore.operator.api.TenantStatus;
-import io.metastore.operator.api.TenantsSpec;
 import io.metastore.operator.certificate.Authority;
 import io.metastore.operator.certificate.Issued;
 import io.metastore.operator.manifest.DataStore;
@@ -25,6 +25,7 @@ import io.metastore.operator.manifest.StandIns;
 import io.metastore.operator.manifest.TlsSecrets;
 import io.metastore.operator.reconcile.Conditions;
 import io.metastore.operator.reconcile.MemberConnections;
+import io.metastore.operator.reconcile.TooOld;
 import io.metastore.operator.reconcile.cluster.ReconcilerFixture;
 import java.time.Duration;
 import java.util.List;
@@ -52,7 +53,7 @@ final class TenantReconcilerTest extends ReconcilerFixture {
     void runCluster() {
         specify("{replicas: 1, pod: {serviceAccountName: admin}, %s}".formatted(ALLOWING));
         settle();
-        publish(ALLOWING, TenantsSpec.LEVEL);
+        publish(ALLOWING, TooOld.LEVEL);
         createNamespace();
     }
 
@@ -142,11 +143,11 @@ final class TenantReconcilerTest extends ReconcilerFixture {
     @CsvSource(
             delimiter = '|',
             value = {
-                "tls: {} | 7 | ClusterMissing",
-                "tenants: {namespaces: ['*']} | 7 | NoTls",
-                ALLOWING + " | 6 | UpgradeNotFinished",
-                ALLOWING + ", paused: true | 7 | Paused",
-                ALLOWING + ", standby: {from: 'https://a:1'} | 7 | Standby"
+                "tls: {} | 10 | ClusterMissing",
+                "tenants: {namespaces: ['*']} | 10 | NoTls",
+                ALLOWING + " | 8 | ClusterTooOld",
+                ALLOWING + ", paused: true | 10 | Paused",
+                ALLOWING + ", standby: {from: 'https://a:1'} | 10 | Standby"
             })
     void a_cluster_that_cannot_have_the_tenant_is_left_alone(
             String fields, int level, String reason) {
@@ -162,7 +163,7 @@ final class TenantReconcilerTest extends ReconcilerFixture {
 
     @Test
     void a_namespace_cannot_tell_a_closed_cluster_from_a_missing_one() {
-        publish("tls: {}", TenantsSpec.LEVEL);
+        publish("tls: {}", TooOld.LEVEL);
         ask("");
         TenantStatus closed = tenant.getStatus();
 
@@ -277,11 +278,13 @@ final class TenantReconcilerTest extends ReconcilerFixture {
         tenants.refusal =
                 Status.FAILED_PRECONDITION.withDescription(
                         "quota: the quotas of the other tenants add up to 2 GiB");
+        tenants.reason = ErrorReason.QUOTA_DOES_NOT_FIT;
 
         ask("quota: 1Ti");
         assertThat(reason("Applied")).isEqualTo("QuotaDoesNotFit");
         assertThat(reason("Ready")).isEqualTo("SecretWorks");
 
+        tenants.reason = ErrorReason.REASON_UNSPECIFIED;
         tenants.reads = Status.UNAVAILABLE;
         ask("");
         assertThat(reason("Applied")).isEqualTo("Applied");
@@ -310,6 +313,7 @@ final class TenantReconcilerTest extends ReconcilerFixture {
         tenants.refusal =
                 Status.ALREADY_EXISTS.withDescription(
                         "authorities: the tenant bank.main has the same one");
+        tenants.reason = ErrorReason.AUTHORITY_TAKEN;
         ask(fields);
         assertThat(tenant.getStatus().toString()).contains("BadAuthority").doesNotContain("bank");
         assertThat(secret(SECRET)).isNull();
@@ -357,7 +361,7 @@ final class TenantReconcilerTest extends ReconcilerFixture {
     @Test
     void a_namespace_that_is_taken_off_the_list_loses_its_access_but_not_its_data() {
         ask("whenDeleted: Delete");
-        publish("tls: {}", TenantsSpec.LEVEL);
+        publish("tls: {}", TooOld.LEVEL);
 
         ask("whenDeleted: Delete");
         assertThat(isSealed()).isTrue();
@@ -372,11 +376,6 @@ final class TenantReconcilerTest extends ReconcilerFixture {
         List<String> authorities = authorities();
         tenants.register.clear();
 
-        ask("");
-        assertThat(reason("Ready")).isEqualTo("DataMissing");
-        assertThat(tenants.register).isEmpty();
-
-        publish(ALLOWING, TenantsSpec.RECOVERY_LEVEL);
         ask("");
         assertThat(reason("Ready")).isEqualTo("AwaitingData");
         assertThat(tenant.getStatus().toString()).contains("metastore tenant restore " + NAME);
@@ -395,7 +394,7 @@ final class TenantReconcilerTest extends ReconcilerFixture {
     @Test
     void a_copy_of_the_resource_without_its_status_is_not_added_empty() {
         client.resource(tenant).create();
-        publish(ALLOWING, TenantsSpec.RECOVERY_LEVEL);
+        publish(ALLOWING, TooOld.LEVEL);
         ask("");
         tenant.getMetadata()
                 .setAnnotations(client.resource(tenant).get().getMetadata().getAnnotations());
@@ -409,7 +408,7 @@ final class TenantReconcilerTest extends ReconcilerFixture {
 
     @Test
     void a_new_resource_whose_own_backup_exists_is_not_added_empty() {
-        publish(ALLOWING, TenantsSpec.RECOVERY_LEVEL);
+        publish(ALLOWING, TooOld.LEVEL);
         ask(OWN_BACKUP);
         assertThat(reason("Ready")).isEqualTo("Adding");
         failListing("access denied");
@@ -425,7 +424,7 @@ final class TenantReconcilerTest extends ReconcilerFixture {
 
     @Test
     void a_new_resource_waits_while_the_backup_of_its_cluster_may_have_its_data() {
-        publish(ALLOWING + ", " + OWN_BACKUP, TenantsSpec.RECOVERY_LEVEL);
+        publish(ALLOWING + ", " + OWN_BACKUP, TooOld.LEVEL);
         ask("");
         assertThat(reason("Ready")).isEqualTo("Adding");
         publishLineage("False");
@@ -472,7 +471,7 @@ final class TenantReconcilerTest extends ReconcilerFixture {
             specify("{replicas: 1, standby: {from: 'https://old:2379'}, %s}".formatted(ALLOWING));
             cluster.setStatus(
                     Serialization.unmarshal(
-                            "---\n{level: 8, standby: {mode: %s}}".formatted(mode),
+                            "---\n{level: 10, standby: {mode: %s}}".formatted(mode),
                             ClusterStatus.class));
             client.resource(cluster).delete();
             client.resource(cluster).create();
@@ -518,7 +517,7 @@ final class TenantReconcilerTest extends ReconcilerFixture {
     void a_resource_that_was_never_allowed_does_not_touch_the_tenant_with_its_name() {
         ask("");
         tenant.setStatus(null);
-        publish("tls: {}", TenantsSpec.LEVEL);
+        publish("tls: {}", TooOld.LEVEL);
 
         ask("whenDeleted: Delete");
 

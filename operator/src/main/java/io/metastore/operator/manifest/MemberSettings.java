@@ -8,25 +8,27 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The settings of members that older programs lack. They are system properties, which a program
- * ignores if it does not know them, whereas it exits at an unknown flag or variable.
+ * The settings of members for repairs and for the override file. They are variables, so that the
+ * user's options override them. The digest covers only what the specification has chosen: any
+ * change of it restarts the members of every cluster when the operator is upgraded.
  */
-public final class MemberProperties {
-    /** On pods: whether their members are told to repair themselves. */
-    public static final String REPAIR_ANNOTATION = "metastore.io/auto-repair";
+public final class MemberSettings {
+    /**
+     * On pods: whether their members repair themselves. The operator 0.7.0 restarts pods without
+     * it.
+     */
+    private static final String REPAIR_ANNOTATION = "metastore.io/auto-repair";
 
     /** On pods: settings in JSON. The kubelet copies them into the member's override file. */
     public static final String OVERRIDES_ANNOTATION = "metastore.io/overrides";
 
-    /** In the digest, because pods of earlier operators have no override file for a priority. */
+    /** Part of the digest of the pods that run with {@code leaderZones}. */
     private static final String ZONES_ANNOTATION = "metastore.io/leader-zones";
 
-    private static final String VARIABLE = "JDK_JAVA_OPTIONS";
-    private static final String USERS_VARIABLE = "USER_" + VARIABLE;
     private static final String OVERRIDES = "overrides";
     private static final String MOUNT = "/etc/metastore/settings";
 
-    private MemberProperties() {}
+    private MemberSettings() {}
 
     /** Adds what differs from the defaults of the specification, and so belongs to the digest. */
     static void addChosen(ClusterSpec spec, PodTemplateSpec pod) {
@@ -44,31 +46,21 @@ public final class MemberProperties {
         member(pod).getVolumeMounts().add(ToolJobs.mount(OVERRIDES, MOUNT));
     }
 
-    /**
-     * Adds the properties themselves. They are no part of the digest, so a new operator does not
-     * restart members for a setting that their program may ignore.
-     */
-    static void addProperties(ClusterSpec spec, PodTemplateSpec pod) {
-        List<String> options = new ArrayList<>();
+    /** Adds the settings themselves, which are no part of the digest. */
+    static void addVariables(ClusterSpec spec, PodTemplateSpec pod) {
         if (spec.repairs()) {
             pod.getMetadata().getAnnotations().put(REPAIR_ANNOTATION, "true");
-            options.add("-Dmetastore.auto-repair=true");
+            set(member(pod), "METASTORE_AUTO_REPAIR", "true");
         }
         mountOverrides(pod);
-        options.add("-Dmetastore.override-file=" + MOUNT + "/" + OVERRIDES);
-        set(member(pod), String.join(" ", options));
+        set(member(pod), "METASTORE_OVERRIDE_FILE", MOUNT + "/" + OVERRIDES);
     }
 
-    /** Kubernetes expands the reference to the user's own options, wherever they come from. */
-    private static void set(Container member, String options) {
+    /** Replaces the user's variable, because the API server refuses two of one name. */
+    private static void set(Container member, String name, String value) {
         List<EnvVar> env = new ArrayList<>(member.getEnv());
-        env.replaceAll(
-                given ->
-                        given.getName().equals(VARIABLE)
-                                ? new EnvVar(USERS_VARIABLE, given.getValue(), given.getValueFrom())
-                                : given);
-        String users = env.equals(member.getEnv()) ? "" : " $(" + USERS_VARIABLE + ")";
-        env.add(new EnvVar(VARIABLE, options + users, null));
+        env.removeIf(given -> given.getName().equals(name));
+        env.add(new EnvVar(name, value, null));
         member.setEnv(env);
     }
 

@@ -1,7 +1,10 @@
-package io.metastore.operator.reconcile;
+package io.metastore.operator.reconcile.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.metastore.operator.api.ClusterStatus;
+import io.metastore.operator.reconcile.Failures;
+import io.metastore.operator.reconcile.Finding;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,11 +16,12 @@ import java.util.regex.Pattern;
 import org.jboss.logging.Logger;
 
 /**
- * Lets the operator work with the definition of a resource from an earlier release. The API server
- * rejects a whole status for one field that it does not know. The operator may not read
- * definitions, so it learns such fields from the rejections, and leaves them out. Any thread.
+ * Lets the operator work with the definition of a cluster from 0.7.0, which lacks {@code
+ * status.managedAccess}. The API server rejects a whole status for one field that it does not know.
+ * The operator may not read definitions, so it learns such fields from the rejections, and leaves
+ * them out. Any thread.
  */
-public final class StatusSchema<S> {
+final class StatusSchema {
     private static final Logger LOG = Logger.getLogger(StatusSchema.class);
     private static final Pattern UNDECLARED =
             Pattern.compile("\\.status\\.(\\w+): field not declared in schema");
@@ -25,12 +29,11 @@ public final class StatusSchema<S> {
     /** After this time, a field is tried again. */
     private static final Duration PAUSE = Duration.ofMinutes(5);
 
-    private final Class<S> type;
     private final Clock clock;
     private final Map<String, Instant> omittedUntil = new TreeMap<>();
 
-    public StatusSchema(Class<S> type, Clock clock) {
-        this.type = type;
+    StatusSchema(Clock clock) {
+
         this.clock = clock;
     }
 
@@ -38,7 +41,7 @@ public final class StatusSchema<S> {
      * Returns whether the failure was about such fields, so that the next attempt does without
      * them.
      */
-    public synchronized boolean learnFrom(Exception failure) {
+    synchronized boolean learnFrom(Exception failure) {
         List<String> fields =
                 UNDECLARED
                         .matcher(Failures.text(failure))
@@ -49,22 +52,22 @@ public final class StatusSchema<S> {
             return false;
         }
         fields.forEach(field -> omittedUntil.put(field, clock.instant().plus(PAUSE)));
-        LOG.warnf("%s: %s", type.getSimpleName(), advice(fields));
+        LOG.warn(advice(fields));
         return true;
     }
 
     /** The status without the fields that would be rejected. */
-    public S fit(S status) {
+    ClusterStatus fit(ClusterStatus status) {
         List<String> fields = omitted();
         if (fields.isEmpty()) {
             return status;
         }
         ObjectNode tree = Serialization.jsonMapper().valueToTree(status);
-        return Serialization.jsonMapper().convertValue(tree.remove(fields), type);
+        return Serialization.jsonMapper().convertValue(tree.remove(fields), ClusterStatus.class);
     }
 
     /** A warning while fields are left out. */
-    public Optional<Finding> finding() {
+    Optional<Finding> finding() {
         List<String> fields = omitted();
         return fields.isEmpty()
                 ? Optional.empty()
