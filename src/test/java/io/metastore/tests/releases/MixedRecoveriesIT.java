@@ -87,14 +87,11 @@ final class MixedRecoveriesIT {
         cluster.member(0).startRelease();
         cluster.start();
         Member joiner = launcher.prepareJoiner("joiner", cluster.members());
-        var request =
-                MemberAddRequest.newBuilder()
-                        .addPeerURLs(joiner.peerUrl())
-                        .setIsLearner(true)
-                        .build();
+        var request = MemberAddRequest.newBuilder().addPeerURLs(joiner.peerUrl()).build();
         Await.answer(() -> cluster.member(1).client().cluster().memberAdd(request));
         joiner.start();
         joiner.awaitReady();
+        Await.until("it votes", PATIENCE, () -> !joiner.client().status().getIsLearner());
         List<Member> all = Stream.concat(cluster.members().stream(), Stream.of(joiner)).toList();
         SameState.assertSame(all);
 
