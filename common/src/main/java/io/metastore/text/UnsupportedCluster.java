@@ -1,5 +1,6 @@
 package io.metastore.text;
 
+import io.metastore.api.OlderRelease;
 import io.metastore.api.admin.StandbyStatusResponse;
 
 /** This program cannot work with a cluster, so trying again does not help. */
@@ -8,7 +9,8 @@ public final class UnsupportedCluster extends ExplainedFailure {
 
     /** What is said of a MetaStore that is too old, after "is". */
     public static final String TOO_OLD =
-            "a MetaStore before 0.7.0, or one whose upgrade to level 10 is not finished. Upgrade it to 0.7.0 and run metastore upgrade finish, or stop all its members and start them with this release (docs/running/upgrade.md)";
+            "a MetaStore before %s, or one whose upgrade is not finished. %s"
+                    .formatted(OlderRelease.PREVIOUS, OlderRelease.WAYS);
 
     public UnsupportedCluster(String message) {
         super(message);

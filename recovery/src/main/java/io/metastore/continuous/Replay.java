@@ -208,7 +208,7 @@ public final class Replay implements StateSource {
                 etcdCluster = reader.etcdCluster();
             }
             Files.delete(file);
-            StateStores stores = StateStores.ofTemporary(engine);
+            StateStores stores = StateStores.of(engine);
             long last = point.chapter().getNumber();
             try (var batches = new Batches(engine, stores);
                     var segments = new ReadAhead(location, base.getFirstSegment(), last)) {

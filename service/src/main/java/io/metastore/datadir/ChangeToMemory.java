@@ -9,7 +9,6 @@ import io.metastore.engine.Keyspace;
 import io.metastore.engine.View;
 import io.metastore.engine.memory.MemoryEngine;
 import io.metastore.engine.rocksdb.RocksDbInspection;
-import io.metastore.level.LevelStore;
 import io.metastore.mvcc.HistoryEncoder;
 import io.metastore.raft.CorruptLogException;
 import io.metastore.raft.jraft.storage.DirectoryInspection;
@@ -53,7 +52,7 @@ public final class ChangeToMemory {
         long bytes;
         try (RocksDbInspection data = open()) {
             bytes = wholeBytes(data) + unappliedBytes(data.appliedIndex());
-            if (bytes >= quotaBytes && LevelStore.allowsDeltas(data)) {
+            if (bytes >= quotaBytes) {
                 bytes -= savedBytes(data);
             }
         } catch (EngineException | CorruptLogException | IOException | UncheckedIOException e) {

@@ -5,10 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.command.Command;
 import io.metastore.command.LevelRaise;
-import io.metastore.engine.Keyspace;
-import io.metastore.engine.WriteBatch;
 import io.metastore.node.ReplicaFixture;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,30 +55,6 @@ final class LevelStoreTest {
 
         assertThat(met).endsWith("99 while stored is 0");
         assertThat(stored()).isZero();
-    }
-
-    @Test
-    void a_snapshot_that_needs_a_newer_program_raises_the_directory_but_not_the_cluster(
-            @TempDir Path snapshot) {
-        var restored = new ReplicaFixture(2);
-        restored.carryOut(raise(0));
-        try (WriteBatch batch = restored.engine.begin()) {
-            // As a restore of a release up to 0.7.0 has written it.
-            batch.put(
-                    Keyspace.META,
-                    "programLevel".getBytes(StandardCharsets.US_ASCII),
-                    new byte[] {0, 0, 0, 2});
-            batch.commit();
-        }
-        restored.storage.writer().begin(snapshot).run();
-
-        member.replica.loadSnapshot(snapshot);
-
-        assertThat(met).containsExactly("0 while stored is 0", "2 while stored is 0");
-        assertThat(level.current()).isZero();
-        List<Integer> afterRestart = new ArrayList<>();
-        new LevelStore(member.engine).beforeEachLevel(afterRestart::add);
-        assertThat(afterRestart).containsExactly(2);
     }
 
     @Test

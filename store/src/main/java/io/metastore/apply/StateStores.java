@@ -35,20 +35,12 @@ public record StateStores(
 
     /** Opens the stores of an engine, which are those of the tenant "default". */
     public static StateStores of(Engine engine) {
-        return of(engine, false);
-    }
 
-    /** For the engine of a restore. It shares values at any level. */
-    public static StateStores ofTemporary(Engine engine) {
-        return of(engine, true);
-    }
-
-    private static StateStores of(Engine engine, boolean temporary) {
         // First, because rows of an unknown level must not be read.
         var level = new LevelStore(engine);
         var alarms = new AlarmStore(engine);
         return new StateStores(
-                new MvccStore(engine, () -> temporary || level.isAtLeast(Level.LARGE_STORES)),
+                new MvccStore(engine),
                 new LeaseStore(engine),
                 new MemberStore(engine),
                 alarms,
@@ -64,7 +56,7 @@ public record StateStores(
     /** Opens the stores of another tenant. */
     public StateStores ofTenant(TenantEngine engine) {
         return new StateStores(
-                new MvccStore(engine, () -> true),
+                new MvccStore(engine),
                 new LeaseStore(engine),
                 members,
                 new AlarmStore(engine),

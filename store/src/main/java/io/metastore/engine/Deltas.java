@@ -8,8 +8,6 @@ public interface Deltas {
     /** For an engine that keeps whole values. */
     Deltas NONE =
             new Deltas() {
-                @Override
-                public void enable() {}
 
                 @Override
                 public boolean areEnabled() {
@@ -27,12 +25,7 @@ public interface Deltas {
                 }
             };
 
-    /**
-     * Lets deltas show in the engine's sizes and Raft snapshots. Until then, both are those of
-     * whole values, so that an older program can take over.
-     */
-    void enable();
-
+    /** Whether the engine keeps deltas. */
     boolean areEnabled();
 
     /** What whole values would add to {@link Engine#sizeBytes}. The sum is the expanded size. */

@@ -2,7 +2,6 @@ package io.metastore.level;
 
 import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
-import io.metastore.engine.View;
 import io.metastore.engine.WriteBatch;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -12,12 +11,6 @@ import java.util.function.IntConsumer;
 public final class LevelStore {
     /** Absent at level 0. */
     private static final byte[] KEY = "level".getBytes(StandardCharsets.US_ASCII);
-
-    /**
-     * The level that the files of a state need, if a release up to 0.7.0 has restored it below
-     * that. It may differ between members.
-     */
-    private static final byte[] PROGRAM_KEY = "programLevel".getBytes(StandardCharsets.US_ASCII);
 
     private final Engine engine;
     private volatile int level;
@@ -37,7 +30,7 @@ public final class LevelStore {
      */
     public void beforeEachLevel(IntConsumer listener) {
         this.listener = listener;
-        listener.accept(Math.max(level, stored(PROGRAM_KEY)));
+        listener.accept(level);
     }
 
     public int current() {
@@ -55,7 +48,7 @@ public final class LevelStore {
      */
     public void raise(WriteBatch batch, int to) {
         if (meet(to)) {
-            store(batch, KEY, to);
+            batch.put(Keyspace.META, KEY, ByteBuffer.allocate(Integer.BYTES).putInt(to).array());
         }
     }
 
@@ -65,29 +58,8 @@ public final class LevelStore {
      * @throws IllegalStateException if this program cannot run at that level
      */
     public void reload() {
-        meet(stored(KEY));
-        if (stored(PROGRAM_KEY) > level) {
-            listener.accept(stored(PROGRAM_KEY));
-            enableDeltas(stored(PROGRAM_KEY));
-        }
-    }
-
-    /** Whether the memory engine would count the deltas of this state. */
-    public static boolean allowsDeltas(View state) {
-        return Math.max(stored(state, KEY), stored(state, PROGRAM_KEY)) >= Level.DELTAS.number();
-    }
-
-    private int stored(byte[] key) {
-        return stored(engine, key);
-    }
-
-    private static int stored(View state, byte[] key) {
-        byte[] row = state.get(Keyspace.META, key);
-        return row == null ? 0 : ByteBuffer.wrap(row).getInt();
-    }
-
-    private static void store(WriteBatch batch, byte[] key, int level) {
-        batch.put(Keyspace.META, key, ByteBuffer.allocate(Integer.BYTES).putInt(level).array());
+        byte[] row = engine.get(Keyspace.META, KEY);
+        meet(row == null ? 0 : ByteBuffer.wrap(row).getInt());
     }
 
     private boolean meet(int met) {
@@ -102,13 +74,7 @@ public final class LevelStore {
                             .formatted(met, Level.HIGHEST.number()));
         }
         level = met;
-        enableDeltas(met);
-        return true;
-    }
 
-    private void enableDeltas(int programLevel) {
-        if (programLevel >= Level.DELTAS.number()) {
-            engine.deltas().enable();
-        }
+        return true;
     }
 }

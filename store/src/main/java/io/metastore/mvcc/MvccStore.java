@@ -9,7 +9,6 @@ import io.metastore.mvcc.hash.StoreHasher;
 import io.metastore.mvcc.row.MetaRows;
 import io.metastore.mvcc.row.Revisions;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 
 /**
  * The versions of all keys. The store keeps its state in the rows of the engine, so it needs no
@@ -19,18 +18,10 @@ import java.util.function.BooleanSupplier;
 public final class MvccStore {
     private final Engine engine;
     private final StoreHasher hasher;
-    private final BooleanSupplier sharesValues;
 
     /** The store in {@code engine}. The caller closes the engine. */
     public MvccStore(Engine engine) {
-        this(engine, () -> false);
-    }
 
-    /**
-     * @param sharesValues whether the level allows {@link WriteBatch#putShared}
-     */
-    public MvccStore(Engine engine, BooleanSupplier sharesValues) {
-        this.sharesValues = sharesValues;
         this.engine = engine;
         this.hasher = new StoreHasher(engine);
     }
@@ -61,7 +52,7 @@ public final class MvccStore {
 
     /** Starts a transaction for one command in {@code batch}. */
     public WriteTxn write(WriteBatch batch) {
-        return new WriteTxn(batch, sharesValues.getAsBoolean());
+        return new WriteTxn(batch);
     }
 
     /** The current revision of the committed state; 1 if the store is empty. */
@@ -96,9 +87,7 @@ public final class MvccStore {
      * and writes continue.
      */
     public void defragment() {
-        if (sharesValues.getAsBoolean()) {
-            ValueSharing.run(engine);
-        }
+        ValueSharing.run(engine);
         engine.defragment();
     }
 

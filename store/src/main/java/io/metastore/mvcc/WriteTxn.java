@@ -37,7 +37,6 @@ public final class WriteTxn implements ReadView {
     private final LatestVersions latest;
     private final ChangeList changes = new ChangeList();
 
-    private final boolean sharesValues;
     private boolean comparesReadValues;
 
     /** The key that was looked up last, until the next change. A put follows its compare. */
@@ -50,8 +49,7 @@ public final class WriteTxn implements ReadView {
     private record Found(
             ByteString key, @Nullable KeyMetadata metadata, @Nullable KeyValue version) {}
 
-    WriteTxn(WriteBatch batch, boolean sharesValues) {
-        this.sharesValues = sharesValues;
+    WriteTxn(WriteBatch batch) {
         this.batch = batch;
         this.before = Revisions.of(batch);
         this.main = before.current() + 1;
@@ -162,11 +160,7 @@ public final class WriteTxn implements ReadView {
             @Nullable KeyValue previous) {
         byte[] row = version.toByteArray();
         byte[] historyKey = HistoryKey.of(main, changes.count(), ChangeKind.PUT);
-        if (sharesValues) {
-            batch.putShared(Keyspace.LATEST, key, historyKey, row);
-        } else {
-            batch.put(Keyspace.LATEST, key, row);
-        }
+        batch.putShared(Keyspace.LATEST, key, historyKey, row);
         putHistory(key, historyKey, row);
         changes.add(change(version, replaced, previous));
     }

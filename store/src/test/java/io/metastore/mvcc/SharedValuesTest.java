@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** RocksDB stores large values once if the level allows it, and nobody sees a difference. */
+/** RocksDB stores large values once, and nobody sees a difference. */
 @Tag("slow")
 final class SharedValuesTest {
     private static final int VALUE_BYTES = 2_000;
@@ -46,12 +46,11 @@ final class SharedValuesTest {
     @TempDir Path directory;
     private RocksDbEngine engine;
     private MvccStore store;
-    private boolean atLevel;
 
     @BeforeEach
     void open() {
         engine = RocksDbEngine.open(directory.resolve("state"), MEMORY_BYTES, KeyMetadata::ofRow);
-        store = new MvccStore(engine, () -> atLevel);
+        store = new MvccStore(engine);
     }
 
     @AfterEach
@@ -60,16 +59,15 @@ final class SharedValuesTest {
     }
 
     @Test
-    void values_are_stored_twice_below_the_level_and_once_after_a_defragmentation_at_it() {
+    void values_are_stored_once_after_a_defragmentation() {
         int keys = 600;
         for (int key = 0; key < keys; key++) {
-            put("k" + key);
+            putTwice("k" + key);
         }
-        store.defragment();
+        engine.defragment();
         assertThat(engine.sizeBytes()).isGreaterThan(2L * keys * VALUE_BYTES);
         var before = store.hasher().ofState();
 
-        atLevel = true;
         store.defragment();
 
         assertThat(engine.sizeBytes()).isLessThan(keys * VALUE_BYTES * 6L / 5);
@@ -77,8 +75,7 @@ final class SharedValuesTest {
     }
 
     @Test
-    void a_put_at_the_level_writes_one_copy() {
-        atLevel = true;
+    void a_put_writes_one_copy() {
         put("k");
 
         try (Cursor rows = engine.scan(Keyspace.LATEST, new byte[0], null, Direction.FORWARD)) {
@@ -92,13 +89,16 @@ final class SharedValuesTest {
     void both_engines_their_snapshots_and_the_check_see_the_same_rows() throws IOException {
         StoreFixture memory = new StoreFixture();
         for (int i = 1; i <= 400; i++) {
-            atLevel = i > 50;
+
             Consumer<WriteTxn> change = change();
             assertThat(write(change).changes()).isEqualTo(memory.write(change));
             if (i % 80 == 0) {
                 long revision = store.revision() - random.nextInt(5);
                 memory.compactFully(revision);
                 compact(revision);
+            }
+            if (i == 50) {
+                storeTwice();
             }
             if (i == 60) {
                 store.defragment();
@@ -121,8 +121,8 @@ final class SharedValuesTest {
 
     @Test
     void a_key_that_is_written_during_a_defragmentation_keeps_its_new_value() {
-        put("replaced");
-        put("deleted");
+        putTwice("replaced");
+        putTwice("deleted");
         Engine busy =
                 (Engine)
                         Proxy.newProxyInstance(
@@ -136,7 +136,7 @@ final class SharedValuesTest {
                                     return method.invoke(engine, arguments);
                                 });
 
-        new MvccStore(busy, () -> true).defragment();
+        new MvccStore(busy).defragment();
 
         assertThat(Records.parse(Objects.requireNonNull(latest("replaced"))).getValue())
                 .isEqualTo(bytes("new"));
@@ -145,8 +145,7 @@ final class SharedValuesTest {
 
     @Test
     void a_value_that_the_history_lacks_is_neither_read_nor_dropped() {
-        put("twice");
-        atLevel = true;
+        putTwice("twice");
         put("once");
         try (WriteBatch batch = engine.begin()) {
             batch.delete(Keyspace.HISTORY, HistoryKey.of(2, 0, ChangeKind.PUT));
@@ -161,7 +160,6 @@ final class SharedValuesTest {
 
     @Test
     void a_list_of_keys_reads_no_value() {
-        atLevel = true;
         put("a");
         put("b");
         put("a");
@@ -214,6 +212,24 @@ final class SharedValuesTest {
 
     private void put(String key) {
         write(txn -> txn.put(bytes(key), value(VALUE_BYTES), 0));
+    }
+
+    /** As a release before 0.3.0 has written it, or a snapshot of the memory engine. */
+    private void putTwice(String key) {
+        put(key);
+        storeTwice(bytes(key).toByteArray());
+    }
+
+    private void storeTwice() {
+        engine.list(Keyspace.LATEST, new byte[0], null, Cursor::key).forEach(this::storeTwice);
+    }
+
+    private void storeTwice(byte[] key) {
+        try (WriteBatch batch = engine.begin()) {
+            batch.put(
+                    Keyspace.LATEST, key, Objects.requireNonNull(batch.get(Keyspace.LATEST, key)));
+            batch.commit();
+        }
     }
 
     private WriteTxn write(Consumer<WriteTxn> change) {

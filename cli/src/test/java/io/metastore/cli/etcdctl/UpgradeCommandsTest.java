@@ -207,8 +207,8 @@ final class UpgradeCommandsTest {
         assertThat(script.err())
                 .contains(
                         "it is etcd, or",
-                        "to 0.7.0 and run metastore upgrade finish",
-                        "stop all its members");
+                        "through 0.7.0 and run \"metastore upgrade finish\"",
+                        "all members stopped");
     }
 
     @Test

@@ -56,7 +56,6 @@ public final class MemoryEngine implements Engine {
     /** Guarded by the writer lock. */
     private final VersionEncoder encoder = new VersionEncoder();
 
-    private volatile boolean deltasEnabled;
     private volatile @Nullable State state;
 
     public MemoryEngine() {
@@ -188,16 +187,12 @@ public final class MemoryEngine implements Engine {
         State newest = state();
         return newest.sizeBytes()
                 - newest.twinBytes()
-                - shown(newest.savings().ofTenant(TenantRows.DEFAULT));
+                - newest.savings().ofTenant(TenantRows.DEFAULT);
     }
 
     @Override
     public Deltas deltas() {
         return deltas;
-    }
-
-    private long shown(long savedBytes) {
-        return deltasEnabled ? savedBytes : 0;
     }
 
     @Override
@@ -231,7 +226,7 @@ public final class MemoryEngine implements Engine {
     @Override
     public long sizeBytes() {
         State newest = state();
-        return newest.sizeBytes() - shown(newest.savings().bytes());
+        return newest.sizeBytes() - newest.savings().bytes();
     }
 
     /** What a row with a whole value adds to {@link #sizeBytes}. */
@@ -248,7 +243,7 @@ public final class MemoryEngine implements Engine {
     @Override
     public long snapshotBytes() {
         State newest = state();
-        return newest.fileBytes() - shown(newest.savings().bytes());
+        return newest.fileBytes() - newest.savings().bytes();
     }
 
     @Override
@@ -327,18 +322,13 @@ public final class MemoryEngine implements Engine {
         }
 
         @Override
-        public void enable() {
-            deltasEnabled = true;
-        }
-
-        @Override
         public boolean areEnabled() {
-            return deltasEnabled;
+            return true;
         }
 
         @Override
         public long savedBytes() {
-            return shown(part.applyAsLong(state().savings()));
+            return part.applyAsLong(state().savings());
         }
 
         @Override

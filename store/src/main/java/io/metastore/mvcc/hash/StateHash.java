@@ -33,7 +33,7 @@ final class StateHash {
     private static final List<Keyspace> KEYSPACES =
             List.of(Keyspace.LATEST, Keyspace.LEASE, Keyspace.AUTH, Keyspace.MEMBER, Keyspace.META);
 
-    /** A row of {@code level.LevelStore}, on which this package may not depend. */
+    /** Restores of releases up to 0.7.0 wrote this row, which may differ between members. */
     private static final byte[] PROGRAM_LEVEL = "programLevel".getBytes(StandardCharsets.US_ASCII);
 
     private static final int ROW_HEADER_BYTES = 9;

@@ -24,8 +24,6 @@ import io.metastore.engine.TenantUsage;
 import io.metastore.engine.View;
 import io.metastore.engine.WriteBatch;
 import io.metastore.engine.rocksdb.RocksDbEngine;
-import io.metastore.level.Level;
-import io.metastore.level.LevelStore;
 import io.metastore.mvcc.CompactionState;
 import io.metastore.mvcc.Compactor;
 import io.metastore.mvcc.HistoryEncoder;
@@ -55,12 +53,7 @@ final class DeltasTest {
     private static final List<Integer> TENANTS = List.of(0, 1, 2);
 
     @TempDir Path directory;
-    private final MemoryEngine engine = enabled(new MemoryEngine(32, true, 20 << 20));
-
-    private static MemoryEngine enabled(MemoryEngine engine) {
-        engine.deltas().enable();
-        return engine;
-    }
+    private final MemoryEngine engine = new MemoryEngine(32, true, 20 << 20);
 
     private static Engine part(Engine cluster, int tenant) {
         return tenant == 0 ? cluster : new TenantEngine(cluster, tenant, () -> {});
@@ -140,7 +133,7 @@ final class DeltasTest {
     }
 
     private static Engine loaded(SnapshotFile file) {
-        Engine copy = enabled(new MemoryEngine());
+        Engine copy = new MemoryEngine();
         copy.restore(file);
         return copy;
     }
@@ -230,7 +223,7 @@ final class DeltasTest {
 
     /** Writes the rows as a standby does. */
     private static Engine firstCopy(Engine source) {
-        Engine copy = enabled(new MemoryEngine());
+        Engine copy = new MemoryEngine();
         try (var loader = new HistoryLoader(copy)) {
             source.list(Keyspace.HISTORY, FIRST, null, row -> Map.entry(row.key(), row.value()))
                     .forEach(row -> loader.row(row.getKey(), row.getValue()));
@@ -240,25 +233,21 @@ final class DeltasTest {
     }
 
     @Test
-    void sizes_and_snapshots_show_deltas_only_from_their_level_on() {
+    void sizes_and_snapshots_show_deltas() {
         var member = new MemoryEngine();
         Path file = directory.resolve(SnapshotFileFormat.FILE);
         update(member, "k", 200, 10_000);
-        for (Level level : List.of(Level.LINEAGES, Level.DELTAS)) {
-            commit(member, batch -> new LevelStore(member).raise(batch, level.number()));
 
-            SnapshotFileFormat.writer(member).begin(directory).run();
+        SnapshotFileFormat.writer(member).begin(directory).run();
 
-            boolean small = level == Level.DELTAS;
-            assertThat(SnapshotFile.open(file).isEncoded()).isEqualTo(small);
-            assertThat(
-                            List.of(
-                                    member.sizeBytes(),
-                                    member.defaultBytes(),
-                                    member.snapshotBytes(),
-                                    file.toFile().length()))
-                    .allMatch(bytes -> small ? bytes < 200_000 : bytes > 2_000_000);
-        }
+        assertThat(SnapshotFile.open(file).isEncoded()).isTrue();
+        assertThat(
+                        List.of(
+                                member.sizeBytes(),
+                                member.defaultBytes(),
+                                member.snapshotBytes(),
+                                file.toFile().length()))
+                .allMatch(bytes -> bytes < 200_000);
     }
 
     @Test
