@@ -18,6 +18,9 @@ final class CipherWarmUpTest {
                 new ProcessBuilder(
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                                 "@../service/src/main/jvm/jvm.options",
+                                // Otherwise the optimized code of a caller may come first and
+                                // contain it.
+                                "-XX:CompileCommand=dontinline,com.sun.crypto.provider." + method,
                                 "-XX:+PrintCompilation",
                                 "-cp",
                                 System.getProperty("java.class.path"),
