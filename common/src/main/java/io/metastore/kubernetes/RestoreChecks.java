@@ -102,10 +102,10 @@ public final class RestoreChecks {
         return conflict;
     }
 
-    /** Whether a key may be that of a service or a resource claim. */
+    /** Whether a key may be that of a service, a resource claim or a node. */
     public static boolean mayHaveAddresses(String key) {
         return key.contains(TakenAddresses.SERVICES)
-                || key.contains(TakenAddresses.RESOURCE_CLAIMS);
+                || key.contains(TakenAddresses.RESOURCE_CLAIMS) || key.contains(TakenAddresses.NODES);
     }
 
     /** The part of {@link #check} that can be repeated after the past has been compacted. */

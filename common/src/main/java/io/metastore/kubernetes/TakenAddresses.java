@@ -9,17 +9,19 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the addresses and node ports that services use, and the devices of resource claims. Reads
+ * Finds the addresses and node ports that services use, the devices of resource claims, and the ranges of nodes. Reads
  * each resource once. One thread.
  */
 final class TakenAddresses {
     static final String SERVICES = "/services/specs/";
     static final String RESOURCE_CLAIMS = "/resourceclaims/";
+static final String NODES = "/minions/";
 
-    /** The services or the resource claims of one API server. */
+    /** The services, the resource claims or the nodes of one API server. */
     private static final class Holders {
         final Map<String, String> byAddress = new HashMap<>();
-        boolean complete = true;
+        final PodRanges ranges = new PodRanges();
+boolean complete = true;
         boolean visitedAll;
     }
 
@@ -34,7 +36,8 @@ final class TakenAddresses {
     Optional<Conflict> check(
             String resource, String key, StoredObject then, @Nullable StoredObject now) {
         boolean devices = resource.endsWith(RESOURCE_CLAIMS);
-        if (!devices && !resource.endsWith(SERVICES)) {
+        boolean nodes = resource.endsWith(NODES);
+if (!devices && !nodes && !resource.endsWith(SERVICES)) {
             return Optional.empty();
         }
         String what = devices ? "devices" : "addresses";
@@ -45,7 +48,8 @@ final class TakenAddresses {
                 then.addresses.stream()
                         .filter(address -> now == null || !now.addresses.contains(address))
                         .toList();
-        if (wanted.isEmpty()) {
+        List<String> ranges = then.podRanges.stream().filter(range -> now == null || !now.podRanges.contains(range)).toList();
+if (wanted.isEmpty() && ranges.isEmpty()) {
             return Optional.empty();
         }
         Holders holders = byResource.computeIfAbsent(resource, this::read);
@@ -62,22 +66,29 @@ final class TakenAddresses {
                                                 .formatted(holders.byAddress.get(address), address))
                         .collect(Collectors.joining(", "));
         if (!taken.isEmpty()) {
-            return conflict(taken);
-        }
+return conflict(taken);
+}
+for (String range : ranges) {
+Optional<String> holder = holders.ranges.holderOf(range, name);
+if (holder.isPresent()) {
+return conflict("%s has addresses of its range %s".formatted(holder.get(), range));
+}
+}
+String kind = nodes ? "nodes" : "services";
         return holders.complete
                 ? Optional.empty()
                 : Optional.of(
                         new Conflict(
                                 Conflict.Kind.ADDRESS,
                                 "not all %s can be read, so its %s may be in use"
-                                        .formatted(devices ? "resource claims" : "services", what),
+                                        .formatted(devices ? "resource claims" : kind, what),
                                 !holders.visitedAll));
     }
 
-    /** The folders all of whose objects have been read. */
+    /** The folders all of whose objects have been read. Nodes change too often for a write to depend on all of them. */
     Set<String> completeFolders() {
         return byResource.entrySet().stream()
-                .filter(folder -> folder.getValue().complete)
+                .filter(folder -> folder.getValue().complete && !folder.getKey().endsWith(NODES))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toUnmodifiableSet());
     }
@@ -91,7 +102,8 @@ final class TakenAddresses {
                             String name = key.substring(resource.length());
                             holder.addresses.forEach(
                                     address -> holders.byAddress.put(address, name));
-                            holders.complete &= holder.isReadable();
+                            holder.podRanges.forEach(range -> holders.ranges.add(range, name));
+holders.complete &= holder.isReadable();
                             return true;
                         });
         holders.complete &= holders.visitedAll;

@@ -194,7 +194,7 @@ final class Conflicts {
             case VOLUME ->
                     "Living claims and volumes stay as they are. --override volume changes them, and Kubernetes may then erase each volume without the policy Retain.";
             case ADDRESS ->
-                    "A service is left out if its address or node port may be in use. If this command frees that by deleting or changing the other service, run it again afterwards. Otherwise create the service anew, or delete the other one and run this again. The same holds for a resource claim and its device. With --override address, both have the same one.";
+                    "A service is left out if its address or node port may be in use. If this command frees that by deleting or changing the other service, run it again afterwards. Otherwise create the service anew, or delete the other one and run this again. The same holds for a resource claim and its device, and for a node and its range of addresses. With --override address, both have the same one.";
             case ENCRYPTION ->
                     "A value that the API server cannot decrypt keeps it from becoming ready. Make sure that its --encryption-provider-config has that key, or identity for plain values. Then add --override encryption.";
             case OWNER ->
