@@ -160,12 +160,13 @@ class RestoreKeysTest {
     }
 
     @Test
-    void scripts_are_not_asked() {
+    void a_script_needs_the_flag_to_delete_keys() {
         var script = new EtcdctlRun(server.endpoint()).asMetastore();
 
-        assertThat(script.run("restore-keys", "--prefix=/", "--rev=1")).isZero();
+        assertThat(script.run("restore-keys", "--prefix=/", "--rev=1")).isOne();
 
-        assertThat(changes).containsExactly("del /b", "del /c");
+assertThat(script.err()).contains("add --yes");
+assertThat(changes).isEmpty();
     }
 
     @Test

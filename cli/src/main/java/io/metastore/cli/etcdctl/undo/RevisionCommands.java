@@ -37,14 +37,14 @@ public final class RevisionCommands {
         return Command.of(
                         "restore-keys",
                         "<prefix>",
-                        "Like undo, but it only asks people, and only before it deletes keys.",
+                        "Like undo, but it asks only before it deletes keys.",
                         RevisionCommands::restore)
                 .with(
                         Flag.PREFIX,
                         Flag.integer("rev", 0, "The revision to return to."),
                         TimeFlags.flag(TimeFlags.AT, "Instead of --rev, the time to return to"),
                         TimeFlags.BEFORE,
-                        Flag.bool("yes", "Delete newer keys without a question.").or('y'))
+                        Flag.bool("yes", "Delete newer keys without a question. Needed for that without a terminal.").or('y'))
                 .with(Plan.FLAGS)
                 .examples(
                         "restore-keys /config/ --rev 100 --dry-run",
@@ -78,8 +78,8 @@ public final class RevisionCommands {
         }
         var history = new History(call, prefix, null);
         history.noteDeletionsInSecond(revision);
-        boolean person = call.terminal().interaction().answers();
+        
         return new Plan(call, history, new Scope(prefix, null), history.at(revision))
-                .run(change -> true, count -> person && count.deleted() > 0);
+                .run(change -> true, count -> count.deleted() > 0);
     }
 }

@@ -34,7 +34,7 @@ Without a time or a revision, it lists the latest changes, deletions first, and 
 With one, it shows what would bring all keys below the prefix back to that moment, and asks:
 + comes back, ~ gets its old value, - is deleted because it did not exist then.
 ! is left out, because it would harm Kubernetes. The plan says why, and the exit code is 1.
-Keys get their leases back if these still exist. A key that somebody changes meanwhile stays as it is.
+Keys get their leases back if these still exist. A key that has a lease now stays as it is. So does one that somebody changes meanwhile.
 Objects of Kubernetes stay only if you do what the last line says. If it is interrupted, run it again.
 --namespace needs no time: it goes back to just before Kubernetes began to delete that namespace.
 Neither does a deleted object, such as deployment/web. It comes back with what it owned.""";
