@@ -83,9 +83,12 @@ class LedgerTest {
                 Reflection.newProxy(
                         Engine.class,
                         (proxy, method, arguments) ->
-                                method.getName().equals("deltas")
-                                        ? Deltas.NONE
-                                        : method.invoke(memory, arguments));
+                                switch (method.getName()) {
+case "deltas" -> Deltas.NONE;
+case "sizeBytes", "sizeInUseBytes" -> (long) method.invoke(memory) + memory.deltas().savedBytes();
+case "defaultBytes" -> memory.defaultBytes() + memory.deltas().ofTenant(0).savedBytes();
+default -> method.invoke(memory, arguments);
+});
         member = new VirtualMember(engine);
         member.node.limits().setQuotaBytes(quotaBytes);
     }
