@@ -23,7 +23,10 @@ public record Conflict(Kind kind, String reason, boolean unchecked) {
         RECREATED,
         /** A living volume could lose its claim or its data. */
         VOLUME,
-        /** Another service has the address or node port, another claim the device, or another node the range. */
+        /**
+         * Another service has the address or node port, another claim the device, or another node
+         * the range.
+         */
         ADDRESS,
         /** The API server may be unable to read the value. */
         ENCRYPTION,

@@ -10,7 +10,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The ranges of addresses that nodes have for their pods. A range is kept as the bits that its addresses share, so two overlap if one begins with the other. One thread.
+ * The ranges of addresses that nodes have for their pods. A range is kept as the bits that its
+ * addresses share, so two overlap if one begins with the other. One thread.
  */
 final class PodRanges {
     private final NavigableMap<String, String> nodesByBits = new TreeMap<>();
@@ -22,7 +23,11 @@ final class PodRanges {
     /** Another node that has addresses of a range. */
     Optional<String> holderOf(String range, String node) {
         String bits = bits(range);
-        Stream<String> wider = IntStream.range(1, bits.length()).mapToObj(length -> bits.substring(0, length)).filter(nodesByBits::containsKey).map(nodesByBits::get);
+        Stream<String> wider =
+                IntStream.range(1, bits.length())
+                        .mapToObj(length -> bits.substring(0, length))
+                        .filter(nodesByBits::containsKey)
+                        .map(nodesByBits::get);
         Stream<String> within = nodesByBits.subMap(bits, bits + "2").values().stream();
         return Stream.concat(wider, within).filter(holder -> !holder.equals(node)).findFirst();
     }

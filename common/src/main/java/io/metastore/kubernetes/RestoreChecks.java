@@ -105,7 +105,8 @@ public final class RestoreChecks {
     /** Whether a key may be that of a service, a resource claim or a node. */
     public static boolean mayHaveAddresses(String key) {
         return key.contains(TakenAddresses.SERVICES)
-                || key.contains(TakenAddresses.RESOURCE_CLAIMS) || key.contains(TakenAddresses.NODES);
+                || key.contains(TakenAddresses.RESOURCE_CLAIMS)
+                || key.contains(TakenAddresses.NODES);
     }
 
     /** The part of {@link #check} that can be repeated after the past has been compacted. */

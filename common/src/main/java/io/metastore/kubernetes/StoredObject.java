@@ -29,8 +29,8 @@ public final class StoredObject {
                             List.of("metadata", "ownerReferences"),
                             List.of("spec", "clusterIP"),
                             List.of("spec", "clusterIPs"),
-List.of("spec", "podCIDR"),
-List.of("spec", "podCIDRs"),
+                            List.of("spec", "podCIDR"),
+                            List.of("spec", "podCIDRs"),
                             List.of("spec", "ports", "nodePort"),
                             List.of("spec", "healthCheckNodePort"),
                             List.of("spec", "claimRef", "uid"),
@@ -42,8 +42,13 @@ List.of("spec", "podCIDRs"),
                             List.of("status", "allocation", "devices", "results"),
                             List.of("spec", "persistentVolumeReclaimPolicy")));
 
-    /** An encrypted value begins with its provider, that one's version, and the name of the key. k3s and RKE2 end the name of a rotated key with a time, which has colons. */
-private static final Pattern ENCRYPTION = Pattern.compile("k8s:enc:([^:]*:[^:]*:[^:]*(?:(?<=T\\d\\d):\\d\\d:\\d\\d(?:Z|[+-]\\d\\d:\\d\\d))?):");
+    /**
+     * An encrypted value begins with its provider, that one's version, and the name of the key. k3s
+     * and RKE2 end the name of a rotated key with a time, which has colons.
+     */
+    private static final Pattern ENCRYPTION =
+            Pattern.compile(
+                    "k8s:enc:([^:]*:[^:]*:[^:]*(?:(?<=T\\d\\d):\\d\\d:\\d\\d(?:Z|[+-]\\d\\d:\\d\\d))?):");
 
     private static final int ENCRYPTION_BYTES_MAX = 512;
     private static final String NODE_PORT = "node port ";
@@ -81,9 +86,9 @@ private static final Pattern ENCRYPTION = Pattern.compile("k8s:enc:([^:]*:[^:]*:
     final List<String> addresses;
 
     /** Of a node: the ranges of addresses for its pods, as in {@code 10.244.1.0/24}. */
-final List<String> podRanges;
+    final List<String> podRanges;
 
-/** Of a volume: the UID of its claim, or empty. */
+    /** Of a volume: the UID of its claim, or empty. */
     final String claim;
 
     /** Of a volume: whether its data is kept when its claim is deleted. */
@@ -129,8 +134,14 @@ final List<String> podRanges;
         String apiVersion = json.path("apiVersion").asText();
         String kind = apiVersion + "/" + json.path("kind").asText();
         addresses = apiVersion.startsWith("resource.k8s.io/") ? devices(json) : addresses(spec);
-        podRanges = Stream.concat(Stream.of(spec.path("podCIDR")), spec.path("podCIDRs").valueStream()).map(range -> range.asText("")).filter(range -> !range.isEmpty()).distinct().toList();
-needsCleanup = metadata.path("finalizers")
+        podRanges =
+                Stream.concat(Stream.of(spec.path("podCIDR")), spec.path("podCIDRs").valueStream())
+                        .map(range -> range.asText(""))
+                        .filter(range -> !range.isEmpty())
+                        .distinct()
+                        .toList();
+        needsCleanup =
+                metadata.path("finalizers")
                         .valueStream()
                         .anyMatch(name -> !DELAYING_FINALIZERS.contains(name.asText()));
         finished =

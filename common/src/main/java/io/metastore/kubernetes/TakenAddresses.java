@@ -9,19 +9,19 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the addresses and node ports that services use, the devices of resource claims, and the ranges of nodes. Reads
- * each resource once. One thread.
+ * Finds the addresses and node ports that services use, the devices of resource claims, and the
+ * ranges of nodes. Reads each resource once. One thread.
  */
 final class TakenAddresses {
     static final String SERVICES = "/services/specs/";
     static final String RESOURCE_CLAIMS = "/resourceclaims/";
-static final String NODES = "/minions/";
+    static final String NODES = "/minions/";
 
     /** The services, the resource claims or the nodes of one API server. */
     private static final class Holders {
         final Map<String, String> byAddress = new HashMap<>();
         final PodRanges ranges = new PodRanges();
-boolean complete = true;
+        boolean complete = true;
         boolean visitedAll;
     }
 
@@ -37,7 +37,7 @@ boolean complete = true;
             String resource, String key, StoredObject then, @Nullable StoredObject now) {
         boolean devices = resource.endsWith(RESOURCE_CLAIMS);
         boolean nodes = resource.endsWith(NODES);
-if (!devices && !nodes && !resource.endsWith(SERVICES)) {
+        if (!devices && !nodes && !resource.endsWith(SERVICES)) {
             return Optional.empty();
         }
         String what = devices ? "devices" : "addresses";
@@ -48,8 +48,11 @@ if (!devices && !nodes && !resource.endsWith(SERVICES)) {
                 then.addresses.stream()
                         .filter(address -> now == null || !now.addresses.contains(address))
                         .toList();
-        List<String> ranges = then.podRanges.stream().filter(range -> now == null || !now.podRanges.contains(range)).toList();
-if (wanted.isEmpty() && ranges.isEmpty()) {
+        List<String> ranges =
+                then.podRanges.stream()
+                        .filter(range -> now == null || !now.podRanges.contains(range))
+                        .toList();
+        if (wanted.isEmpty() && ranges.isEmpty()) {
             return Optional.empty();
         }
         Holders holders = byResource.computeIfAbsent(resource, this::read);
@@ -66,15 +69,15 @@ if (wanted.isEmpty() && ranges.isEmpty()) {
                                                 .formatted(holders.byAddress.get(address), address))
                         .collect(Collectors.joining(", "));
         if (!taken.isEmpty()) {
-return conflict(taken);
-}
-for (String range : ranges) {
-Optional<String> holder = holders.ranges.holderOf(range, name);
-if (holder.isPresent()) {
-return conflict("%s has addresses of its range %s".formatted(holder.get(), range));
-}
-}
-String kind = nodes ? "nodes" : "services";
+            return conflict(taken);
+        }
+        for (String range : ranges) {
+            Optional<String> holder = holders.ranges.holderOf(range, name);
+            if (holder.isPresent()) {
+                return conflict("%s has addresses of its range %s".formatted(holder.get(), range));
+            }
+        }
+        String kind = nodes ? "nodes" : "services";
         return holders.complete
                 ? Optional.empty()
                 : Optional.of(
@@ -85,7 +88,10 @@ String kind = nodes ? "nodes" : "services";
                                 !holders.visitedAll));
     }
 
-    /** The folders all of whose objects have been read. Nodes change too often for a write to depend on all of them. */
+    /**
+     * The folders all of whose objects have been read. Nodes change too often for a write to depend
+     * on all of them.
+     */
     Set<String> completeFolders() {
         return byResource.entrySet().stream()
                 .filter(folder -> folder.getValue().complete && !folder.getKey().endsWith(NODES))
@@ -103,7 +109,7 @@ String kind = nodes ? "nodes" : "services";
                             holder.addresses.forEach(
                                     address -> holders.byAddress.put(address, name));
                             holder.podRanges.forEach(range -> holders.ranges.add(range, name));
-holders.complete &= holder.isReadable();
+                            holders.complete &= holder.isReadable();
                             return true;
                         });
         holders.complete &= holders.visitedAll;

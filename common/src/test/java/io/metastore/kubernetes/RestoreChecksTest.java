@@ -241,30 +241,33 @@ final class RestoreChecksTest {
     }
 
     @Test
-void a_node_takes_no_address_from_the_range_of_another() {
-String old = "/r/minions/old";
-past.put("/r/namespaces/kube-system", object("system"));
-present.put("/r/minions/new", withSpec("n", "'podCIDRs':['10.244.0.0/24','fd00::/64']"));
+    void a_node_takes_no_address_from_the_range_of_another() {
+        String old = "/r/minions/old";
+        past.put("/r/namespaces/kube-system", object("system"));
+        present.put("/r/minions/new", withSpec("n", "'podCIDRs':['10.244.0.0/24','fd00::/64']"));
 
-assertThat(conflict(old, withSpec("o", "'podCIDR':'10.244.0.0/24'"))).isEqualTo("address: new has addresses of its range 10.244.0.0/24");
-for (String range : List.of("10.244.0.128/25", "10.244.0.0/23", "fd00:0::/80")) {
-assertThat(conflict(old, withSpec("o", "'podCIDRs':['" + range + "']"))).startsWith("address");
-}
-for (String range : List.of("10.244.1.0/24", "fd00:0:0:1::/64", "af4::/24", "none")) {
-assertThat(conflict(old, withSpec("o", "'podCIDRs':['" + range + "']"))).isEmpty();
-}
-}
+        assertThat(conflict(old, withSpec("o", "'podCIDR':'10.244.0.0/24'")))
+                .isEqualTo("address: new has addresses of its range 10.244.0.0/24");
+        for (String range : List.of("10.244.0.128/25", "10.244.0.0/23", "fd00:0::/80")) {
+            assertThat(conflict(old, withSpec("o", "'podCIDRs':['" + range + "']")))
+                    .startsWith("address");
+        }
+        for (String range : List.of("10.244.1.0/24", "fd00:0:0:1::/64", "af4::/24", "none")) {
+            assertThat(conflict(old, withSpec("o", "'podCIDRs':['" + range + "']"))).isEmpty();
+        }
+    }
 
-@Test
-void encryption_keys_that_were_rotated_within_one_hour_differ() {
-present.put("/r/secrets/shop/other", encrypted("aescbckey-2025-01-05T09:41:03Z"));
+    @Test
+    void encryption_keys_that_were_rotated_within_one_hour_differ() {
+        present.put("/r/secrets/shop/other", encrypted("aescbckey-2025-01-05T09:41:03Z"));
 
-assertThat(conflict(CARD, encrypted("aescbckey-2025-01-05T09:41:03Z"))).isEmpty();
-assertThat(conflict(CARD, encrypted("aescbckey-2025-01-05T09:12:00+01:00"))).endsWith("its encryption key aescbc:v1:aescbckey-2025-01-05T09:12:00+01:00");
-}
+        assertThat(conflict(CARD, encrypted("aescbckey-2025-01-05T09:41:03Z"))).isEmpty();
+        assertThat(conflict(CARD, encrypted("aescbckey-2025-01-05T09:12:00+01:00")))
+                .endsWith("its encryption key aescbc:v1:aescbckey-2025-01-05T09:12:00+01:00");
+    }
 
-@Test
-void what_cannot_be_checked_is_a_conflict() {
+    @Test
+    void what_cannot_be_checked_is_a_conflict() {
         present.permitted = false;
         assertThat(conflict(WEB, service("w", "10.0.0.1", 0))).startsWith("address: not all");
         assertThat(conflict(CARD, encrypted("one"))).startsWith("encryption: not all");

@@ -84,11 +84,15 @@ class LedgerTest {
                         Engine.class,
                         (proxy, method, arguments) ->
                                 switch (method.getName()) {
-case "deltas" -> Deltas.NONE;
-case "sizeBytes", "sizeInUseBytes" -> (long) method.invoke(memory) + memory.deltas().savedBytes();
-case "defaultBytes" -> memory.defaultBytes() + memory.deltas().ofTenant(0).savedBytes();
-default -> method.invoke(memory, arguments);
-});
+                                    case "deltas" -> Deltas.NONE;
+                                    case "sizeBytes", "sizeInUseBytes" ->
+                                            (long) method.invoke(memory)
+                                                    + memory.deltas().savedBytes();
+                                    case "defaultBytes" ->
+                                            memory.defaultBytes()
+                                                    + memory.deltas().ofTenant(0).savedBytes();
+                                    default -> method.invoke(memory, arguments);
+                                });
         member = new VirtualMember(engine);
         member.node.limits().setQuotaBytes(quotaBytes);
     }

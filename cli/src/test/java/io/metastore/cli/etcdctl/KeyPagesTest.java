@@ -32,11 +32,18 @@ final class KeyPagesTest {
 
         @Override
         public void range(RangeRequest request, StreamObserver<RangeResponse> to) {
-            List<String> all = names.subList(placeOf(request.getKey()), placeOf(request.getRangeEnd()));
+            List<String> all =
+                    names.subList(placeOf(request.getKey()), placeOf(request.getRangeEnd()));
             counted.addAndGet(all.size());
-            var response = RangeResponse.newBuilder().setCount(all.size()).setMore(all.size() > request.getLimit());
+            var response =
+                    RangeResponse.newBuilder()
+                            .setCount(all.size())
+                            .setMore(all.size() > request.getLimit());
             response.getHeaderBuilder().setRevision(7);
-            all.stream().limit(request.getLimit()).forEach(name -> response.addKvsBuilder().setKey(ByteString.copyFromUtf8(name)));
+            all.stream()
+                    .limit(request.getLimit())
+                    .forEach(
+                            name -> response.addKvsBuilder().setKey(ByteString.copyFromUtf8(name)));
             if (!request.getKeysOnly()) {
                 valuesMax.accumulateAndGet(response.getKvsCount(), Math::max);
             }
@@ -54,7 +61,8 @@ final class KeyPagesTest {
 
             assertThat(script.run("export", "/k/")).isZero();
 
-            assertThat(script.out().lines().map(line -> line.split("\"", -1)[3]).toList()).isEqualTo(keys.names);
+            assertThat(script.out().lines().map(line -> line.split("\"", -1)[3]).toList())
+                    .isEqualTo(keys.names);
             assertThat(keys.valuesMax).hasValue(100);
             assertThat(keys.counted).hasValueLessThan(8L * count);
         }

@@ -165,8 +165,8 @@ class RestoreKeysTest {
 
         assertThat(script.run("restore-keys", "--prefix=/", "--rev=1")).isOne();
 
-assertThat(script.err()).contains("add --yes");
-assertThat(changes).isEmpty();
+        assertThat(script.err()).contains("add --yes");
+        assertThat(changes).isEmpty();
     }
 
     @Test

@@ -131,12 +131,12 @@ public final class Continuity {
                                 StandbyStatusRequest.getDefaultInstance())
                         .orElse(StandbyStatusResponse.getDefaultInstance())
                         .getState();
-return hasTakenOver(state, known);
-}
+        return hasTakenOver(state, known);
+    }
 
-/** The same for a cluster in this state. */
-public static boolean hasTakenOver(StandbyState state, Position known) {
-return state.hasPromotion()
+    /** The same for a cluster in this state. */
+    public static boolean hasTakenOver(StandbyState state, Position known) {
+        return state.hasPromotion()
                 && !state.getPromotion().getForced()
                 && state.getPrimaryClusterId() == known.getClusterId()
                 && state.getPromotion().getRevision() >= known.getRevision();

@@ -156,7 +156,8 @@ final class UndoTest {
     }
 
     @Test
-    void a_key_leaves_a_lease_that_it_did_not_have_only_with_a_flag_and_a_lock_keeps_its_new_owner() {
+    void
+            a_key_leaves_a_lease_that_it_did_not_have_only_with_a_flag_and_a_lock_keeps_its_new_owner() {
         String ended = ok("lease grant 600").split(" ", -1)[1];
         String lease = ok("lease grant 600").split(" ", -1)[1];
         ok("put /config/lock dead --lease " + ended);
@@ -166,27 +167,28 @@ final class UndoTest {
 
         assertThat(ok("diff /config/ --rev 4")).isEqualTo("~ /config/lock\n");
         assertThat(ok("undo /config/ --rev 4 -y")).isEmpty();
-assertThat(ok("undo /config/ --rev 4 -y --leased-keys")).isEqualTo("~ /config/a\n");
+        assertThat(ok("undo /config/ --rev 4 -y --leased-keys")).isEqualTo("~ /config/a\n");
 
         ok("lease revoke " + lease);
         assertThat(ok("ls /config/")).isEqualTo("a\nb\n");
     }
 
     @Test
-void locks_that_were_taken_since_stay_with_their_holders() {
-String lease = "/config/leases/shop/db";
-ok("put " + lease + " " + Samples.lease(Instant.EPOCH));
-ok("del /config/a");
-ok("put /config/lock me --lease " + ok("lease grant 600").split(" ", -1)[1]);
-ok("put " + lease + " " + Samples.lease(Instant.EPOCH.plusSeconds(9)));
+    void locks_that_were_taken_since_stay_with_their_holders() {
+        String lease = "/config/leases/shop/db";
+        ok("put " + lease + " " + Samples.lease(Instant.EPOCH));
+        ok("del /config/a");
+        ok("put /config/lock me --lease " + ok("lease grant 600").split(" ", -1)[1]);
+        ok("put " + lease + " " + Samples.lease(Instant.EPOCH.plusSeconds(9)));
 
-assertThat(ok("undo /config/ --before 5 -y")).isEqualTo("+ /config/a\n");
+        assertThat(ok("undo /config/ --before 5 -y")).isEqualTo("+ /config/a\n");
 
-assertThat(script.err()).contains("2 keys with a lease", lease, "--leased-keys");
-assertThat(ok("undo /config/ --before 5 --dry-run --leased-keys")).isEqualTo("~ " + lease + "\n- /config/lock\n");
-}
+        assertThat(script.err()).contains("2 keys with a lease", lease, "--leased-keys");
+        assertThat(ok("undo /config/ --before 5 --dry-run --leased-keys"))
+                .isEqualTo("~ " + lease + "\n- /config/lock\n");
+    }
 
-/** A person who does something before saying yes. */
+    /** A person who does something before saying yes. */
     static InputStream yesAfter(Runnable meanwhile) {
         return new ByteArrayInputStream("y\n".getBytes(StandardCharsets.UTF_8)) {
             @Override
@@ -255,7 +257,7 @@ assertThat(ok("undo /config/ --before 5 --dry-run --leased-keys")).isEqualTo("~ 
 
         assertThat(script.err())
                 .contains("nothing was changed", "a quota of about 2.5 MB", "Do not compact");
-assertThat(script.out()).as("the plan").isEmpty();
+        assertThat(script.out()).as("the plan").isEmpty();
         assertThat(ok("get --prefix /large/") + ok("alarm list")).isEmpty();
         quota(2_550_000);
         assertThat(ok(undo).lines()).hasSize(250);

@@ -1,9 +1,9 @@
 package io.metastore.node.maintenance;
 
-import io.metastore.engine.memory.MemoryEngine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.engine.Engine;
+import io.metastore.engine.memory.MemoryEngine;
 import io.metastore.mvcc.MvccStore;
 import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
@@ -90,13 +90,14 @@ final class DefragmentationTest {
 
     private Engine engine() {
         var empty = new MemoryEngine();
-return (Engine) Proxy.newProxyInstance(
+        return (Engine)
+                Proxy.newProxyInstance(
                         Engine.class.getClassLoader(),
                         new Class<?>[] {Engine.class},
                         (proxy, method, arguments) -> {
                             if (!method.getName().equals("defragment")) {
-return method.invoke(empty, arguments);
-}
+                                return method.invoke(empty, arguments);
+                            }
                             runs++;
                             if (failing) {
                                 throw new IllegalStateException("no");

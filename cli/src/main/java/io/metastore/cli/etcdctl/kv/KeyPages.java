@@ -1,6 +1,5 @@
 package io.metastore.cli.etcdctl.kv;
 
-import org.jspecify.annotations.Nullable;
 import com.google.common.collect.Iterators;
 import com.google.protobuf.ByteString;
 import io.metastore.api.etcdserverpb.KVGrpc;
@@ -12,19 +11,22 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a range of keys in order, page by page and all at the same revision.
  *
- * <p>For each page, etcd counts all keys up to the end of the range, so equal pages would take time in the square of the keys. Pages of names therefore grow. Pages of values cannot, because any value may be large. In a long range, they end at a name that was read ahead.
+ * <p>For each page, etcd counts all keys up to the end of the range, so equal pages would take time
+ * in the square of the keys. Pages of names therefore grow. Pages of values cannot, because any
+ * value may be large. In a long range, they end at a name that was read ahead.
  */
 public final class KeyPages implements Iterator<KeyValue> {
     private static final int PAGE_KEYS = 100;
-private static final long FIRST_NAMES = 1000;
-private static final long NAMES_BYTES_MAX = 8 << 20;
+    private static final long FIRST_NAMES = 1000;
+    private static final long NAMES_BYTES_MAX = 8 << 20;
 
-/** With fewer keys, counting them again costs less than reading their names. */
-private static final long LONG_RANGE_KEYS = 20L * PAGE_KEYS;
+    /** With fewer keys, counting them again costs less than reading their names. */
+    private static final long LONG_RANGE_KEYS = 20L * PAGE_KEYS;
 
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
@@ -35,13 +37,13 @@ private static final long LONG_RANGE_KEYS = 20L * PAGE_KEYS;
     private ByteString next;
     private long revision;
     private boolean complete;
-private long limit;
+    private long limit;
 
-/** The names of the keys after this page; null unless values are read from a long range. */
-private @Nullable KeyPages names;
+    /** The names of the keys after this page; null unless values are read from a long range. */
+    private @Nullable KeyPages names;
 
-/** How many keys the last response has counted. */
-private long counted;
+    /** How many keys the last response has counted. */
+    private long counted;
 
     /**
      * Reads the first page.
@@ -54,15 +56,15 @@ private long counted;
         this.next = range.key();
         this.end = range.end();
         this.revision = revision;
-this.limit = keysOnly ? FIRST_NAMES : PAGE_KEYS;
+        this.limit = keysOnly ? FIRST_NAMES : PAGE_KEYS;
         read();
     }
 
     private void read() {
-if (names == null && !keysOnly && counted > LONG_RANGE_KEYS) {
-names = new KeyPages(client, new KeyRange(next, end), revision, true);
-}
-ByteString pageEnd = names == null ? end : endOfPage(names);
+        if (names == null && !keysOnly && counted > LONG_RANGE_KEYS) {
+            names = new KeyPages(client, new KeyRange(next, end), revision, true);
+        }
+        ByteString pageEnd = names == null ? end : endOfPage(names);
         RangeResponse response =
                 client.stub(KVGrpc::newBlockingStub)
                         .range(
@@ -78,21 +80,21 @@ ByteString pageEnd = names == null ? end : endOfPage(names);
         }
         page.addAll(response.getKvsList());
         counted = response.getCount();
-complete = !response.getMore() && pageEnd.equals(end);
-if (!page.isEmpty()) {
-next = page.getLast().getKey().concat(ZERO);
-}
-if (keysOnly && response.getSerializedSize() <= NAMES_BYTES_MAX / 2) {
-limit = Math.max(limit, 2L * response.getKvsCount());
-}
-}
+        complete = !response.getMore() && pageEnd.equals(end);
+        if (!page.isEmpty()) {
+            next = page.getLast().getKey().concat(ZERO);
+        }
+        if (keysOnly && response.getSerializedSize() <= NAMES_BYTES_MAX / 2) {
+            limit = Math.max(limit, 2L * response.getKvsCount());
+        }
+    }
 
-/** The first name that does not fit into the next page, or the end of the range. */
-private ByteString endOfPage(KeyPages ahead) {
-ahead.skipTo(next);
-Iterators.advance(ahead, PAGE_KEYS);
-return ahead.hasNext() ? ahead.page.element().getKey() : end;
-}
+    /** The first name that does not fit into the next page, or the end of the range. */
+    private ByteString endOfPage(KeyPages ahead) {
+        ahead.skipTo(next);
+        Iterators.advance(ahead, PAGE_KEYS);
+        return ahead.hasNext() ? ahead.page.element().getKey() : end;
+    }
 
     /** The revision at which all keys are read. */
     public long revision() {
@@ -121,9 +123,9 @@ return ahead.hasNext() ? ahead.page.element().getKey() : end;
             page.remove();
         }
         if (page.isEmpty() && !complete && isBefore(next, key)) {
-next = key;
-// Most of a large page would be skipped again.
-limit = Math.min(limit, FIRST_NAMES);
+            next = key;
+            // Most of a large page would be skipped again.
+            limit = Math.min(limit, FIRST_NAMES);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.metastore.cli.etcdctl.undo;
 
-import java.util.regex.Pattern;
 import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.etcdserverpb.LeaseGrpc;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,16 +39,19 @@ final class Plan {
                     Flag.bool(
                             "ended-leases",
                             "Also bring back keys whose lease has ended. They then never expire."),
-                    Flag.bool("leased-keys", "Also change or delete keys that have a lease now, and existing Leases of Kubernetes. Two programs may then hold one lock."),
-Flag.bool("force",
+                    Flag.bool(
+                            "leased-keys",
+                            "Also change or delete keys that have a lease now, and existing Leases of Kubernetes. Two programs may then hold one lock."),
+                    Flag.bool(
+                            "force",
                             "Begin although the quota seems too small, or the namespace is still being deleted."),
                     Conflicts.OVERRIDE,
                     BackupFlags.WORK_DIR);
 
     /** The key of a Lease of Kubernetes, which may be encrypted. */
-private static final Pattern LEASE = Pattern.compile(".*/leases/[^/]+/[^/]+");
+    private static final Pattern LEASE = Pattern.compile(".*/leases/[^/]+/[^/]+");
 
-private final Invocation call;
+    private final Invocation call;
     private final History history;
     private final Scope scope;
     private final Past past;
@@ -59,10 +62,10 @@ private final Invocation call;
     private RestoreCount count = RestoreCount.NONE;
     private long bytes;
 
-/** How many keys stay as they are because their holders live, and the first one. */
-private long held;
+    /** How many keys stay as they are because their holders live, and the first one. */
+    private long held;
 
-private ByteString firstHeld = ByteString.EMPTY;
+    private ByteString firstHeld = ByteString.EMPTY;
 
     /** The oldest object that comes back although Kubernetes was deleting it. */
     private @Nullable KeyValue marked;
@@ -88,13 +91,13 @@ private ByteString firstHeld = ByteString.EMPTY;
         try (var file = new PlanFile(BackupFlags.workDirectory(call.arguments()))) {
             read(chosen, file);
             boolean dry = call.arguments().isOn("dry-run");
-if (!dry) {
-requireRoom(false);
-}
-show(file);
-if (dry) {
-requireRoom(true);
-}
+            if (!dry) {
+                requireRoom(false);
+            }
+            show(file);
+            if (dry) {
+                requireRoom(true);
+            }
             if (dry || count.equals(RestoreCount.NONE)) {
                 call.note(count.summary(dry) + conflicts.summary());
                 selection.remindOfRestart();
@@ -153,9 +156,9 @@ requireRoom(true);
             return;
         }
         if (isHeld(pair) && !call.arguments().isOn("leased-keys")) {
-firstHeld = held++ == 0 ? pair.key() : firstHeld;
-selection.keep(pair, file);
-} else if (old.getLease() == 0 || leases.computeIfAbsent(old.getLease(), this::exists)) {
+            firstHeld = held++ == 0 ? pair.key() : firstHeld;
+            selection.keep(pair, file);
+        } else if (old.getLease() == 0 || leases.computeIfAbsent(old.getLease(), this::exists)) {
             selection.add(pair, file.add(pair));
         } else if (!pair.hasOneValue() && call.arguments().isOn("ended-leases")) {
             long present = pair.after().map(KeyValue::getLease).orElse(0L);
@@ -171,11 +174,19 @@ selection.keep(pair, file);
     }
 
     /** Whether a program may rely on the present key as on a lock. */
-private static boolean isHeld(Difference pair) {
-return pair.after().filter(now -> now.getLease() != 0 || (LEASE.matcher(now.getKey().toStringUtf8()).matches() && KubernetesObjects.of(now) != null)).isPresent() && !isBeingDeleted(pair);
-}
+    private static boolean isHeld(Difference pair) {
+        return pair.after()
+                        .filter(
+                                now ->
+                                        now.getLease() != 0
+                                                || (LEASE.matcher(now.getKey().toStringUtf8())
+                                                                .matches()
+                                                        && KubernetesObjects.of(now) != null))
+                        .isPresent()
+                && !isBeingDeleted(pair);
+    }
 
-private boolean exists(long lease) {
+    private boolean exists(long lease) {
         var request = LeaseTimeToLiveRequest.newBuilder().setID(lease).build();
         return call.client().stub(LeaseGrpc::newBlockingStub).leaseTimeToLive(request).getTTL()
                 >= 0;
@@ -215,9 +226,11 @@ private boolean exists(long lease) {
             call.print(new LineAnswer("~ ", key, Map.of("key", key, "type", "changed")));
         }
         if (held > 0) {
-call.note("Left alone, because programs may hold them as locks: %s with a lease, such as %s. --leased-keys changes them too.".formatted(RestoreCount.keys(held), GoQuote.of(firstHeld)));
-}
-selection.show();
+            call.note(
+                    "Left alone, because programs may hold them as locks: %s with a lease, such as %s. --leased-keys changes them too."
+                            .formatted(RestoreCount.keys(held), GoQuote.of(firstHeld)));
+        }
+        selection.show();
         if (marked != null) {
             call.terminal().alert(history.explainMark(marked));
         }

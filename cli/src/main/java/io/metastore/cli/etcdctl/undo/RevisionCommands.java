@@ -44,7 +44,10 @@ public final class RevisionCommands {
                         Flag.integer("rev", 0, "The revision to return to."),
                         TimeFlags.flag(TimeFlags.AT, "Instead of --rev, the time to return to"),
                         TimeFlags.BEFORE,
-                        Flag.bool("yes", "Delete newer keys without a question. Needed for that without a terminal.").or('y'))
+                        Flag.bool(
+                                        "yes",
+                                        "Delete newer keys without a question. Needed for that without a terminal.")
+                                .or('y'))
                 .with(Plan.FLAGS)
                 .examples(
                         "restore-keys /config/ --rev 100 --dry-run",
@@ -78,7 +81,7 @@ public final class RevisionCommands {
         }
         var history = new History(call, prefix, null);
         history.noteDeletionsInSecond(revision);
-        
+
         return new Plan(call, history, new Scope(prefix, null), history.at(revision))
                 .run(change -> true, count -> count.deleted() > 0);
     }

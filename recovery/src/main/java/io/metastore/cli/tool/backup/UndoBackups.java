@@ -1,14 +1,12 @@
 package io.metastore.cli.tool.backup;
 
-import io.metastore.feed.Position;
-import io.metastore.api.admin.StandbyStatusRequest;
-import io.metastore.api.admin.HistoryRequest;
-import io.metastore.api.admin.AdminGrpc;
-import io.metastore.copy.feed.Continuity;
-import io.grpc.StatusRuntimeException;
-import io.grpc.Status;
 import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.metastore.api.admin.AdminGrpc;
+import io.metastore.api.admin.HistoryRequest;
+import io.metastore.api.admin.StandbyStatusRequest;
 import io.metastore.api.etcdserverpb.ClusterGrpc;
 import io.metastore.api.etcdserverpb.MemberListRequest;
 import io.metastore.api.mvccpb.Event;
@@ -30,7 +28,9 @@ import io.metastore.continuous.Replay;
 import io.metastore.continuous.RestorePoint;
 import io.metastore.continuous.Segment;
 import io.metastore.continuous.WorkDirectory;
+import io.metastore.copy.feed.Continuity;
 import io.metastore.feed.Changes;
+import io.metastore.feed.Position;
 import io.metastore.feed.SegmentHeader;
 import io.metastore.text.Times;
 import java.io.IOException;
@@ -200,31 +200,37 @@ public final class UndoBackups implements Backups {
                 cluster.memberList(MemberListRequest.getDefaultInstance())
                         .getHeader()
                         .getClusterId();
-        return chapter -> chapter.getPosition().getClusterId() == id && mayContinue(call, chapter.getPosition());
-}
+        return chapter ->
+                chapter.getPosition().getClusterId() == id
+                        && mayContinue(call, chapter.getPosition());
+    }
 
-/** Clusters with the same flags have the same ID, so the lineage decides where there is one. */
-private static boolean mayContinue(Invocation call, Position position) {
-if (!position.getProvenance().hasPosition()) {
-return true;
-}
-var admin = call.client().stub(AdminGrpc::newBlockingStub);
-var request = HistoryRequest.newBuilder().setSince(position.getProvenance().getPosition());
-try {
-return switch (admin.history(request.build()).getRelation()) {
-case BRANCHED -> false;
-// A tenant that has moved goes on in the log of another cluster.
-case UNRELATED -> Continuity.hasTakenOver(admin.standbyStatus(StandbyStatusRequest.getDefaultInstance()).getState(), position);
-default -> true;
-};
-} catch (StatusRuntimeException e) {
-if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
-throw e;
-}
-// The backup is of MetaStore, and this is etcd.
-return false;
-}
-}
+    /** Clusters with the same flags have the same ID, so the lineage decides where there is one. */
+    private static boolean mayContinue(Invocation call, Position position) {
+        if (!position.getProvenance().hasPosition()) {
+            return true;
+        }
+        var admin = call.client().stub(AdminGrpc::newBlockingStub);
+        var request = HistoryRequest.newBuilder().setSince(position.getProvenance().getPosition());
+        try {
+            return switch (admin.history(request.build()).getRelation()) {
+                case BRANCHED -> false;
+                // A tenant that has moved goes on in the log of another cluster.
+                case UNRELATED ->
+                        Continuity.hasTakenOver(
+                                admin.standbyStatus(StandbyStatusRequest.getDefaultInstance())
+                                        .getState(),
+                                position);
+                default -> true;
+            };
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+                throw e;
+            }
+            // The backup is of MetaStore, and this is etcd.
+            return false;
+        }
+    }
 
     /** Unpacks a point into {@code --work-dir}, for as long as a command uses it. */
     static int withKeys(
