@@ -75,7 +75,7 @@ class CheckTest {
         "member/cluster, cluster",
         "member/vote, vote",
         "member/history, history",
-        "member/log/CURRENT, log",
+        "member/log/segments, log",
         "member/snapshot/snapshot_1/position, snapshot",
         "member/snapshot/snapshot_1/state/state.snapshot, snapshot",
     })
@@ -98,7 +98,7 @@ class CheckTest {
     @CsvSource({
         "member/cluster, cluster",
         "member/vote, vote",
-        "member/log/CURRENT, log",
+        "member/log/segments, log",
         "member/snapshot/snapshot_1/position, snapshot",
         "member/snapshot/snapshot_1/state/state.snapshot, snapshot",
     })
