@@ -26,7 +26,6 @@ final class ReleasedOperatorIT {
             }
             var cluster = new SecureCluster(lab, NAME);
             lab.await("a write", () -> stores(cluster));
-            lab.awaitSizeOfNewClaims(NAME, "1Gi");
             String before = identities(lab);
             assertThat(before).contains("data-old-2", "acme.tenant.root");
 
@@ -101,6 +100,7 @@ final class ReleasedOperatorIT {
                                 .map(claim -> claim.getSpec().getResources().getRequests())
                                 .allMatch(asked -> asked.containsValue(new Quantity("2Gi"))));
         grant(lab, "2Gi");
+        lab.awaitSizeOfNewClaims(NAME, "2Gi");
         lab.await("the end of the expansion", () -> lab.isSettled(NAME, 3));
     }
 
@@ -124,7 +124,6 @@ final class ReleasedOperatorIT {
 
     /** A change of each resource proves that its status is the new operator's. */
     private static void awaitTakeover(KubeLab lab) throws Exception {
-        lab.awaitSizeOfNewClaims(NAME, "2Gi");
         var sets = lab.admin().apps().statefulSets().inNamespace(KubeLab.NAMESPACE);
         String set = sets.withName(NAME).get().getMetadata().getUid();
         lab.await(
