@@ -1,5 +1,7 @@
 package io.metastore.app;
 
+import javax.net.ssl.SSLException;
+import com.google.common.base.Throwables;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.metastore.level.Level;
 import io.metastore.member.Identity;
@@ -50,6 +52,7 @@ final class UpgradeGuard {
                         .toList();
         var sender = new PeerIdentity(NodeSettingsMapping.group(self), self.memberId());
         Map<Long, ProgressResponse> answers = new HashMap<>();
+Map<Long, String> tlsFailures = new HashMap<>();
         try (var client =
                 new EarlyClient(
                         sender, Level.HIGHEST.number(), others, certificates, ANSWER_MILLIS)) {
@@ -59,10 +62,19 @@ final class UpgradeGuard {
                             calls.put(
                                     peer.id(),
                                     client.call(peer.id(), QUESTION).toCompletableFuture()));
-            calls.forEach(
-                    (id, call) -> answerOf(id, call).ifPresent(answer -> answers.put(id, answer)));
+            calls.forEach((id, call) -> {
+try {
+answers.put(id, ProgressResponse.parseFrom(call.join()));
+} catch (CompletionException | InvalidProtocolBufferException e) {
+String reason = String.valueOf(Throwables.getRootCause(e).getMessage());
+LOG.infof("member %x does not tell its release: %s", id, reason);
+if (Throwables.getCausalChain(e).stream().anyMatch(SSLException.class::isInstance)) {
+tlsFailures.put(id, reason);
+}
+}
+});
         }
-        new RunningMembers(answers)
+        new RunningMembers(answers, tlsFailures)
                 .refusal()
                 .ifPresent(
                         reason -> {
@@ -70,12 +82,4 @@ final class UpgradeGuard {
                         });
     }
 
-    private static Optional<ProgressResponse> answerOf(long id, CompletableFuture<byte[]> call) {
-        try {
-            return Optional.of(ProgressResponse.parseFrom(call.join()));
-        } catch (CompletionException | InvalidProtocolBufferException e) {
-            LOG.debugf(e, "no answer from member %x", id);
-            return Optional.empty();
-        }
-    }
 }

@@ -1,5 +1,6 @@
 package io.metastore.datadir;
 
+import io.metastore.raft.CorruptLogException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -106,10 +107,11 @@ final class DirectoryMigrationTest {
         assertThat(files()).isEqualTo(before);
     }
 
-    @Test
-    void a_failure_to_write_leaves_the_files_as_they_were_and_says_what_to_do() throws IOException {
+    @ParameterizedTest
+@ValueSource(strings = {"cluster.new", "log/segments.new"})
+void a_failure_to_write_leaves_the_files_as_they_were_and_says_what_to_do(String file) throws IOException {
         Map<Path, String> before = files();
-        Files.createDirectories(wal.resolve("cluster.new/obstacle"));
+        Files.createDirectories(wal.resolve(file + "/obstacle"));
 
         assertThatThrownBy(() -> migrate(line -> {}))
                 .isInstanceOf(DataDirectoryException.class)
@@ -119,7 +121,17 @@ final class DirectoryMigrationTest {
     }
 
     @Test
-    void a_log_is_moved_also_if_its_member_had_learned_of_the_level() {
+void a_damaged_log_leaves_the_directory_to_its_release() throws IOException {
+Files.delete(wal.resolve("log/CURRENT"));
+Map<Path, String> before = files();
+
+assertThatThrownBy(() -> migrate(line -> {})).isInstanceOf(CorruptLogException.class);
+
+assertThat(files()).isEqualTo(before);
+}
+
+@Test
+void a_log_is_moved_also_if_its_member_had_learned_of_the_level() {
         new DirectoryLevel(new ClusterFile(wal)).raise(Level.OLDEST.number());
 
         migrate(line -> {});

@@ -14,11 +14,16 @@ import java.util.stream.Collectors;
  * still serve below that. Pure.
  *
  * @param answers by the IDs of the members; those that are stopped have none
+ * @param tlsFailures why TLS has failed with others that run
  */
-public record RunningMembers(Map<Long, ProgressResponse> answers) {
+public record RunningMembers(Map<Long, ProgressResponse> answers, Map<Long, String> tlsFailures) {
     /** Why this member must not start beside them; empty if it may. */
     public Optional<String> refusal() {
-        // A member that replays its log has not come to the level of its cluster yet.
+        if (answers.isEmpty() && !tlsFailures.isEmpty()) {
+var first = new TreeMap<>(tlsFailures).firstEntry();
+return Optional.of("member %x runs, but this one cannot ask it for its release, because TLS has failed: %s. Nothing was changed. Mend the certificates for peers, or stop that process. See docs/running/upgrade.md".formatted(first.getKey(), first.getValue()));
+}
+// A member that replays its log has not come to the level of its cluster yet.
         int level =
                 answers.values().stream()
                         .mapToInt(one -> one.getOwnVersion().getLevel())

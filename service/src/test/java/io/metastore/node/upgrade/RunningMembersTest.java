@@ -15,7 +15,7 @@ final class RunningMembersTest {
     }
 
     private static Optional<String> beside(ProgressResponse one, ProgressResponse other) {
-        return new RunningMembers(Map.of(0xaL, one, 0xbL, other)).refusal();
+        return new RunningMembers(Map.of(0xaL, one, 0xbL, other), Map.of()).refusal();
     }
 
     @Test
@@ -29,12 +29,20 @@ final class RunningMembersTest {
 
     @Test
     void stopped_members_and_those_of_this_release_are_no_obstacle() {
-        assertThat(new RunningMembers(Map.of()).refusal()).isEmpty();
+        assertThat(new RunningMembers(Map.of(), Map.of()).refusal()).isEmpty();
         assertThat(beside(at(6, true), at(0, true))).isEmpty();
     }
 
     @Test
-    void a_member_of_the_previous_release_may_still_replay_its_log() {
+void a_member_that_runs_and_cannot_be_asked_counts_unless_another_one_answers() {
+Map<Long, String> expired = Map.of(0xaL, "the CA has expired");
+
+assertThat(new RunningMembers(Map.of(), expired).refusal().orElseThrow()).contains("member a runs", "the CA has expired");
+assertThat(new RunningMembers(Map.of(0xbL, at(10, false)), expired).refusal()).isEmpty();
+}
+
+@Test
+void a_member_of_the_previous_release_may_still_replay_its_log() {
         assertThat(beside(at(10, false), at(0, false))).isEmpty();
     }
 }
