@@ -7,13 +7,13 @@ import io.metastore.api.admin.StandbyState;
  * never change.
  */
 public final class Obstacles {
-    public static final String OTHER_HISTORY = "the source has another history: ";
+    public static final String OTHER_LINEAGE = "the source has another history: ";
     public static final String ENDED = "the tenant has ended at the primary: ";
 
     private Obstacles() {}
 
-    public static boolean hasOtherHistory(StandbyState state) {
-        return state.getObstacle().startsWith(OTHER_HISTORY);
+    public static boolean hasOtherLineage(StandbyState state) {
+        return state.getObstacle().startsWith(OTHER_LINEAGE);
     }
 
     public static boolean hasEnded(StandbyState state) {

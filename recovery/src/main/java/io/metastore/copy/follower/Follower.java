@@ -185,7 +185,7 @@ public final class Follower {
                 return End.PROMOTED;
             }
             wasStandby = state.getMode() != Mode.PRIMARY;
-            if (Obstacles.hasOtherHistory(state) && !isLineageBack(state)) {
+            if (Obstacles.hasOtherLineage(state) && !isLineageBack(state)) {
                 log.failed("follow any more", new ExplainedFailure(state.getObstacle()));
                 return End.BROKEN;
             }
@@ -338,7 +338,7 @@ public final class Follower {
     }
 
     private String otherLineage(Exception difference) {
-        return Obstacles.OTHER_HISTORY + difference.getMessage() + KEPT + ONLY_COPY + remedy;
+        return Obstacles.OTHER_LINEAGE + difference.getMessage() + KEPT + ONLY_COPY + remedy;
     }
 
     private void catchUp(Epoch epoch) throws FeedBreak, IOException {

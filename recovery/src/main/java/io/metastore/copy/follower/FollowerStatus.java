@@ -107,7 +107,7 @@ public final class FollowerStatus implements Health, Epoch.Observer {
         }
         standby = status;
         primaries.add(state.getPrimary());
-        if (state.getMode() == Mode.STANDBY && !Obstacles.hasOtherHistory(state)) {
+        if (state.getMode() == Mode.STANDBY && !Obstacles.hasOtherLineage(state)) {
             followed = PastEvents.position(status);
         } else if (!state.hasPromotion()) {
             followed = null;
@@ -123,7 +123,7 @@ public final class FollowerStatus implements Health, Epoch.Observer {
     }
 
     public boolean hasOtherLineage() {
-        return Obstacles.hasOtherHistory(standby.getState());
+        return Obstacles.hasOtherLineage(standby.getState());
     }
 
     @Override

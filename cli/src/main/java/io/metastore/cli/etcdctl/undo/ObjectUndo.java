@@ -35,7 +35,7 @@ final class ObjectUndo {
     private final History history;
     private final ObjectName object;
     private final @Nullable Backups backups;
-    private boolean ofOtherHistory;
+    private boolean ofOtherLineage;
 
     ObjectUndo(Invocation call, History history, ObjectName object, @Nullable Backups backups) {
         this.backups = backups;
@@ -74,8 +74,8 @@ final class ObjectUndo {
     }
 
     /** Whether the revision of {@link #beforeDeletion} means something else in this cluster. */
-    boolean isOfOtherHistory() {
-        return ofOtherHistory;
+    boolean isOfOtherLineage() {
+        return ofOtherLineage;
     }
 
     /** Either of these deletions may be days older than the accident that the user has in mind. */
@@ -109,7 +109,7 @@ final class ObjectUndo {
         var deletions = new Deletions();
         var reader = new VersionReader(call, keys, span, deletions::add);
         reader.read(source);
-        ofOtherHistory = !reader.includesCluster();
+        ofOtherLineage = !reader.includesCluster();
         return deletions;
     }
 

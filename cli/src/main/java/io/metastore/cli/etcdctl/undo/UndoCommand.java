@@ -118,7 +118,7 @@ Neither does a deleted object, such as deployment/web. It comes back with what i
         List<Point> points = TimeFlags.points(call);
         if (points.isEmpty() && object != null) {
             Point found = object.beforeDeletion();
-            return backups != null && object.isOfOtherHistory()
+            return backups != null && object.isOfOtherLineage()
                     ? backups.withKeys(call, found, this::undo)
                     : undo(found);
         }
