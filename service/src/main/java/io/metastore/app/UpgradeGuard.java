@@ -1,6 +1,5 @@
 package io.metastore.app;
 
-import javax.net.ssl.SSLException;
 import com.google.common.base.Throwables;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.metastore.level.Level;
@@ -21,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import javax.net.ssl.SSLException;
 import org.jboss.logging.Logger;
 
 /** Asks the {@link RunningMembers} before this one changes a file or takes part. Blocks. */
@@ -52,7 +52,7 @@ final class UpgradeGuard {
                         .toList();
         var sender = new PeerIdentity(NodeSettingsMapping.group(self), self.memberId());
         Map<Long, ProgressResponse> answers = new HashMap<>();
-Map<Long, String> tlsFailures = new HashMap<>();
+        Map<Long, String> tlsFailures = new HashMap<>();
         try (var client =
                 new EarlyClient(
                         sender, Level.HIGHEST.number(), others, certificates, ANSWER_MILLIS)) {
@@ -62,17 +62,19 @@ Map<Long, String> tlsFailures = new HashMap<>();
                             calls.put(
                                     peer.id(),
                                     client.call(peer.id(), QUESTION).toCompletableFuture()));
-            calls.forEach((id, call) -> {
-try {
-answers.put(id, ProgressResponse.parseFrom(call.join()));
-} catch (CompletionException | InvalidProtocolBufferException e) {
-String reason = String.valueOf(Throwables.getRootCause(e).getMessage());
-LOG.infof("member %x does not tell its release: %s", id, reason);
-if (Throwables.getCausalChain(e).stream().anyMatch(SSLException.class::isInstance)) {
-tlsFailures.put(id, reason);
-}
-}
-});
+            calls.forEach(
+                    (id, call) -> {
+                        try {
+                            answers.put(id, ProgressResponse.parseFrom(call.join()));
+                        } catch (CompletionException | InvalidProtocolBufferException e) {
+                            String reason = String.valueOf(Throwables.getRootCause(e).getMessage());
+                            LOG.infof("member %x does not tell its release: %s", id, reason);
+                            if (Throwables.getCausalChain(e).stream()
+                                    .anyMatch(SSLException.class::isInstance)) {
+                                tlsFailures.put(id, reason);
+                            }
+                        }
+                    });
         }
         new RunningMembers(answers, tlsFailures)
                 .refusal()
@@ -81,5 +83,4 @@ tlsFailures.put(id, reason);
                             throw new IllegalStateException(reason);
                         });
     }
-
 }

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  *   <li>A Raft log in RocksDB is copied into segments.
  *   <li>The cluster file gets the level, which keeps the programs out that cannot run at it.
  *   <li>The segments become the log. Up to here, a failure leaves the files as they were.
- * <li>The database is deleted.
+ *   <li>The database is deleted.
  * </ol>
  *
  * <p>The replicated state stays as it is: its level rises only through the log. RocksDB's engine
@@ -61,9 +61,9 @@ public final class DirectoryMigration {
                 copy(move);
                 begin("deleting the Raft log of the old format");
             } else if (isOfLowerLevel()) {
-move.requireLog();
-raiseLevel();
-}
+                move.requireLog();
+                raiseLevel();
+            }
             move.removeDatabase();
         } catch (IOException e) {
             throw failure(e);
@@ -73,19 +73,19 @@ raiseLevel();
     }
 
     private void copy(LogMove move) throws IOException {
-int before = file.read().orElseThrow().getLayout();
-try {
-move.copy(this::raiseLevel);
-} catch (IOException e) {
-if (move.isDue()) {
-// The copy is gone again, so there is room for this.
-file.update(owner -> owner.setLayout(before));
-}
-throw e;
-}
-}
+        int before = file.read().orElseThrow().getLayout();
+        try {
+            move.copy(this::raiseLevel);
+        } catch (IOException e) {
+            if (move.isDue()) {
+                // The copy is gone again, so there is room for this.
+                file.update(owner -> owner.setLayout(before));
+            }
+            throw e;
+        }
+    }
 
-private DataDirectoryException failure(IOException cause) {
+    private DataDirectoryException failure(IOException cause) {
         return new DataDirectoryException(
                 "cannot migrate the data of an earlier release in %s: %s. No data is lost, and the next start tries again. It needs free space for a copy of the directory \"log\" there"
                         .formatted(wal, Reasons.of(cause)),

@@ -1,12 +1,12 @@
 package io.metastore.datadir;
 
-import io.metastore.raft.CorruptLogException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.level.Level;
 import io.metastore.log.LogLine;
 import io.metastore.member.Identity;
+import io.metastore.raft.CorruptLogException;
 import io.metastore.raft.Peer;
 import io.metastore.raft.jraft.RestoredLog;
 import io.metastore.raft.jraft.storage.DatabaseLogs;
@@ -108,8 +108,9 @@ final class DirectoryMigrationTest {
     }
 
     @ParameterizedTest
-@ValueSource(strings = {"cluster.new", "log/segments.new"})
-void a_failure_to_write_leaves_the_files_as_they_were_and_says_what_to_do(String file) throws IOException {
+    @ValueSource(strings = {"cluster.new", "log/segments.new"})
+    void a_failure_to_write_leaves_the_files_as_they_were_and_says_what_to_do(String file)
+            throws IOException {
         Map<Path, String> before = files();
         Files.createDirectories(wal.resolve(file + "/obstacle"));
 
@@ -121,17 +122,17 @@ void a_failure_to_write_leaves_the_files_as_they_were_and_says_what_to_do(String
     }
 
     @Test
-void a_damaged_log_leaves_the_directory_to_its_release() throws IOException {
-Files.delete(wal.resolve("log/CURRENT"));
-Map<Path, String> before = files();
+    void a_damaged_log_leaves_the_directory_to_its_release() throws IOException {
+        Files.delete(wal.resolve("log/CURRENT"));
+        Map<Path, String> before = files();
 
-assertThatThrownBy(() -> migrate(line -> {})).isInstanceOf(CorruptLogException.class);
+        assertThatThrownBy(() -> migrate(line -> {})).isInstanceOf(CorruptLogException.class);
 
-assertThat(files()).isEqualTo(before);
-}
+        assertThat(files()).isEqualTo(before);
+    }
 
-@Test
-void a_log_is_moved_also_if_its_member_had_learned_of_the_level() {
+    @Test
+    void a_log_is_moved_also_if_its_member_had_learned_of_the_level() {
         new DirectoryLevel(new ClusterFile(wal)).raise(Level.OLDEST.number());
 
         migrate(line -> {});

@@ -16,9 +16,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -61,6 +64,37 @@ final class StoredClusterIT {
     void a_sample_opens_whole(String founder, String last, String engine, Role leader)
             throws IOException {
         open(new RecordedCluster(new Recording(founder), new Recording(last), engine), leader);
+    }
+
+    @Tag("release")
+    @Test
+    void a_rolling_upgrade_is_refused_until_the_last_one_is_finished() throws IOException {
+        var unfinished =
+                new RecordedCluster(new Recording("639ab56f"), new Recording("69f76540"), "memory");
+        try (var cluster = new OpenedCluster(launcher, unfinished)) {
+            List<Member> running = cluster.members(Role.FOLLOWER, Role.BEHIND);
+            running.forEach(Member::startRelease);
+            assertThat(running).allMatch(Member::awaitReadyOrEnd);
+            Member third = cluster.member(Role.LEADER);
+            Map<Path, Integer> before = hashesOfFiles(third.dataDir());
+
+            third.start();
+
+            assertThat(third.awaitExit(STEP_MAX)).isOne();
+            assertThat(third.log().sinceMark())
+                    .contains(
+                            "at level 0", "through 0.7.0", "upgrade finish", "all members stopped");
+            assertThat(hashesOfFiles(third.dataDir())).containsAllEntriesOf(before);
+            third.startRelease();
+            assertThat(third.awaitReadyOrEnd()).isTrue();
+        }
+    }
+
+    private static Map<Path, Integer> hashesOfFiles(Path directory) throws IOException {
+        try (var files = Files.walk(directory)) {
+            return files.filter(Files::isRegularFile)
+                    .collect(Collectors.toMap(file -> file, file -> Arrays.hashCode(read(file))));
+        }
     }
 
     @Tag("upgrade-long")

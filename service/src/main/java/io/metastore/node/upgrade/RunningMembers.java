@@ -20,10 +20,12 @@ public record RunningMembers(Map<Long, ProgressResponse> answers, Map<Long, Stri
     /** Why this member must not start beside them; empty if it may. */
     public Optional<String> refusal() {
         if (answers.isEmpty() && !tlsFailures.isEmpty()) {
-var first = new TreeMap<>(tlsFailures).firstEntry();
-return Optional.of("member %x runs, but this one cannot ask it for its release, because TLS has failed: %s. Nothing was changed. Mend the certificates for peers, or stop that process. See docs/running/upgrade.md".formatted(first.getKey(), first.getValue()));
-}
-// A member that replays its log has not come to the level of its cluster yet.
+            var first = new TreeMap<>(tlsFailures).firstEntry();
+            return Optional.of(
+                    "member %x runs, but this one cannot ask it for its release, because TLS has failed: %s. Nothing was changed. Mend the certificates for peers, or stop that process. See docs/running/upgrade.md"
+                            .formatted(first.getKey(), first.getValue()));
+        }
+        // A member that replays its log has not come to the level of its cluster yet.
         int level =
                 answers.values().stream()
                         .mapToInt(one -> one.getOwnVersion().getLevel())

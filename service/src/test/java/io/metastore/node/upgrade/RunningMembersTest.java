@@ -34,15 +34,16 @@ final class RunningMembersTest {
     }
 
     @Test
-void a_member_that_runs_and_cannot_be_asked_counts_unless_another_one_answers() {
-Map<Long, String> expired = Map.of(0xaL, "the CA has expired");
+    void a_member_that_runs_and_cannot_be_asked_counts_unless_another_one_answers() {
+        Map<Long, String> expired = Map.of(0xaL, "the CA has expired");
 
-assertThat(new RunningMembers(Map.of(), expired).refusal().orElseThrow()).contains("member a runs", "the CA has expired");
-assertThat(new RunningMembers(Map.of(0xbL, at(10, false)), expired).refusal()).isEmpty();
-}
+        assertThat(new RunningMembers(Map.of(), expired).refusal().orElseThrow())
+                .contains("member a runs", "the CA has expired");
+        assertThat(new RunningMembers(Map.of(0xbL, at(10, false)), expired).refusal()).isEmpty();
+    }
 
-@Test
-void a_member_of_the_previous_release_may_still_replay_its_log() {
+    @Test
+    void a_member_of_the_previous_release_may_still_replay_its_log() {
         assertThat(beside(at(10, false), at(0, false))).isEmpty();
     }
 }

@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
  * The {@link RowMetadata} of the tenants' keys, so that a list of only keys reads no values (ADR
  * 0026).
  *
- * <p>These rows are in the family of the {@link CommitMetadata}, under their keys in TENANT_LATEST. Releases before 0.6.0 did not keep them up, so each commit leaves a <em>stamp</em>: a copy of its {@link CommitMetadata}. If the two differ when a database is opened, this release and 0.7.0 build the rows anew.
+ * <p>These rows are in the family of the {@link CommitMetadata}, under their keys in TENANT_LATEST.
+ * Releases before 0.6.0 did not keep them up, so each commit leaves a <em>stamp</em>: a copy of its
+ * {@link CommitMetadata}. If the two differ when a database is opened, this release and 0.7.0 build
+ * the rows anew.
  */
 final class TwinMetadata {
     /** The other rows of the family begin here. No number of a tenant comes near it. */

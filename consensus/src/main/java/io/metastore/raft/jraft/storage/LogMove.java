@@ -37,19 +37,24 @@ public final class LogMove {
         return DatabaseLog.isIn(directory) && !SegmentList.isIn(directory);
     }
 
-    /** Throws a {@link CorruptLogException} if a member that must have a log has none in either format. */
-public void requireLog() {
-try {
-if (!SegmentList.isIn(directory) && !isDue() && new DirectoryInspection(root).term() > 0) {
-throw new CorruptLogException("the log is missing");
-}
-} catch (CorruptLogException e) {
-throw files.corrupt(e);
-}
-}
+    /**
+     * Throws a {@link CorruptLogException} if a member that must have a log has none in either
+     * format.
+     */
+    public void requireLog() {
+        try {
+            if (!SegmentList.isIn(directory)
+                    && !isDue()
+                    && new DirectoryInspection(root).term() > 0) {
+                throw new CorruptLogException("the log is missing");
+            }
+        } catch (CorruptLogException e) {
+            throw files.corrupt(e);
+        }
+    }
 
-/**
- * Copies all entries, and then makes the copy the log. If that fails, no segment stays.
+    /**
+     * Copies all entries, and then makes the copy the log. If that fails, no segment stays.
      *
      * @param beforeSwitch runs when the copy is complete
      * @throws CorruptLogException if the database is damaged
