@@ -18,6 +18,7 @@ public final class StandardInput {
     private final InputStream in;
     private @Nullable BufferedReader text;
     private long line;
+    private boolean inUtf16;
 
     StandardInput(InputStream in) {
         this.in = in;
@@ -42,6 +43,8 @@ public final class StandardInput {
             if (length < 0) {
                 return null;
             }
+            // No text in UTF-8 has the bytes with which the marks of UTF-16 begin.
+            inUtf16 = Byte.toUnsignedInt(start[0]) >= 0xFE;
             text =
                     new BufferedReader(
                             new TextInput(new ByteArrayInputStream(start, 0, length), bytes()));
@@ -56,7 +59,12 @@ public final class StandardInput {
         return next;
     }
 
+    /** Fails if the decoder has taken a part of the rest, or has left a part of its last line. */
     byte[] readAll() throws IOException {
+        if (inUtf16 || (text != null && text.ready())) {
+            throw new IOException(
+                    "the lines before the value must be UTF-8, and end with LF or CRLF");
+        }
         return in.readAllBytes();
     }
 

@@ -2,6 +2,7 @@ package io.metastore.cli.flags;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -33,6 +34,17 @@ final class StandardInputTest {
         }
 
         assertThat(in.readAll()).asHexString().isEqualTo("EFBBBF000D0A");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void a_value_whose_beginning_is_in_doubt_is_refused(String encoding) throws IOException {
+        var in =
+                new StandardInput(
+                        new ByteArrayInputStream(("\uFEFFsecret\rone\ntwo").getBytes(encoding)));
+
+        assertThat(in.readLine()).isEqualTo("secret");
+        assertThatThrownBy(in::readAll).hasMessageContaining("must be UTF-8");
     }
 
     @Test
