@@ -5,9 +5,12 @@ public final class OlderRelease {
     /** The only other release whose members work together with those of this one. */
     public static final String PREVIOUS = "0.7.0";
 
+    /** The level that a cluster of that release must have reached. */
+    public static final int LEVEL = 10;
+
     /** The two ways to upgrade such a cluster. */
     public static final String WAYS =
-            "Either upgrade through %s and run \"metastore upgrade finish\" there, or upgrade with all members stopped. See docs/running/upgrade.md"
+            "Either upgrade through %s and run \"metastore upgrade finish\" there, or upgrade with all members stopped, which has no way back. See docs/running/upgrade.md"
                     .formatted(PREVIOUS);
 
     private OlderRelease() {}

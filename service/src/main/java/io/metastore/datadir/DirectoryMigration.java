@@ -87,8 +87,13 @@ public final class DirectoryMigration {
 
     private DataDirectoryException failure(IOException cause) {
         return new DataDirectoryException(
-                "cannot migrate the data of an earlier release in %s: %s. No data is lost, and the next start tries again. It needs free space for a copy of the directory \"log\" there"
-                        .formatted(wal, Reasons.of(cause)),
+                "cannot migrate the data of an earlier release in %s: %s. %s, and the next start tries again. It needs free space for a copy of the directory \"log\" there"
+                        .formatted(
+                                wal,
+                                Reasons.of(cause),
+                                isOfLowerLevel()
+                                        ? "That release can still start on it"
+                                        : "No data is lost"),
                 cause);
     }
 

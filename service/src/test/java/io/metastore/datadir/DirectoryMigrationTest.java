@@ -116,7 +116,7 @@ final class DirectoryMigrationTest {
 
         assertThatThrownBy(() -> migrate(line -> {}))
                 .isInstanceOf(DataDirectoryException.class)
-                .hasMessageContainingAll(wal.toString(), "free space");
+                .hasMessageContainingAll(wal.toString(), "can still start", "free space");
 
         assertThat(files()).isEqualTo(before);
     }

@@ -83,7 +83,11 @@ final class StoredClusterIT {
             assertThat(third.awaitExit(STEP_MAX)).isOne();
             assertThat(third.log().sinceMark())
                     .contains(
-                            "at level 0", "through 0.7.0", "upgrade finish", "all members stopped");
+                            "with 0.7.0",
+                            "at level 0",
+                            "through 0.7.0",
+                            "upgrade finish",
+                            "all members stopped");
             assertThat(hashesOfFiles(third.dataDir())).containsAllEntriesOf(before);
             third.startRelease();
             assertThat(third.awaitReadyOrEnd()).isTrue();

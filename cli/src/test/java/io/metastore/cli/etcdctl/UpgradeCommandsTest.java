@@ -117,6 +117,19 @@ final class UpgradeCommandsTest {
     }
 
     @Test
+    void a_finished_cluster_of_an_older_release_is_told_the_two_ways() {
+        admin.status.setLevel(8).setTargetLevel(8);
+
+        assertThat(script.run("upgrade", "status")).isZero();
+
+        assertThat(script.out())
+                .contains(
+                        "too low for members of this release",
+                        "through 0.7.0",
+                        "all members stopped");
+    }
+
+    @Test
     void scripts_get_zeros_too() {
         admin.status.addMembers(member(2));
 

@@ -1,6 +1,7 @@
 package io.metastore.operator.reconcile;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import io.metastore.api.OlderRelease;
 import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.member.MemberLevels;
@@ -27,7 +28,7 @@ public final class TooOld {
     public static final String REASON = "TooOld";
 
     /** The level that every cluster and image must reach. */
-    public static final int LEVEL = 10;
+    public static final int LEVEL = OlderRelease.LEVEL;
 
     /** Ends each refusal. */
     public static final String WAYS =

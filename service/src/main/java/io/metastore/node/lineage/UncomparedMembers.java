@@ -5,12 +5,15 @@ import io.metastore.node.membership.ClusterView;
 import io.metastore.node.runtime.NodeEnvironment;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 
 /**
  * The members that answer without a usable lineage. They are logged and counted. Confined to the
  * timer.
  */
 final class UncomparedMembers {
+
+    private static final Pattern CLASS_NAME = Pattern.compile("[\\w.]+Exception: ");
 
     private final ClusterView cluster;
     private final NodeEnvironment environment;
@@ -46,7 +49,9 @@ final class UncomparedMembers {
                     .happened(
                             LogLine.warn(
                                     "cannot compare the history of member %x with this one: %s"
-                                            .formatted(id, reason)));
+                                            .formatted(
+                                                    id,
+                                                    CLASS_NAME.matcher(reason).replaceAll(""))));
         }
     }
 }

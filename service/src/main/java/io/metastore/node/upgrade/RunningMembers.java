@@ -35,7 +35,7 @@ public record RunningMembers(Map<Long, ProgressResponse> answers, Map<Long, Stri
                 new TreeMap<>(answers)
                         .entrySet().stream()
                                 .filter(member -> !member.getValue().getRaisesOldLevel())
-                                .map(member -> Long.toHexString(member.getKey()))
+                                .map(member -> describe(member.getKey(), member.getValue()))
                                 .collect(Collectors.joining(", "));
         if (older.isEmpty() || level >= Level.OLDEST.number()) {
             return Optional.empty();
@@ -43,5 +43,10 @@ public record RunningMembers(Map<Long, ProgressResponse> answers, Map<Long, Stri
         return Optional.of(
                 "other members (%s) run an earlier release at level %d, and this release works beside them only from level %d on. Nothing was changed, so this member can start with the earlier release again. %s"
                         .formatted(older, level, Level.OLDEST.number(), OlderRelease.WAYS));
+    }
+
+    private static String describe(long id, ProgressResponse member) {
+        String version = member.getOwnVersion().getProgram().getVersion();
+        return version.isEmpty() ? Long.toHexString(id) : "%x with %s".formatted(id, version);
     }
 }

@@ -1,5 +1,6 @@
 package io.metastore.cli.etcdctl.cluster;
 
+import io.metastore.api.OlderRelease;
 import io.metastore.api.admin.MemberVersion;
 import io.metastore.api.admin.Program;
 import io.metastore.api.admin.UpgradeStatusResponse;
@@ -49,6 +50,10 @@ record UpgradeStatusAnswer(UpgradeStatusResponse message) implements Answer {
     }
 
     private String nextStep() {
+        if (isFinished() && message.getLevel() < OlderRelease.LEVEL) {
+            return "That is the highest level of its programs, and too low for members of this release.\n"
+                    + OlderRelease.WAYS;
+        }
         if (isFinished()) {
             return message.getMembersList().stream().allMatch(MemberVersion::hasVersion)
                     ? "That is the highest level of its programs: there is nothing to finish."
