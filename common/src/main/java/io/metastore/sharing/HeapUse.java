@@ -70,6 +70,8 @@ public enum HeapUse {
     }
 
     /**
+     * Its part of a heap.
+     *
      * @param stateOnHeap whether the engine keeps the state on the heap
      */
     public long shareBytes(long heapBytes, boolean stateOnHeap) {

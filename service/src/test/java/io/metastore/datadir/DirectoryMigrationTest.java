@@ -76,7 +76,7 @@ final class DirectoryMigrationTest {
 
         assertMigrated();
         assertThat(steps)
-                .map(step -> step.split(" ")[7])
+                .map(step -> step.split(" ", -1)[7])
                 .containsExactly("copying", "raising", "deleting");
         assertThat(checks).isOne();
         assertThat(files()).isEqualTo(migrated);

@@ -53,7 +53,7 @@ final class OpenedCluster implements AutoCloseable {
     }
 
     Member member(Role role) {
-        String name = namesByRole.get(role.ordinal());
+        String name = namesByRole.get(List.of(Role.values()).indexOf(role));
         return cluster.members().stream()
                 .filter(member -> member.name().equals(name))
                 .findFirst()

@@ -41,7 +41,7 @@ final class StandardInputTest {
     void a_value_whose_beginning_is_in_doubt_is_refused(String encoding) throws IOException {
         var in =
                 new StandardInput(
-                        new ByteArrayInputStream(("\uFEFFsecret\rone\ntwo").getBytes(encoding)));
+                        new ByteArrayInputStream("\uFEFFsecret\rone\ntwo".getBytes(encoding)));
 
         assertThat(in.readLine()).isEqualTo("secret");
         assertThatThrownBy(in::readAll).hasMessageContaining("must be UTF-8");
