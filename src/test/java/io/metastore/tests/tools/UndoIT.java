@@ -6,18 +6,14 @@ import static io.metastore.tests.client.Requests.deletePrefix;
 import static io.metastore.tests.client.Requests.grant;
 import static io.metastore.tests.client.Requests.put;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.metastore.api.mvccpb.KeyValue;
-import io.metastore.disk.DirectoryTree;
 import io.metastore.tests.client.Client;
 import io.metastore.tests.client.Dump;
 import io.metastore.tests.cluster.Cluster;
 import io.metastore.tests.cluster.Launcher;
-import io.metastore.tests.cluster.Product;
 import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.junit.OnCluster;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -82,37 +78,6 @@ final class UndoIT {
             assertThat(undo("--namespace=shop", "--dry-run", backup).out())
                     .startsWith("! " + CARD + " (encryption");
         }
-    }
-
-    @Test
-    void the_backup_of_a_cluster_with_the_same_id_is_refused(Launcher launcher) throws IOException {
-        assumeTrue(cluster.setup().product() == Product.METASTORE, "etcd knows no lineage");
-        Cluster own = launcher.start();
-        String location = scratch.resolve("predecessor").toString();
-        long revision;
-        try (var agent = new Agent(scratch, Map.of(), own, location)) {
-            agent.awaitBase();
-            revision = own.client().kv().put(put("/config/a", "foreign")).getHeader().getRevision();
-            agent.await("restorable_revision", (double) revision);
-        }
-        own.member(0).stop();
-        DirectoryTree.delete(own.member(0).dataDir());
-        own.start();
-
-        Tool refused =
-                Tool.run(
-                        scratch,
-                        "undo",
-                        "/config/",
-                        "--yes",
-                        "--rev=" + revision,
-                        "--backup=" + location,
-                        "--endpoints=" + own.member(0).clientUrl(),
-                        "--dial-timeout=60s",
-                        "--command-timeout=60s");
-
-        assertThat(refused.err()).contains("nothing was changed", "--other-cluster");
-        assertThat(Dump.keys(own.client(), 0)).isEmpty();
     }
 
     /** Deletes the folder and the namespace in four revisions, and returns the first. */

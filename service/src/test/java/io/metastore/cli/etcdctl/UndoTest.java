@@ -156,8 +156,7 @@ final class UndoTest {
     }
 
     @Test
-    void
-            a_key_leaves_a_lease_that_it_did_not_have_only_with_a_flag_and_a_lock_keeps_its_new_owner() {
+    void a_key_leaves_a_new_lease_only_with_a_flag_and_a_lock_keeps_its_new_owner() {
         String ended = ok("lease grant 600").split(" ", -1)[1];
         String lease = ok("lease grant 600").split(" ", -1)[1];
         ok("put /config/lock dead --lease " + ended);

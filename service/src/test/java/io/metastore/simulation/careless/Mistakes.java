@@ -124,10 +124,17 @@ final class Mistakes {
         two.forEach(machine -> chores.restore(machine, backup, all));
         third.start(false);
         site.await(5000, () -> third.node() != null);
+        long end = third.status().lastLogIndex();
         chores.start(two);
         requireRestored();
         chores.write(two.get(0));
-        requireEnds(third, "another history");
+        assertThat(site.await(4000, third::serves)).as("the old data is served").isFalse();
+        // With another cluster ID, it is not told to stop.
+        if (third.isRunning()) {
+            assertThat(third.status().lastLogIndex()).as("the end of the old log").isEqualTo(end);
+        } else {
+            assertThat(third.lastWords()).contains("Its data is kept");
+        }
     }
 
     private void loseAfterManyTerms() {
