@@ -89,7 +89,6 @@ final class IncomingHandshake extends ChannelInboundHandlerAdapter {
             Handshake answer = own.agreeWith(handshake);
             context.writeAndFlush(
                     Frame.encode(context.alloc(), Frame.HANDSHAKE, 0, answer.encode()));
-
             admit(context, handshake.sender().memberId());
         } else {
             LOG.debugf("refused %s: %s", context.channel().remoteAddress(), refusal);

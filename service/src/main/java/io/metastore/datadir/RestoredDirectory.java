@@ -306,7 +306,6 @@ public final class RestoredDirectory {
             noteHighestRevision(engine);
             var encoder = new HistoryEncoder(engine);
             boolean encoded = !checkpoint && encoder.mayGain();
-
             RestoredLog.create(
                     member, voters(), state -> write(engine, encoded ? encoder : null, state));
             RestoredLog.beginLineage(

@@ -35,7 +35,6 @@ public record NodeServices(
         Stores stores = shared.stores;
         Identity identity = shared.settings.identity();
         var peers = new PeerRequestSender(shared.consensus);
-
         var upgrades =
                 new UpgradeService(
                         shared.cluster,

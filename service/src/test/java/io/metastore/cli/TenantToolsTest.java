@@ -112,7 +112,6 @@ class TenantToolsTest {
     private static Run run(String line, @Nullable String typed) {
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
-
         var terminal =
                 new Terminal(
                         new ByteArrayInputStream(
@@ -121,7 +120,6 @@ class TenantToolsTest {
                         new PrintStream(err, true, UTF_8),
                         Map.of("ETCDCTL_DIAL_TIMEOUT", "120s", "ETCDCTL_COMMAND_TIMEOUT", "120s"),
                         new Interaction(false, typed != null));
-
         List<String> words = new ArrayList<>();
         Stream.of(line.split(" ")).forEach(word -> words.add(word.replace("@", files + "/")));
         words.add("--endpoints=" + server.endpoint());

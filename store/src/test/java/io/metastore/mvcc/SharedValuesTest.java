@@ -89,7 +89,6 @@ final class SharedValuesTest {
     void both_engines_their_snapshots_and_the_check_see_the_same_rows() throws IOException {
         StoreFixture memory = new StoreFixture();
         for (int i = 1; i <= 400; i++) {
-
             Consumer<WriteTxn> change = change();
             assertThat(write(change).changes()).isEqualTo(memory.write(change));
             if (i % 80 == 0) {

@@ -91,7 +91,6 @@ public final class JRaftConsensus implements Consensus {
         this.config = config;
         this.access = access;
         this.silenceMillis = silenceMillis;
-
         this.observer = observer;
     }
 

@@ -54,7 +54,6 @@ record BackupAccess(
         List<EnvVar> all = new ArrayList<>(variables);
         for (String name :
                 List.of("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN")) {
-
             all.add(fileVariable(name, S3_DIRECTORY + "/" + name));
         }
         return new BackupAccess(address, options, all, mounts)

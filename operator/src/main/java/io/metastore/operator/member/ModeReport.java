@@ -21,7 +21,6 @@ public record ModeReport(
 
     /** What has happened last. */
     public enum Stage {
-
         /** Nothing arrives. */
         Idle,
         Following,
@@ -33,7 +32,6 @@ public record ModeReport(
     }
 
     static ModeReport of(StandbyStatusResponse response) {
-
         StandbyState state = response.getState();
         Mode mode =
                 switch (state.getMode()) {

@@ -32,7 +32,6 @@ final class Pairing {
         if (seen == null) {
             throw new Mismatch(target + " is etcd, which cannot be a standby. " + FLAGS);
         }
-
         return seen;
     }
 

@@ -30,7 +30,6 @@ public final class TimeService {
 
     public TimeService(StateReader reader, LongSupplier wallMillis) {
         this.reader = reader;
-
         this.wallMillis = wallMillis;
     }
 

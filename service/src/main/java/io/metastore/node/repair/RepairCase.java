@@ -51,7 +51,6 @@ record RepairCase(
     }
 
     private Optional<String> ofCluster() {
-
         if (members.stream().filter(member -> !member.getIsLearner()).count() < VOTERS_MIN) {
             return because("the cluster has fewer than %d voters; %s", VOTERS_MIN, BY_HAND);
         }

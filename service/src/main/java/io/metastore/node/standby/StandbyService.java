@@ -131,7 +131,6 @@ public final class StandbyService {
         if (request.getMore()) {
             requireRoom(status.now().getState(), request, Runtime.getRuntime().maxMemory());
         }
-
         return admission
                 .admitImport(request.getData().size(), caller.executor())
                 .thenCompose(

@@ -81,7 +81,6 @@ public final class RevisionCommands {
         }
         var history = new History(call, prefix, null);
         history.noteDeletionsInSecond(revision);
-
         return new Plan(call, history, new Scope(prefix, null), history.at(revision))
                 .run(change -> true, count -> count.deleted() > 0);
     }

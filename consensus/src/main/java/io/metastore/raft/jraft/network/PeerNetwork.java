@@ -227,7 +227,6 @@ public final class PeerNetwork implements AutoCloseable {
     @Override
     public void close() {
         transport.close();
-
         threads.close();
         slowThreads.close();
         fileThreads.close();

@@ -116,7 +116,6 @@ public final class BackupReconciler implements Reconciler<MetaStoreBackup> {
     @Override
     public ErrorStatusUpdateControl<MetaStoreBackup> updateErrorStatus(
             MetaStoreBackup backup, Context<MetaStoreBackup> context, Exception failure) {
-
         return new ErrorStatus(failure, clock)
                 .patch(new MetaStoreBackup(), backup, BackupStatus.class);
     }

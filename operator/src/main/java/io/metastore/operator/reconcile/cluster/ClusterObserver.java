@@ -205,7 +205,6 @@ public class ClusterObserver {
 
     private ObservedState state(
             MetaStoreCluster cluster, Seen seen, String template, Upgrade upgrade, Sizes sizes) {
-
         Names names = Names.of(cluster);
         Map<Integer, Pod> pods = seen.pods();
         Optional<ConfigMap> joinList = seen.joinList();

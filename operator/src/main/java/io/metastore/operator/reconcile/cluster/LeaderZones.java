@@ -120,7 +120,6 @@ final class LeaderZones {
         if (best.get().equals(zones.get(leader.get().ordinal()))) {
             return Finding.holds(CONDITION, "InZone", "the leader is in " + best.get());
         }
-
         String text =
                 "the leadership moves to %s when a member there has kept up for 30 seconds, or ten minutes after a move by hand";
         return Finding.lacks(CONDITION, "AwaitingMove", text.formatted(best.get()));

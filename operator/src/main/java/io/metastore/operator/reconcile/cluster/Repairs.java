@@ -23,7 +23,6 @@ final class Repairs {
         if (leader.isEmpty() || observation.entries().isEmpty()) {
             return Finding.lacks(CONDITION, "NoQuorum", "nothing is repaired without a majority");
         }
-
         String obstacle = leader.get().duties().repairObstacle();
         if (!obstacle.isEmpty()) {
             return Finding.fails(CONDITION, "RepairRefused", obstacle);

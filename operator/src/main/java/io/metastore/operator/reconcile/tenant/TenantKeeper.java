@@ -264,7 +264,6 @@ public class TenantKeeper {
     }
 
     private Link add(Link link, TenantSettings settings, boolean hadData) {
-
         var request =
                 AddTenantRequest.newBuilder()
                         .setName(link.name())

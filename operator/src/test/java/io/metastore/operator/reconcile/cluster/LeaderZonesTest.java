@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 final class LeaderZonesTest extends ReconcilerFixture {
     @BeforeEach
     void place() {
-
         specify("{replicas: 3, leaderZones: [west, east]}");
         settle();
         List<String> zones = List.of("east", "west", "north");

@@ -206,7 +206,6 @@ final class StandbyTest extends ReconcilerFixture {
 
     private void followWithATenant() {
         hasTenant("shop.acme", "standby", false);
-
         follow();
         twice();
     }
@@ -249,7 +248,6 @@ final class StandbyTest extends ReconcilerFixture {
 
     @Test
     void a_failover_asks_for_all_tenants_although_none_has_arrived_and_gives_up_the_named() {
-
         follow();
         twice();
         promote("AcceptDataLoss");

@@ -72,7 +72,6 @@ public final class StandbyCommands {
     private static int status(Invocation call) throws InterruptedException {
         var options = ConnectionOptions.of(call.arguments());
         boolean all = AllTenants.areWanted(call.arguments(), options);
-
         try (ClusterClient site = Members.site(options);
                 ClusterClient shared = site.sharing()) {
             StandbyStatusResponse status = site.status();

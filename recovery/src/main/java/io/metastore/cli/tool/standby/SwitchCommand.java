@@ -367,7 +367,6 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
                             .formatted(sites.target(), standby.getPrimary()));
         }
         StandbyStatusResponse status = sites.source().statusUnlessEtcd();
-
         if (status != null
                 && status.getState().getMode() != Mode.PRIMARY
                 && !status.getState().getYielded()) {

@@ -191,7 +191,6 @@ public final class TenantRestoreCommand {
 
     /** Under another name, it stands beside the original, and must not take its clients. */
     private TenantInfo create() {
-
         TenantSettings.Builder given =
                 sourceTenant.equals(name)
                         ? settings.toBuilder()
