@@ -59,13 +59,14 @@ final class LostDisksIT {
         lab.kubectl("delete", "pvc/data-frail-2", "pod/frail-2", "--wait=false");
         lab.await("the advice", () -> lab.status(NAME).step().contains("spec.recover"));
 
+        long clockMicros = 1000 * System.currentTimeMillis();
         lab.patch(NAME, "{\"recover\":{\"from\":\"frail-1\"}}");
 
         lab.await("three members", () -> lab.isSettled(NAME, 3));
         assertThat(KubeLab.condition(lab.status(NAME), "Recovered").getStatus()).isEqualTo("True");
         assertThat(KubeLab.condition(lab.status(NAME), "Recovered").getMessage())
                 .contains("the revision was raised");
-        assertThat(lab.status(NAME).revisions()).containsEntry("frail-0", 2_000_000_000L);
+        assertThat(lab.status(NAME).revisions().get("frail-0")).isGreaterThan(clockMicros);
         assertThat(lab.volume("data-frail-1"))
                 .isDirectoryContaining("glob:**/before-recovery-*.db");
         assertThat(lab.kubectl("get", "pods", "-o", "yaml")).doesNotContain("FORCE_NEW_CLUSTER");
