@@ -21,6 +21,7 @@
     <module>api</module>
     <module>client</module>
     <module>common</module>
+    <module>undo</module>
     <module>cli</module>
     <module>store</module>
     <module>consensus</module>
@@ -268,6 +269,11 @@
       <dependency>
         <groupId>io.metastore</groupId>
         <artifactId>metastore-common</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.metastore</groupId>
+        <artifactId>metastore-undo</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

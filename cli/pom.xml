@@ -26,7 +26,7 @@
     </dependency>
     <dependency>
       <groupId>io.metastore</groupId>
-      <artifactId>metastore-common</artifactId>
+      <artifactId>metastore-undo</artifactId>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>

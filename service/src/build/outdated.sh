@@ -7,7 +7,7 @@ outdated() {
     [ -f "$jar" ] || return 0
     [ -f "$built" ] || built=$jar
     inputs=pom.xml
-    for module in api client common cli store consensus recovery service; do
+    for module in api client common undo cli store consensus recovery service; do
         inputs="$inputs $module/pom.xml $module/src/main"
     done
     # shellcheck disable=SC2086 # the inputs are words

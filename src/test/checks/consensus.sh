@@ -48,5 +48,5 @@ speed=(-Xms1g -XX:TieredStopAtLevel=1)
   -Djdk.trackAllThreads=false -Dio.netty.noUnsafe=true \
   -Djraft.recyclers.maxCapacityPerThread=0 -Dio.netty.recycler.maxCapacityPerThread=0 -Dio.netty.leakDetection.level=disabled \
   -Djava.util.logging.manager=org.jboss.logmanager.LogManager "-Dlives.directory=$work" "-Dlives.trace=${TRACE:+true}" "-Dlives.times=${TIMES:-1}" \
-  -cp "service/target/test-classes:$(printf '%s/target/classes:' service recovery consensus store common cli client api)$(<service/target/test.cp)" \
+  -cp "service/target/test-classes:$(printf '%s/target/classes:' service recovery consensus store common undo cli client api)$(<service/target/test.cp)" \
   io.metastore.simulation.RealLives "$@"

@@ -6,7 +6,7 @@ import {managerOf} from '../../../../service/src/main/resources/console/pages/ke
 
 /** The command's tests have the same cases. */
 const {written, cases} = JSON.parse(
-  readFileSync(join(import.meta.dirname, '../../../../cli/src/test/resources/manager-cases.json'), 'utf8'));
+  readFileSync(join(import.meta.dirname, '../../../../undo/src/test/resources/manager-cases.json'), 'utf8'));
 
 test('a manager is named only where the object tells', () => {
   for (const {name, before, after, manager} of cases) {

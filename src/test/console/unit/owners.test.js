@@ -5,7 +5,7 @@ import test from 'node:test';
 import {orphansAmong, wavesOf} from '../../../../service/src/main/resources/console/pages/keys/owners.js';
 
 /** The command's tests have the same cases. */
-const CASES = join(import.meta.dirname, '../../../../common/src/test/resources/owner-cases.json');
+const CASES = join(import.meta.dirname, '../../../../undo/src/test/resources/owner-cases.json');
 
 function item(key, owners = [], early = false, top = false) {
   const order = {earlierOwners: early ? [] : owners, laterOwners: early ? owners : [], turn: top ? 'top' : 'any'};

@@ -69,7 +69,8 @@ public final class KubernetesValues {
         }
     }
 
-    static boolean isProtobuf(ByteString value) {
+    /** Whether the value is an object in protobuf, of a known kind or not. */
+    public static boolean isProtobuf(ByteString value) {
         return value.startsWith(ENVELOPE);
     }
 

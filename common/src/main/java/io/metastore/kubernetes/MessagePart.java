@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Parses some fields of a message and skips the others, which is many times faster. Unknown fields
  * are kept.
  */
-final class MessagePart {
+public final class MessagePart {
     private MessagePart() {}
 
     static Message parse(Descriptor type, ByteString message, FieldTree wanted) throws IOException {
@@ -81,7 +81,7 @@ final class MessagePart {
     }
 
     /** The bytes of the fields 1 and 2 of a message; empty for one that is missing. */
-    static ByteString[] firstTwoFields(ByteString message) throws IOException {
+    public static ByteString[] firstTwoFields(ByteString message) throws IOException {
         ByteString[] fields = {ByteString.EMPTY, ByteString.EMPTY};
         CodedInputStream in = message.newCodedInput();
         in.enableAliasing(true);

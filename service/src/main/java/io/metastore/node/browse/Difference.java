@@ -2,8 +2,8 @@ package io.metastore.node.browse;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
-import io.metastore.kubernetes.Handling;
-import io.metastore.kubernetes.StoredObject;
+import io.metastore.undo.objects.Handling;
+import io.metastore.undo.objects.StoredObject;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,8 +1,8 @@
 package io.metastore.node.browse;
 
 import com.google.protobuf.ByteString;
-import io.metastore.kubernetes.Advice;
-import io.metastore.undo.AddressGuard;
+import io.metastore.undo.objects.Advice;
+import io.metastore.undo.plan.AddressGuard;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

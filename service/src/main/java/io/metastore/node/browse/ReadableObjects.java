@@ -2,12 +2,12 @@ package io.metastore.node.browse;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
-import io.metastore.kubernetes.StoredObject;
-import io.metastore.kubernetes.StoredObjects;
 import io.metastore.mvcc.KeyWalk;
 import io.metastore.mvcc.ReadTxn;
 import io.metastore.mvcc.row.KeyRange;
 import io.metastore.node.access.Caller;
+import io.metastore.undo.objects.StoredObject;
+import io.metastore.undo.objects.StoredObjects;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.metastore.node.browse;
 
 import com.google.protobuf.ByteString;
-import io.metastore.kubernetes.Conflict;
+import io.metastore.undo.objects.Conflict;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

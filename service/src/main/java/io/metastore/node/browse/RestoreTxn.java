@@ -5,7 +5,7 @@ import io.metastore.api.etcdserverpb.Compare;
 import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.etcdserverpb.TxnResponse;
-import io.metastore.kubernetes.OwnerEdits;
+import io.metastore.undo.objects.OwnerEdits;
 import java.util.List;
 
 /** The transaction that puts some keys back if none of them has changed. */

@@ -1,9 +1,9 @@
 package io.metastore.node.browse;
 
 import com.google.protobuf.ByteString;
-import io.metastore.kubernetes.Advice;
-import io.metastore.kubernetes.Conflict;
-import io.metastore.kubernetes.Handling;
+import io.metastore.undo.objects.Advice;
+import io.metastore.undo.objects.Conflict;
+import io.metastore.undo.objects.Handling;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

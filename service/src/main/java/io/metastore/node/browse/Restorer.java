@@ -1,13 +1,13 @@
 package io.metastore.node.browse;
 
 import com.google.protobuf.ByteString;
-import io.metastore.kubernetes.WriteOrder;
 import io.metastore.node.access.Caller;
 import io.metastore.node.kv.KvLimits;
 import io.metastore.node.kv.KvService;
 import io.metastore.node.runtime.TaskScheduler;
 import io.metastore.node.traffic.Target;
-import io.metastore.undo.AddressGuard;
+import io.metastore.undo.objects.WriteOrder;
+import io.metastore.undo.plan.AddressGuard;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,7 +1,5 @@
 package io.metastore.cli.etcdctl.objects;
 
-import io.metastore.cli.etcdctl.kubectl.ObjectContent.Legibility;
-import io.metastore.cli.etcdctl.kubectl.ObjectName;
 import io.metastore.cli.output.Answer;
 import io.metastore.cli.output.GoJson;
 import io.metastore.cli.output.Lines;
@@ -9,6 +7,8 @@ import io.metastore.cli.output.RevisionColumn;
 import io.metastore.kubernetes.KubernetesValues;
 import io.metastore.text.ControlCharacters;
 import io.metastore.text.Times;
+import io.metastore.undo.kubectl.ObjectContent.Legibility;
+import io.metastore.undo.kubectl.ObjectName;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.LinkedHashMap;

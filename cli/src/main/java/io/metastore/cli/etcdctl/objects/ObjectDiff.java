@@ -2,9 +2,8 @@ package io.metastore.cli.etcdctl.objects;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.metastore.cli.etcdctl.kubectl.ObjectContent;
-import io.metastore.cli.etcdctl.kubectl.ObjectYaml;
 import io.metastore.cli.etcdctl.kv.LineDiff;
+import io.metastore.undo.kubectl.ObjectContent;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -2,7 +2,6 @@ package io.metastore.cli.etcdctl.undo;
 
 import com.google.protobuf.ByteString;
 import io.metastore.cli.command.Invocation;
-import io.metastore.cli.etcdctl.kubectl.ObjectName;
 import io.metastore.cli.etcdctl.objects.ObjectArguments;
 import io.metastore.cli.etcdctl.undo.Deletions.Deletion;
 import io.metastore.cli.etcdctl.undo.LatestChanges.Row;
@@ -11,6 +10,7 @@ import io.metastore.cli.etcdctl.versions.VersionReader;
 import io.metastore.cli.etcdctl.versions.VersionSpan;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.text.ControlCharacters;
+import io.metastore.undo.kubectl.ObjectName;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -2,8 +2,8 @@ package io.metastore.cli.etcdctl.undo;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
-import io.metastore.cli.etcdctl.kubectl.ObjectContent;
 import io.metastore.cli.etcdctl.versions.KeyChange;
+import io.metastore.undo.kubectl.ObjectContent;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.metastore.cli.etcdctl.undo;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
-import io.metastore.cli.etcdctl.kubectl.ObjectKind;
-import io.metastore.cli.etcdctl.kubectl.ObjectName;
 import io.metastore.kubernetes.KubernetesValues;
-import io.metastore.kubernetes.StoredObject;
+import io.metastore.undo.kubectl.ObjectKind;
+import io.metastore.undo.kubectl.ObjectName;
+import io.metastore.undo.objects.StoredObject;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

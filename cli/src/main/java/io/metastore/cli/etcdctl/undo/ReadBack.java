@@ -8,7 +8,7 @@ import io.metastore.cli.command.Invocation;
 import io.metastore.cli.command.RpcErrors;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.output.GoQuote;
-import io.metastore.kubernetes.StoredObject;
+import io.metastore.undo.objects.StoredObject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;

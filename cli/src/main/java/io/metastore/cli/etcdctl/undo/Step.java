@@ -1,10 +1,10 @@
 package io.metastore.cli.etcdctl.undo;
 
 import io.metastore.api.mvccpb.KeyValue;
-import io.metastore.kubernetes.Handling;
-import io.metastore.kubernetes.OwnerEdits;
-import io.metastore.kubernetes.StoredObject;
-import io.metastore.kubernetes.WriteOrder;
+import io.metastore.undo.objects.Handling;
+import io.metastore.undo.objects.OwnerEdits;
+import io.metastore.undo.objects.StoredObject;
+import io.metastore.undo.objects.WriteOrder;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;

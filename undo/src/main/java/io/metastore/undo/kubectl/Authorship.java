@@ -1,0 +1,73 @@
+package io.metastore.undo.kubectl;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The program that has written a version of an object, according to {@code managedFields}.
+ *
+ * <p>The API server stamps the entry of a manager when that one sets a field. The newest entry
+ * alone proves nothing: after a deletion or the removal of a label, it is still that of an earlier
+ * write. So only an entry that differs from the version before counts. The console has the same
+ * rules in manager.js.
+ *
+ * @param second the time of the entry; 0 if it has none, as after {@code kubectl scale}
+ */
+public record Authorship(String manager, long second) {
+    /** An entry that is older than its version by more than this was put back from the past. */
+    private static final long AGE_SECONDS_MAX = 60;
+
+    private record Stamp(String manager, String operation, String subresource, long second) {}
+
+    /**
+     * Empty where the data does not tell.
+     *
+     * @param before empty for a new object
+     * @param writtenSecond a time that is not after the write; 0 if none is known
+     */
+    public static Optional<Authorship> of(JsonNode before, JsonNode after, long writtenSecond) {
+        List<Stamp> old = stamps(before);
+        List<Stamp> fresh = stamps(after).stream().filter(stamp -> !old.contains(stamp)).toList();
+        long second = latest(fresh);
+        boolean putBack =
+                generation(after) < generation(before)
+                        || (second != 0
+                                && second < Math.max(latest(old), writtenSecond - AGE_SECONDS_MAX));
+        return putBack || fresh.stream().map(Stamp::manager).distinct().count() != 1
+                ? Optional.empty()
+                : Optional.of(new Authorship(fresh.get(0).manager, second));
+    }
+
+    private static long generation(JsonNode object) {
+        return object.at("/metadata/generation").asLong();
+    }
+
+    private static long latest(List<Stamp> stamps) {
+        return stamps.stream().mapToLong(Stamp::second).max().orElse(0);
+    }
+
+    private static List<Stamp> stamps(JsonNode object) {
+        return object.at("/metadata/managedFields")
+                .valueStream()
+                .map(
+                        entry ->
+                                new Stamp(
+                                        entry.path("manager").asText(),
+                                        entry.path("operation").asText(),
+                                        entry.path("subresource").asText(),
+                                        secondOf(entry.path("time").asText())))
+                .filter(stamp -> !stamp.manager.isEmpty())
+                .toList();
+    }
+
+    private static long secondOf(String time) {
+        try {
+            return Instant.parse(time).getEpochSecond();
+        } catch (DateTimeException none) {
+            return 0;
+        }
+    }
+}

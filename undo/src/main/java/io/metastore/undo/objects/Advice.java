@@ -1,0 +1,77 @@
+package io.metastore.undo.objects;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * What a user must know or do, because no write to the store can settle it.
+ *
+ * @param key the first object that it is about, or the lease of the controller manager
+ * @param manager matters only for a restart
+ */
+public record Advice(Kind kind, String key, ControllerManager manager) {
+    /** In the order in which they are shown. */
+    public enum Kind {
+        /** An object is deleted or replaced, and its finalizers do not run. */
+        FINALIZERS,
+        /** An object comes back whose controller is not known. */
+        UNJUDGED,
+        /** A claim stays deleted, and what comes back may need it. */
+        CLAIM,
+        /** The garbage collector remembers an object that comes back as deleted. */
+        RESTART
+    }
+
+    public Advice(Kind kind, String key) {
+        this(kind, key, ControllerManager.UNKNOWN);
+    }
+
+    /** The first of each kind, and one restart for each API server. */
+    public static List<Advice> summary(Stream<Advice> all) {
+        var first =
+                new TreeSet<Advice>(
+                        Comparator.comparing(Advice::kind)
+                                .thenComparing(one -> one.isRestart() ? one.key : ""));
+        all.forEach(first::add);
+        return List.copyOf(first);
+    }
+
+    public boolean isRestart() {
+        return kind == Kind.RESTART;
+    }
+
+    public String text() {
+        return switch (kind) {
+            case FINALIZERS ->
+                    "Objects such as %s are removed without running their finalizers, so a load balancer or the like may be left behind. To avoid that, first delete them with kubectl."
+                            .formatted(key);
+            case UNJUDGED ->
+                    "It cannot be judged what the controllers of objects such as %s do when these return, and what their finalizers have removed stays gone. If you can, stop such an operator until the objects are back. Check them afterwards."
+                            .formatted(key);
+            case CLAIM ->
+                    "Deleted claims such as %s do not come back. If an object of this plan needs one, its controller may create an empty one, so bring back the claim first."
+                            .formatted(key);
+            case RESTART -> manager.restartAdvice();
+        };
+    }
+
+    /** The fields in JSON, for the commands and for REST. */
+    public Map<String, String> fields() {
+        Map<String, String> fields = new LinkedHashMap<>();
+        fields.put("type", kind.name().toLowerCase(Locale.ROOT));
+        fields.put("key", key);
+        fields.put("text", text());
+        if (isRestart()) {
+            fields.put("manager", manager.name().toLowerCase(Locale.ROOT));
+        }
+        if (manager == ControllerManager.RUNNING) {
+            fields.put("command", ControllerManager.RESTART_COMMAND);
+        }
+        return fields;
+    }
+}

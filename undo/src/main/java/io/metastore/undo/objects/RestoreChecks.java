@@ -1,0 +1,254 @@
+package io.metastore.undo.objects;
+
+import io.metastore.undo.objects.Conflict.Kind;
+import io.metastore.undo.objects.KeyLayout.Place;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the changes that would harm Kubernetes when keys get their earlier values. Such a write
+ * bypasses the API server, which would not, for example, give one address to two services.
+ * Resources are known by their keys, because values may be encrypted. Used for one plan, by one
+ * thread.
+ */
+public final class RestoreChecks {
+    public static final Conflict RECREATED =
+            new Conflict(Kind.RECREATED, "it was created again since then");
+    public static final Conflict ORPHAN = new Conflict(Kind.OWNER, "its owner is left out");
+
+    private static final Conflict UNORDERABLE =
+            new Conflict(
+                    Kind.CONTROLLERS,
+                    "the plan has encrypted owners or claims, or replaces a living owner, and kube-controller-manager runs");
+
+    private static final Pattern VOLUME =
+            Pattern.compile(".*/(persistentvolumeclaims/[^/]+|persistentvolumes)/[^/]+");
+
+    private final StoredObjects past;
+    private final StoredObjects present;
+    private final Set<Kind> overridden;
+    private final Predicate<Conflict> tolerated;
+    private final RunningControllers controllers;
+    private final Definitions definitions;
+    private final OwnerSearch presentOwners;
+    private TakenAddresses addresses;
+    private final EncryptionKeys encryption;
+    private final KeyLayout layout;
+
+    /** By the key of a namespace, why nothing in it is deleted. */
+    private final Map<String, Optional<String>> keptNamespaces = new HashMap<>();
+
+    /** By prefix and namespace. */
+    private final Map<String, ClaimOwners> claimOwners = new HashMap<>();
+
+    /** The UIDs of the objects that stay deleted because they are left out. */
+    private final Set<String> absent = new HashSet<>();
+
+    /**
+     * A change passes despite the conflicts that are overridden, or that {@code tolerated} accepts.
+     */
+    public RestoreChecks(
+            RunningControllers controllers, Set<Kind> overridden, Predicate<Conflict> tolerated) {
+        this.controllers = controllers;
+        this.past = controllers.past;
+        this.present = controllers.present;
+        this.definitions = new Definitions(past, present, controllers.planned);
+        this.presentOwners = new OwnerSearch(present);
+        this.overridden = overridden;
+        this.tolerated = tolerated;
+        this.addresses = new TakenAddresses(present);
+        this.encryption = new EncryptionKeys(present);
+        this.layout = controllers.layout;
+    }
+
+    /**
+     * The first conflict of a change that is not overridden.
+     *
+     * @param then what the key would get; null if that is no object, or if the key would be deleted
+     * @param now the object that it has, or null
+     */
+    public Optional<Conflict> check(
+            String key, @Nullable StoredObject then, @Nullable StoredObject now) {
+        Optional<Conflict> conflict =
+                now == null ? Optional.empty() : ofLiving(key, then, now).filter(this::counts);
+        if (now != null && mayEnd(key, then, now)) {
+            conflict = conflict.or(() -> ofOwnedClaim(key, now).filter(this::counts));
+        }
+        if (then == null) {
+            return conflict;
+        }
+        Place place = layout.placeOf(key);
+        conflict =
+                conflict.or(
+                                () ->
+                                        encryption
+                                                .check(place.resource(), then, now)
+                                                .filter(this::counts))
+                        .or(() -> checkAddresses(key, then, now))
+                        .or(() -> definitions.check(place, then, now).filter(this::counts))
+                        .or(() -> controllers.checkClaims(place, then, now).filter(this::counts));
+        if (conflict.isPresent()) {
+            skip(then, now);
+        }
+        return conflict;
+    }
+
+    /** Whether a key may be that of a service, a resource claim or a node. */
+    public static boolean mayHaveAddresses(String key) {
+        return key.contains(TakenAddresses.SERVICES)
+                || key.contains(TakenAddresses.RESOURCE_CLAIMS)
+                || key.contains(TakenAddresses.NODES);
+    }
+
+    /** The part of {@link #check} that can be repeated after the past has been compacted. */
+    public Optional<Conflict> checkAddresses(
+            String key, StoredObject then, @Nullable StoredObject now) {
+        return addresses.check(layout.placeOf(key).resource(), key, then, now).filter(this::counts);
+    }
+
+    /** Makes the next check read the addresses again. */
+    public void forgetAddresses() {
+        addresses = new TakenAddresses(present);
+    }
+
+    /**
+     * The conflict that all lost objects of a plan share if they cannot be ordered. Writing only
+     * some of them would let a controller create the others anew.
+     */
+    public Optional<Conflict> checkOrder(List<Handling> plan) {
+        boolean doomed =
+                plan.stream().anyMatch(Handling::unorderable)
+                        && plan.stream().filter(Handling::lost).count() > 1;
+        return doomed && counts(UNORDERABLE) ? Optional.of(UNORDERABLE) : Optional.empty();
+    }
+
+    /** Records that an object is not written, so that {@link #orphans} finds what it owns. */
+    public void skip(StoredObject then, @Nullable StoredObject now) {
+        if (now == null || !then.isSameAs(now)) {
+            absent.add(then.uid);
+        }
+    }
+
+    /** Whether an object that is left out counts as a missing owner. */
+    public boolean staysAbsent(String uid) {
+        return absent.contains(uid);
+    }
+
+    /**
+     * The changes whose objects Kubernetes would delete again, because their owners are left out.
+     * Call it after all checks.
+     *
+     * @param changes those without a conflict
+     */
+    public <T> Set<T> orphans(List<T> changes, Function<T, @Nullable StoredObject> objectOf) {
+        Set<T> orphans = new LinkedHashSet<>();
+        boolean more = counts(ORPHAN);
+        while (more) {
+            more = false;
+            for (T change : changes) {
+                StoredObject object = objectOf.apply(change);
+                if (object != null
+                        && !object.owners.isEmpty()
+                        && absent.containsAll(object.owners)) {
+                    orphans.add(change);
+                    more |= absent.add(object.uid);
+                }
+            }
+        }
+        return orphans;
+    }
+
+    /** The folders of services on which the checks so far have relied to find addresses free. */
+    public Set<String> serviceFolders() {
+        return overridden.contains(Kind.ADDRESS) ? Set.of() : addresses.completeFolders();
+    }
+
+    private boolean counts(Conflict conflict) {
+        return !overridden.contains(conflict.kind()) && !tolerated.test(conflict);
+    }
+
+    private Optional<Conflict> ofLiving(String key, @Nullable StoredObject then, StoredObject now) {
+        if (VOLUME.matcher(key).matches()) {
+            return harmToVolume(key, then, now).map(reason -> new Conflict(Kind.VOLUME, reason));
+        }
+        if (then != null && !then.isComparableTo(now)) {
+            return Optional.of(
+                    new Conflict(
+                            Kind.RECREATED, "it cannot be read, and may have been created again"));
+        }
+        if (then != null) {
+            return then.isSameAs(now) ? Optional.empty() : Optional.of(RECREATED);
+        }
+        Place place = layout.placeOf(key);
+        if (place.prefix().isEmpty() || place.namespace().isEmpty()) {
+            return Optional.empty();
+        }
+        return keptNamespaces
+                .computeIfAbsent(
+                        place.prefix() + "namespaces/" + place.namespace(), this::reasonToKeep)
+                .map(reason -> new Conflict(Kind.RECREATED, reason));
+    }
+
+    /** Whether an object is deleted, replaced, or given an earlier owner, which may be gone. */
+    private boolean mayEnd(String key, @Nullable StoredObject then, StoredObject now) {
+        return then == null
+                || !then.isSameAs(now)
+                || !controllers.gainsOnlySafeOwners(key, then, now);
+    }
+
+    private Optional<Conflict> ofOwnedClaim(String key, StoredObject ending) {
+        Place place = layout.placeOf(key);
+        if (place.prefix().isEmpty()) {
+            return Optional.empty();
+        }
+        return claimOwners
+                .computeIfAbsent(
+                        place.prefix() + place.namespace(),
+                        unused ->
+                                new ClaimOwners(
+                                        present, place, presentOwners, (name, claim) -> true))
+                .check(ending);
+    }
+
+    private Optional<String> harmToVolume(
+            String key, @Nullable StoredObject then, StoredObject now) {
+        if (then == null) {
+            return Optional.of("a living claim or volume would be deleted");
+        }
+        if (then.isComparableTo(now) && !then.isSameAs(now)) {
+            return Optional.of("another claim or volume has this name now");
+        }
+        if (!then.isReadable() || !now.isReadable()) {
+            return Optional.of("it cannot be read, and may have another claim or policy now");
+        }
+        if (!now.claim.isEmpty() && !now.claim.equals(then.claim)) {
+            return Optional.of("the volume has another claim now");
+        }
+        if (!controllers.gainsOnlySafeOwners(key, then, now)) {
+            return Optional.of("it would depend on an earlier owner or claim, which may be gone");
+        }
+        return now.retained && !then.retained
+                ? Optional.of("the volume would lose the policy Retain")
+                : Optional.empty();
+    }
+
+    private Optional<String> reasonToKeep(String namespaceKey) {
+        if (!present.mayRead(namespaceKey)) {
+            return Optional.of("its namespace cannot be read, and may have been created again");
+        }
+        StoredObject now = present.get(namespaceKey);
+        StoredObject then = past.get(namespaceKey);
+        return (now != null && then != null && !then.isSameAs(now))
+                ? Optional.of("it belongs to a namespace that was created again")
+                : Optional.empty();
+    }
+}
