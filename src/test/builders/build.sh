@@ -72,6 +72,12 @@ provide_helm() {
     if has helm; then from_path helm; else from_conda helm-3 kubernetes-helm=3; fi
 }
 
+# 3|4: that major version of Helm, whichever is on the PATH
+provide_helm-version() {
+    [[ ${1:-} == [34] ]] || usage
+    if [[ $(helm version --short 2>/dev/null) == v$1.* ]]; then from_path helm; else from_conda "helm-$1" "kubernetes-helm=$1"; fi
+}
+
 # [PROGRAM...]: Kubernetes 1.34, or on ARM or without micromamba the next one
 provide_kubernetes() {
     # conda-forge has no build of this version for ARM.
