@@ -60,7 +60,7 @@ export ETCDCTL_ENDPOINTS=http://$store_endpoints ETCDCTL_COMMAND_TIMEOUT=60s ETC
 kubectl create --validate=false -f "$here/widgets.yaml" >/dev/null
 program=("$here/undo_twins/run.py" --deletions "$count")
 if [[ ${story[*]} ]]; then
-    export HELM_{CACHE,CONFIG,DATA}_HOME=$store_directory/helm
+    export HELM_{CACHE,CONFIG,DATA}_HOME="$store_directory/helm"
     program=("$here/undo_twins/accidents.py" --accidents "$count" ${encryption:+--encrypted})
     for major in 3 4; do
         helm=$("$here/../builders/build.sh" helm-version "$major")
