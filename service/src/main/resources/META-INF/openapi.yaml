@@ -408,7 +408,9 @@ paths:
         - name: override
           in: query
           description: The conflicts that leave no key out, with commas between them.
-          schema: { type: string, pattern: "^((recreated|volume|address|encryption|owner|version|controllers)(,|$))*$" }
+          schema: { type: string, pattern: "^((recreated|volume|address|encryption|owner|version|controllers|status|changed)(,|$))*$" }
+        - { name: leasedKeys, in: query, description: "Also changes keys that have a lease now, and existing Leases of Kubernetes.", schema: { type: boolean } }
+        - { name: endedLeases, in: query, description: Also brings back locks whose lease has ended., schema: { type: boolean } }
         - name: seen
           in: query
           description: From the step before.
@@ -441,20 +443,108 @@ paths:
                 seen: { type: integer, minimum: 0, description: From the step before. }
                 deletedBy: { type: integer, minimum: 0, description: As for GET. }
                 partial: { type: boolean, description: Leaves out the keys that have a conflict instead of failing with 409. }
-                wave: { type: boolean, description: "Like partial, and Kubernetes' objects lack their references to later owners until a request with link." }
-                link: { type: boolean, description: Only gives Kubernetes' objects their references to the living owners that they had. }
+                leasedKeys: { type: boolean, description: As for GET. }
+                endedLeases: { type: boolean, description: As for GET. }
+                force: { type: boolean, description: Writes although the quota seems too small. }
                 only:
                   type: array
-                  description: Puts back only these keys of the range, so that a client can order the writes.
+                  description: Puts back only these keys of the range.
                   items:
                     type: object
                     additionalProperties: false
                     properties:
                       key: { type: string }
                       key64: { type: string }
-                override: { type: string, pattern: "^((recreated|volume|address|encryption|owner|version|controllers)(,|$))*$" }
+                override: { type: string, pattern: "^((recreated|volume|address|encryption|owner|version|controllers|status|changed)(,|$))*$" }
                 continue: { type: string }
             example: { prefix: team/, revision: 2 }
+      responses:
+        "200": { $ref: "#/components/responses/Enveloped" }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/undo:
+    post:
+      operationId: planUndo
+      summary: Makes the plan of an undo, as a job of this member.
+      parameters:
+        - { $ref: "#/components/parameters/UndoWait" }
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                key: { type: string }
+                key64: { type: string }
+                prefix: { type: string }
+                prefix64: { type: string }
+                start: { type: string }
+                start64: { type: string }
+                end: { type: string }
+                end64: { type: string }
+                revision: { type: integer, minimum: 1, description: The revision to go back to. }
+                seen: { type: integer, minimum: 0, description: Keys that were changed after this revision are not written. }
+                deletedBy: { type: integer, minimum: 0, description: Only the keys that existed at revision and were missing at this later one. }
+                only: { $ref: "#/components/schemas/KeyList" }
+                override: { type: string, pattern: "^((recreated|volume|address|encryption|owner|version|controllers|status|changed)(,|$))*$" }
+                leasedKeys: { type: boolean, description: "Also changes keys that have a lease now, and existing Leases of Kubernetes." }
+                endedLeases: { type: boolean, description: Also brings back keys whose lease has ended. They then never expire. }
+                run: { type: boolean, description: Writes the plan as soon as it is made. }
+                partial: { type: boolean, description: "With run, writes although keys are left out." }
+                force: { type: boolean, description: "With run, writes although the quota seems too small." }
+            example: { prefix: team/, revision: 2 }
+      responses:
+        "200": { $ref: "#/components/responses/Enveloped" }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/undo/{id}:
+    get:
+      operationId: getUndo
+      summary: The state of an undo, the beginning of its plan, and its progress or result.
+      parameters:
+        - { $ref: "#/components/parameters/UndoId" }
+        - { $ref: "#/components/parameters/UndoWait" }
+      responses:
+        "200": { $ref: "#/components/responses/Enveloped" }
+        default: { $ref: "#/components/responses/Problem" }
+    delete:
+      operationId: forgetUndo
+      summary: Stops an undo and forgets it. What it has written stays.
+      parameters:
+        - { $ref: "#/components/parameters/UndoId" }
+      responses:
+        "200": { $ref: "#/components/responses/Enveloped" }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/undo/{id}/run:
+    post:
+      operationId: runUndo
+      summary: Writes the plan of an undo. Repeating this does no harm.
+      parameters:
+        - { $ref: "#/components/parameters/UndoId" }
+        - { $ref: "#/components/parameters/UndoWait" }
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                partial: { type: boolean, description: Writes although keys are left out. }
+                force: { type: boolean, description: Writes although the quota seems too small. }
+            example: {}
+      responses:
+        "200": { $ref: "#/components/responses/Enveloped" }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/undo/{id}/items:
+    get:
+      operationId: listUndoItems
+      summary: A page of the keys of a plan that is not written yet.
+      parameters:
+        - { $ref: "#/components/parameters/UndoId" }
+        - { name: list, in: query, schema: { type: string, enum: [changes, leftOut, leftAlone], default: changes } }
+        - { name: limit, in: query, schema: { type: integer, minimum: 1, maximum: 1000, default: 100 } }
+        - { $ref: "#/components/parameters/Continue" }
       responses:
         "200": { $ref: "#/components/responses/Enveloped" }
         default: { $ref: "#/components/responses/Problem" }
@@ -775,6 +865,8 @@ components:
     token: { type: http, scheme: bearer }
     password: { type: http, scheme: basic }
   parameters:
+    UndoId: { name: id, in: path, required: true, schema: { type: string }, example: 0123456789abcdef0123456789abcdef }
+    UndoWait: { name: wait, in: query, description: "Holds the answer while the undo is planning or writing, for at most this time up to 60s.", schema: { type: string }, example: 30s }
     Key: { name: key, in: query, description: The key, schema: { type: string } }
     Key64: { name: key64, in: query, description: The key in base64, schema: { type: string } }
     StoreKey:
@@ -958,6 +1050,14 @@ components:
       description: The request was refused or failed.
       content: { application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } } }
   schemas:
+    KeyList:
+      type: array
+      items:
+        type: object
+        additionalProperties: false
+        properties:
+          key: { type: string }
+          key64: { type: string }
     Id: { type: string, pattern: "^[0-9a-fA-F]{1,16}$" }
     Limit: { type: integer, minimum: 1, maximum: 1000, default: 100 }
     Urls: { type: array, minItems: 1, items: { type: string, format: uri } }

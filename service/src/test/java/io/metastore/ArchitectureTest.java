@@ -239,7 +239,8 @@ final class ArchitectureTest {
             noClasses()
                     .that()
                     .resideOutsideOfPackages(
-                            "io.metastore.[api|client|cli|copy|app|grpc|http|rest|connection]..")
+                            "io.metastore.[api|client|cli|copy|app|grpc|http|rest|connection]..",
+                            "io.metastore.undo.store")
                     .should()
                     .dependOnClassesThat()
                     .resideInAPackage("io.grpc..");

@@ -29,6 +29,10 @@ public record Range(ByteString key, ByteString end, @Nullable ByteString prefix)
         return new Range(prefix.isEmpty() ? ZERO : prefix, RangeEnds.ofPrefix(prefix), prefix);
     }
 
+    public static Range ofKey(ByteString key) {
+        return new Range(key, ByteString.EMPTY, null);
+    }
+
     /**
      * Reads {@code key}, {@code prefix}, or {@code start} and {@code end}.
      *
@@ -49,7 +53,7 @@ public record Range(ByteString key, ByteString end, @Nullable ByteString prefix)
             if (key.isEmpty()) {
                 throw new InvalidInputException("\"key\" must not be empty");
             }
-            return new Range(key, ByteString.EMPTY, null);
+            return ofKey(key);
         }
         if (ZERO.equals(end)) {
             // To etcd, this would mean all keys from the first one on.
@@ -80,6 +84,17 @@ public record Range(ByteString key, ByteString end, @Nullable ByteString prefix)
     /** Whether the range contains all keys from the first one on. */
     public boolean isOpen() {
         return end.equals(ZERO);
+    }
+
+    public boolean isSingle() {
+        return end.isEmpty();
+    }
+
+    public boolean contains(ByteString other) {
+        return isSingle()
+                ? key.equals(other)
+                : ByteString.unsignedLexicographicalComparator().compare(other, key) >= 0
+                        && !endsBefore(other);
     }
 
     /** Whether a key lies behind the range. */

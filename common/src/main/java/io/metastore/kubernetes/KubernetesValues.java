@@ -74,6 +74,11 @@ public final class KubernetesValues {
         return value.startsWith(ENVELOPE);
     }
 
+    /** The message of an object in protobuf; null if its kind is unknown. */
+    public static @Nullable Descriptor typeOf(ByteString value) throws IOException {
+        return open(value).type();
+    }
+
     /** Whether Kubernetes has encrypted the value. */
     public static boolean isEncrypted(ByteString value) {
         return value.startsWith(ENCRYPTED);

@@ -76,6 +76,13 @@ public enum LimitWarning {
     EVENT_STREAMS(
             "max-event-streams",
             "an event stream was refused because too many are open; raise the limit"),
+    UNDO_JOBS("64", "an undo was refused because too many are under way; finish or delete some"),
+    UNDO_MEMORY(
+            "heap",
+            "an undo was refused because its plan takes too much memory; use the command metastore undo, or give the member more memory"),
+    UNDO_DISK(
+            "undo-plan-bytes",
+            "an undo was refused because the files of plans are too large; use the command metastore undo, or raise the limit"),
     LEASES(
             "max-leases",
             "a lease was refused because there are too many; raise the limit, or in a tenant its --leases"),

@@ -40,6 +40,8 @@ public enum HeapUse {
     CACHES(heap -> heap / 100),
     /** The backups that tenants besides "default" are sending. */
     BACKUPS(heap -> heap / 16),
+    /** The plans of the undos that REST and the console run. */
+    UNDOS(heap -> heap / 16),
     /** The long keys of watchers, and the events that clients do not read. */
     WATCHES(heap -> heap / 16),
     /** Connections have no share: what they take is missing from the messages. */

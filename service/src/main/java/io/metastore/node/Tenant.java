@@ -42,6 +42,7 @@ import io.metastore.node.state.EntryApplier;
 import io.metastore.node.state.Stores;
 import io.metastore.node.state.TenantTimes;
 import io.metastore.node.top.SpaceService;
+import io.metastore.node.undo.UndoJobs;
 import io.metastore.watch.WatchHub;
 
 /**
@@ -68,6 +69,7 @@ public final class Tenant {
     private final Indexes indexes;
     private final IndexService indexService;
     private final BrowseService browsing;
+    private final UndoJobs undos;
     private final TimeService times;
     private final SpaceService space;
     private final LeaseService leases;
@@ -95,10 +97,11 @@ public final class Tenant {
         repeatableWrites = create.repeatableWrites(kv);
         indexes = create.indexes();
         indexService = create.indexService(indexes);
-        browsing = create.browsing(kv, indexes);
+        browsing = create.browsing(indexes);
         times = create.times();
         space = create.space();
         leases = create.leases();
+        undos = create.undos(kv, leases);
         leasePages = create.leasePages();
         expirer = create.expirer();
         lockWaiters = new Waiters(share::lockWaitersMax);
@@ -146,6 +149,7 @@ public final class Tenant {
                 .setAutomatic(new AutoCompactionSettings(AutoCompactionSettings.Mode.PERIODIC, 0));
         watches.close();
         indexes.close();
+        undos.close();
         share.cache().close();
     }
 
@@ -323,6 +327,10 @@ public final class Tenant {
 
     public BrowseService browsing() {
         return browsing;
+    }
+
+    public UndoJobs undos() {
+        return undos;
     }
 
     public Indexes indexes() {

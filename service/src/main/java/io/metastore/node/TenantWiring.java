@@ -15,7 +15,7 @@ import io.metastore.node.access.LeaseLookup;
 import io.metastore.node.access.MemberGate;
 import io.metastore.node.auth.Authentication;
 import io.metastore.node.browse.BrowseService;
-import io.metastore.node.browse.Restorer;
+import io.metastore.node.browse.PastReader;
 import io.metastore.node.browse.StateReader;
 import io.metastore.node.browse.TimeService;
 import io.metastore.node.index.IndexService;
@@ -62,7 +62,10 @@ import io.metastore.node.state.Stores;
 import io.metastore.node.top.SpaceService;
 import io.metastore.node.top.TopService;
 import io.metastore.node.traffic.Traffic;
+import io.metastore.node.undo.MemberStore;
+import io.metastore.node.undo.UndoJobs;
 import io.metastore.sharing.Budget;
+import io.metastore.undo.store.Store;
 import io.metastore.watch.WatchEnvironment;
 import io.metastore.watch.WatchHub;
 import java.util.List;
@@ -219,13 +222,26 @@ final class TenantWiring {
         return new IndexService(indexes, proposer, reads, shared.settings.count(MAX_INDEXES));
     }
 
-    BrowseService browsing(KvService kv, Indexes indexes) {
-        return new BrowseService(
-                reader,
-                stores.keys().history(),
-                new Restorer(kv, environment.timer(), environment.wallMillis()),
-                indexes,
-                environment.nanoTime());
+    BrowseService browsing(Indexes indexes) {
+        return new BrowseService(reader, stores.keys().history(), indexes, environment.nanoTime());
+    }
+
+    UndoJobs undos(KvService kv, LeaseService leases) {
+        var parts =
+                new MemberStore.Parts(
+                        kv,
+                        new PastReader(reader, stores.keys().history()),
+                        leases,
+                        () ->
+                                new Store.Room(
+                                        stores.engine().sizeInUseBytes(),
+                                        share.quota().limitBytes()),
+                        environment.wallMillis());
+        return new UndoJobs(
+                parts,
+                share.newUndoLimits(settings.consensus().directory()),
+                share.threads().undos(),
+                environment.timer());
     }
 
     TimeService times() {

@@ -48,6 +48,7 @@ import io.metastore.rest.routing.RouteTable;
 import io.metastore.rest.session.SessionResource;
 import io.metastore.rest.store.StoreEndpoints;
 import io.metastore.rest.txn.TxnEndpoints;
+import io.metastore.rest.undo.UndoEndpoints;
 import io.metastore.sharing.Budget;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
@@ -215,6 +216,7 @@ public final class RestRoutes {
         routes.add(Route.post("/api/v1/locks", locks::lock));
         routes.add(Route.delete("/api/v1/locks/{key}", locks::unlock));
         routes.addAll(BrowseRoutes.of(tenant.browsing()));
+        routes.addAll(new UndoEndpoints(tenant.undos()).routes());
         routes.addAll(new IndexEndpoints(tenant.indexService()).routes());
         new TimeEndpoints(tenant.times()).addTo(routes);
         routes.addAll(RESOURCE_ROUTES);

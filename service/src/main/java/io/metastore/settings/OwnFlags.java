@@ -206,6 +206,12 @@ public final class OwnFlags {
                             "Memory for all indexes at this member. Searches scan instead of using"
                                     + " an index that does not fit. 0 means a tenth of the heap.");
 
+    public static final Setting<Long> UNDO_PLAN_BYTES =
+            SECTION.whole("undo-plan-bytes", 0, Long.MAX_VALUE)
+                    .byDefault("1073741824")
+                    .reloadable(
+                            "Disk for the plans of all undos that REST and the console run at this member.");
+
     public static final Setting<Long> MAX_WATCHERS =
             SECTION.whole("max-watchers", 0, Long.MAX_VALUE)
                     .byDefault("0")

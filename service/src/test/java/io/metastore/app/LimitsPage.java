@@ -132,6 +132,7 @@ final class LimitsPage {
             Indexes of one tenant|max-indexes|metastore_indexes|`index add` is rejected.
             Memory for all indexes|index-memory-bytes|metastore_index_memory_bytes|Searches [read all keys](../using/queries.md#when-a-search-reads-all-keys) instead of using the index that does not fit.
             Log that a leader with RocksDB keeps for a member that is away|catch-up-log-bytes|metastore_snapshot_kept_log_bytes|The member [gets a copy of the data](members.md#a-member-that-is-far-behind) when it is back.
+            Files of the plans of [undos over REST and in the console](../using/undo.md#over-rest). At most 64 such undos have not ended|undo-plan-bytes|metastore_undo_plan_bytes|413 with the code `TOO_LARGE`, or 429 if other undos have the room. Nothing is written.
             Free space on the disk|disk-reserve-bytes|metastore_disk_cluster_level|`etcdserver: mvcc: database space exceeded` for writes that add data, if [too few members have room](disk.md)
             """;
 
@@ -140,11 +141,12 @@ final class LimitsPage {
 
             ## Memory
 
-            These limits follow from the size of the heap (`-Xmx`). A tenant gets a quarter of the first two.
+            These limits follow from the size of the heap (`-Xmx`). A tenant gets a quarter of the first three.
 
             | What | Limit | Metric | At the limit |
             |---|---|---|---|
             | Events that clients have not read, and long keys of watchers. The first 512 bytes of each watcher are free | A sixteenth of the heap | `metastore_watch_memory_bytes` | A stream with unread events gets the next ones later, from the history. At twice the limit, the stream that holds most ends after 3 s with `etcdserver: server stopped`, and its client resumes it. If long keys alone fill the memory, a new watcher with long keys is canceled with `mvcc: too many watchers`, and the log says so |
+            | Plans of undos over REST and in the console. An undo counts 512 KiB, a key 80 bytes, and an object of Kubernetes 1 to 2 kB | A sixteenth of the heap | `metastore_memory_ledger_bytes` | The undo is refused before it writes. The command `undo` has no such limit |
             | Users and roles. Those of a restore or of a follower are never refused | A sixteenth of the heap for `default`, and as much for the other tenants | `grpc_server_handled_total` | `the users and roles take all the memory that they may have` |
             | Users, leases and tenants together. A lease counts 80 bytes, and a tenant 32 KiB. The leases of a restore or of a follower are never refused | An eighth of the heap, or a third with RocksDB | `metastore_memory_ledger_bytes` | A grant gets `etcdserver: too many requests`, unless its tenant has fewer than 256 leases. Users are refused as above. From three quarters on, no tenant is added or moved here |
             | The caches of all tenants: tokens, checked passwords, and the counts of lists | A hundredth of the heap | `metastore_memory_ledger_bytes` | The tenant that holds most loses an entry that it has not used lately, so each keeps an even share. An unused simple token can then expire after half of `auth-token-ttl` |
@@ -155,7 +157,7 @@ final class LimitsPage {
             | Entries that [no majority has stored](members.md#when-no-majority-can-write) | A sixteenth of the heap, at most 128 MiB, and 1,024 entries. One entry always fits | `metastore_memory_ledger_bytes` | Further writes wait outside the log, and time out there |
             | Entries that are applied and [wait for the disk](members.md#a-disk-that-stalls) | A sixteenth of the heap, at most 128 MiB, and 14,336 entries | `metastore_memory_ledger_bytes` | From three quarters on, the member gives up its lead and its clients. At the limit, further entries wait |
 
-            One ledger adds up the data of the memory engine, indexes, users, leases, tenants, caches, snapshots, watchers, connections and entries: `metastore_memory_ledger_bytes`.
+            One ledger adds up the data of the memory engine, indexes, users, leases, tenants, caches, snapshots, undos, watchers, connections and entries: `metastore_memory_ledger_bytes`.
             If they and the earlier states leave too little of the heap, the memory for ordinary responses shrinks by up to half, and clients wait longer.
             `metastore_message_memory_lent_bytes` shows that. If it is not enough, slow snapshots end before their own limit.
             The earlier state that a Raft snapshot or a hash is reading counts too, but these always finish.

@@ -82,6 +82,13 @@ public final class TestEnvironment implements NodeExecutors, NodeEvents {
     }
 
     @Override
+    public Executor undos() {
+        return job -> {
+            throw new UnsupportedOperationException("an undo blocks its thread");
+        };
+    }
+
+    @Override
     public Executor backups() {
         return Runnable::run;
     }

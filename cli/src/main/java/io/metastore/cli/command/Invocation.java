@@ -256,6 +256,11 @@ public final class Invocation implements AutoCloseable {
         if (!Failover.isOfMember(failure.getStatus())) {
             throw failure;
         }
+        reconnect();
+    }
+
+    /** Prepares the next attempt after a member has failed. */
+    public void reconnect() {
         disconnect();
         reconnects = true;
         pause(RECONNECT_MILLIS);

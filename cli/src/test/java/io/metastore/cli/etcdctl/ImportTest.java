@@ -14,6 +14,7 @@ import io.metastore.api.etcdserverpb.RequestOp;
 import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.etcdserverpb.TxnResponse;
 import java.io.ByteArrayInputStream;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -23,6 +24,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -47,8 +49,10 @@ final class ImportTest {
             }
             TxnResponse.Builder response = TxnResponse.newBuilder();
             for (RequestOp each : request.getSuccessList()) {
-                PutRequest put = each.getRequestTxn().getSuccess(0).getRequestPut();
-                stored.put(put.getKey().toStringUtf8(), put.getValue().toStringUtf8());
+                for (RequestOp write : each.getRequestTxn().getSuccessList()) {
+                    PutRequest put = write.getRequestPut();
+                    stored.put(put.getKey().toStringUtf8(), put.getValue().toStringUtf8());
+                }
                 response.addResponsesBuilder().getResponseTxnBuilder().setSucceeded(true);
             }
             responses.onNext(response.build());
@@ -178,12 +182,39 @@ final class ImportTest {
     }
 
     @Test
-    void a_large_input_is_written_while_it_is_read() {
-        assertThat(script.run(lines(17, 1 << 20) + "?", IMPORT)).isEqualTo(3);
+    void a_large_input_is_checked_whole_before_it_is_written(@TempDir Path work) {
+        List<String> command = List.of("import", "--work-dir=" + work);
 
-        assertThat(script.err())
-                .startsWith("16 keys written, 0 existed already, up to \"k16\" in line 16\n");
-        assertThat(stored).hasSize(16);
+        assertThat(script.run(lines(17, 1 << 20) + "?", command)).isEqualTo(3);
+        assertThat(stored).isEmpty();
+        assertThat(script.run(lines(17, 1 << 20), command)).isZero();
+        assertThat(stored).hasSize(17);
+    }
+
+    @Test
+    void too_large_a_value_is_named_before_anything_is_written() {
+        admission =
+                request ->
+                        request.getSerializedSize() > 200_000
+                                ? EtcdError.REQUEST_TOO_LARGE.toStatus()
+                                : Status.OK;
+
+        assertThat(script.run(lines(60, 1) + lines(1, 300_000).replace("k1", "large"), IMPORT))
+                .isEqualTo(3);
+        assertThat(script.err()).containsPattern("line:? 61").contains("too large");
+        assertThat(stored).isEmpty();
+    }
+
+    @Test
+    void keys_can_get_another_prefix_and_those_with_a_lease_are_left_out() {
+        String input = lines(2, 1) + "{\"key\":\"k/lock\",\"value\":\"\",\"lease\":\"1f\"}\n";
+
+        assertThat(script.run(input, List.of("import", "--prefix=k1", "--dest-prefix=new")))
+                .isEqualTo(3);
+        assertThat(script.run(input, List.of("import", "--prefix=k", "--dest-prefix=new")))
+                .isZero();
+        assertThat(script.err()).contains("1 key with a lease", "line 3", "--leased-keys");
+        assertThat(stored).containsOnlyKeys("new1", "new2");
     }
 
     @ParameterizedTest

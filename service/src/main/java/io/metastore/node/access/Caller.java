@@ -105,8 +105,17 @@ public final class Caller implements Executor {
 
     private Caller(
             Caller same, Principal principal, boolean acceptsStandby, BooleanSupplier canceled) {
+        this(same, principal, same.origin, acceptsStandby, canceled);
+    }
+
+    private Caller(
+            Caller same,
+            Principal principal,
+            Origin origin,
+            boolean acceptsStandby,
+            BooleanSupplier canceled) {
         this.principal = principal;
-        this.origin = same.origin;
+        this.origin = origin;
         this.executor = same.executor;
         this.rules = same.rules;
         this.trail = same.trail;
@@ -169,6 +178,13 @@ public final class Caller implements Executor {
         return established.equals(principal)
                 ? this
                 : new Caller(this, established, acceptsStandby, canceled);
+    }
+
+    /** Like {@link #established}, for work that outlives the request and its trace. */
+    public Caller forJob() {
+        var untraced =
+                new Origin(origin.address(), origin.api(), RequestTrace.NONE, origin.authority());
+        return new Caller(this, principal.established(), untraced, acceptsStandby, () -> false);
     }
 
     /**

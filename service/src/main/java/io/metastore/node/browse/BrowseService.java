@@ -18,29 +18,24 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Shows what is and was in the store, and puts it back. Each request does a limited amount of work
- * on one state of the data, on threads that only serve such requests. Its answer says where to
- * continue. Stages complete on the caller's executor with the answer or an {@code EtcdException}.
- * Any thread.
+ * Shows what is and was in the store. Each request does a limited amount of work on one state of
+ * the data, on threads that only serve such requests. Its answer says where to continue. Stages
+ * complete on the caller's executor with the answer or an {@code EtcdException}. Any thread.
  */
 public final class BrowseService {
     private final StateReader reader;
     private final ChangeReader changes;
-    private final Restorer restorer;
     private final Indexes indexes;
     private final LongSupplier nanoTime;
     private final Searchers searchers = new Searchers();
 
     public BrowseService(
-            StateReader reader,
-            HistoryReader history,
-            Restorer restorer,
-            Indexes indexes,
-            LongSupplier nanoTime) {
+            StateReader reader, HistoryReader history, Indexes indexes, LongSupplier nanoTime) {
+
         this.indexes = indexes;
         this.reader = reader;
         this.changes = new ChangeReader(history);
-        this.restorer = restorer;
+
         this.nanoTime = nanoTime;
     }
 
@@ -162,10 +157,5 @@ public final class BrowseService {
                                 new TextSearch(
                                         request, ReadAccess.within(range, caller), room, nanoTime),
                                 txn));
-    }
-
-    /** Puts keys back to an earlier revision, one step at a time, or shows what this would do. */
-    public CompletionStage<Restored> restore(RestoreRequest request, Caller caller) {
-        return restorer.restore(request, reader, caller);
     }
 }

@@ -17,18 +17,6 @@ record ReadableKeys(List<KeyRange> ranges, boolean restricted) {
         return range != null && range.contains(key);
     }
 
-    /** Only those that are in a list, which may have any order. */
-    ReadableKeys among(List<ByteString> keys) {
-        return new ReadableKeys(
-                keys.stream()
-                        .filter(this::contains)
-                        .distinct()
-                        .sorted(ByteString.unsignedLexicographicalComparator())
-                        .map(key -> KeyRange.of(key, ByteString.EMPTY))
-                        .toList(),
-                restricted);
-    }
-
     /** Returns the next range with keys at or after {@code place}, cut there; null if none. */
     @Nullable KeyRange startingAt(byte @Nullable [] place) {
         if (place == null) {

@@ -2,6 +2,7 @@ package io.metastore.node.limits;
 
 import static io.metastore.settings.OwnFlags.CONNECTION_STALL_TIMEOUT;
 import static io.metastore.settings.OwnFlags.INDEX_MEMORY_BYTES;
+import static io.metastore.settings.OwnFlags.UNDO_PLAN_BYTES;
 
 import io.metastore.metrics.Meters;
 import io.metastore.node.alarms.Alarms;
@@ -32,6 +33,9 @@ public final class MemberLimits {
 
     /** About what a connection with TLS and a stream takes. */
     private static final long CONNECTION_BYTES = 22_000;
+
+    /** Each undo that has not ended has a file, and perhaps a thread. */
+    private static final long UNDO_JOBS_MAX = 64;
 
     /** About what a watcher with a short key takes. */
     private static final long WATCHER_BYTES = 512;
@@ -70,6 +74,9 @@ public final class MemberLimits {
     final Budget watchedKeys;
 
     final Budget watchers;
+    final Budget undoJobs = new Budget(() -> UNDO_JOBS_MAX);
+    final Budget undoMemory;
+    final Budget undoDisk;
 
     private final Stores stores;
     private final Alarms alarms;
@@ -95,6 +102,8 @@ public final class MemberLimits {
         watchMemory = new Budget(() -> HeapUse.WATCHES.shareBytes(heapBytes));
         watchedKeys = new Budget(watchMemory::limit);
         backupMemory = new Budget(() -> HeapUse.BACKUPS.shareBytes(heapBytes));
+        undoMemory = new Budget(() -> HeapUse.UNDOS.shareBytes(heapBytes));
+        undoDisk = new Budget(() -> values().get(UNDO_PLAN_BYTES));
         cache = new SharedCache(HeapUse.CACHES.shareBytes(heapBytes));
         resident =
                 new ResidentMemory(heapBytes, stores.storage().writesWholeState(), tenants::totals);
@@ -140,6 +149,7 @@ public final class MemberLimits {
             case LEASES -> resident.leases.used();
             case TENANTS -> resident.tenants.used();
             case BACKUPS -> backupMemory.used();
+            case UNDOS -> undoMemory.used();
             case WATCHES -> watchMemory.used() + watchers.used() * WATCHER_BYTES;
             case CONNECTIONS -> messages.connections() * CONNECTION_BYTES;
         };
@@ -170,6 +180,14 @@ public final class MemberLimits {
         alarms.measure(meters);
         messages.measure(meters);
         ledger.measure(meters);
+        meters.gauge(
+                "metastore_undo_jobs",
+                "Undos of REST and the console that have not ended.",
+                undoJobs::used);
+        meters.gauge(
+                "metastore_undo_plan_bytes",
+                "The size of the files of their plans.",
+                undoDisk::used);
         meters.gauge("metastore_index_memory_bytes", "Memory of all indexes.", indexMemory::used);
         meters.gauge(
                 "metastore_index_memory_limit_bytes",

@@ -7,6 +7,7 @@ import io.metastore.api.tenant.TenantLimits;
 import io.metastore.command.TenantRecord;
 import io.metastore.node.access.RateLimiter;
 import io.metastore.node.alarms.Alarms;
+import io.metastore.node.disk.DiskSpace;
 import io.metastore.node.replication.Proposer;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.node.runtime.NodeExecutors;
@@ -17,6 +18,7 @@ import io.metastore.sharing.HeapUse;
 import io.metastore.sharing.SharedCache;
 import io.metastore.watch.WatchQuota;
 import io.metastore.watch.WatchTime;
+import java.nio.file.Path;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -141,6 +143,17 @@ public final class TenantShare {
 
     public Budget newIndexMemory() {
         return member.indexMemory.part(shares, () -> ownLimit(TenantLimits::getQuotaBytes));
+    }
+
+    public UndoLimits newUndoLimits(Path directory) {
+        DiskSpace disk = member.log.disk();
+        return new UndoLimits(
+                member.undoJobs.part(shares, () -> Long.MAX_VALUE),
+                member.undoMemory.part(shares, () -> Long.MAX_VALUE),
+                member.undoDisk.part(shares, () -> Long.MAX_VALUE),
+                // A plan must not be what stops the writes.
+                () -> disk.freeBytes() > 2 * disk.reserveBytes(),
+                directory);
     }
 
     public int lockWaitersMax() {

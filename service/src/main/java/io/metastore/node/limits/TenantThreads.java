@@ -220,6 +220,11 @@ final class TenantThreads implements NodeExecutors {
     }
 
     @Override
+    public Executor undos() {
+        return node.undos();
+    }
+
+    @Override
     public Executor backups() {
         return node.backups();
     }

@@ -38,6 +38,9 @@ public interface NodeExecutors extends AutoCloseable {
     /** A thread for each backup that is being sent. */
     Executor backups();
 
+    /** A thread for each undo that is planning or writing. */
+    Executor undos();
+
     /** A few threads for large reads. Throws TOO_MANY_REQUESTS when too many wait. */
     Executor workers();
 

@@ -34,6 +34,8 @@ final class NodeThreads implements NodeExecutors {
     private final ScheduledExecutorService passwords = scheduled("metastore-password");
     private final ExecutorService backups =
             Executors.newCachedThreadPool(Threads.numbered("metastore-backup"));
+    private final ExecutorService undos =
+            Executors.newCachedThreadPool(Threads.numbered("metastore-undo"));
     private final ExecutorService readAhead =
             pool(
                     READ_AHEAD_THREADS,
@@ -117,6 +119,11 @@ final class NodeThreads implements NodeExecutors {
     }
 
     @Override
+    public Executor undos() {
+        return undos;
+    }
+
+    @Override
     public Executor browsing() {
         return browsing;
     }
@@ -147,7 +154,8 @@ final class NodeThreads implements NodeExecutors {
             defragmentation,
             hashes,
             passwords,
-            backups
+            backups,
+            undos
         };
         for (ExecutorService executor : all) {
             executor.shutdownNow();

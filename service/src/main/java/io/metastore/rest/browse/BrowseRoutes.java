@@ -1,6 +1,5 @@
 package io.metastore.rest.browse;
 
-import io.metastore.input.Range;
 import io.metastore.node.browse.BrowseService;
 import io.metastore.rest.routing.Route;
 import java.util.List;
@@ -11,7 +10,7 @@ public final class BrowseRoutes {
 
     public static List<Route> of(BrowseService service) {
         BrowseEndpoints browse = new BrowseEndpoints(service);
-        RestoreEndpoint restore = new RestoreEndpoint(service);
+
         return List.of(
                 Route.get(
                         "/api/v1/history/{key}",
@@ -46,16 +45,6 @@ public final class BrowseRoutes {
                         "select",
                         "continue",
                         "limit",
-                        "revision"),
-                Route.get(
-                                "/api/v1/restore",
-                                restore::get,
-                                "revision",
-                                "seen",
-                                "continue",
-                                "deletedBy",
-                                "override")
-                        .taking(Range.PARAMETERS),
-                Route.post("/api/v1/restore", restore::post));
+                        "revision"));
     }
 }

@@ -34,6 +34,10 @@ public enum ProblemCode {
     ROLE_NOT_FOUND(404, "There is no such role", "See /api/v1/roles for their names."),
     INDEX_NOT_FOUND(404, "There is no such index", "See /api/v1/indexes for their names."),
     TENANT_NOT_FOUND(404, "There is no such tenant", "See /api/v1/tenants for their names."),
+    UNDO_NOT_FOUND(
+            404,
+            "This member has no such undo",
+            "It is at another member, has expired, or was lost in a restart, and may be half done. Running the same undo again completes it."),
     METHOD_NOT_ALLOWED(
             405, "The path does not have this method", "The header Allow names those it has."),
     EXISTS(409, "It exists already", "Use what is there, or choose another id."),

@@ -169,16 +169,22 @@ final class ImportObjectsTest {
     }
 
     @Test
-    void an_equal_value_is_written_and_loses_its_lease() {
+    void keys_with_a_lease_are_neither_replaced_nor_made_permanent() {
         String lease = ok("lease grant 600").split(" ", -1)[1];
         ok("put /r/events/shop/a %s --lease %s".formatted(encrypted("one"), lease));
+        ok("put /lock mine --lease " + lease);
         exported("/r/events/shop/a", encrypted("one"));
+        exported("/lock", "theirs");
 
         assertThat(run("import --overwrite")).isZero();
-
-        assertThat(importer.err()).isEqualTo("1 keys written, 0 existed already\n");
+        assertThat(importer.err()).contains("2 keys with a lease", "0 keys written");
+        export.setLength(0);
+        export.append(ok("export /lock"));
         ok("lease revoke " + lease);
-        assertThat(ok("get /r/events/shop/a")).contains(encrypted("one"));
+        assertThat(run("import")).isZero();
+        assertThat(ok("get /lock") + ok("get /r/events/shop/a")).isEmpty();
+        assertThat(run("import --leased-keys --dry-run")).isZero();
+        assertThat(importer.out() + ok("get /lock")).isEqualTo("+ /lock\n");
     }
 
     @Test
@@ -250,11 +256,11 @@ final class ImportObjectsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "import|1 keys written, 1 existed",
-                "import --overwrite|2 keys written, 0 existed"
+                "import|0|1 keys written, 1 existed",
+                "import --overwrite|1|1 keys written, 0 existed already; 1 of"
             })
     @Tag("real-time")
-    void a_write_of_another_client_after_the_checks_is_no_failure(String command, String counts)
+    void a_write_of_another_client_after_the_checks_stays(String command, int code, String counts)
             throws Exception {
         exported("/r/leases/nodes/a", object("lease", "node"));
         exported("/r/minions/a", object("node"));
@@ -263,7 +269,7 @@ final class ImportObjectsTest {
         Eventually.until("the owner is written", () -> !ok("get /r/minions/a").isEmpty());
         ok("put /r/leases/nodes/a " + object("lease"));
 
-        assertThat(exitCode.get()).isZero();
+        assertThat(exitCode.get()).isEqualTo(code);
         assertThat(importer.err()).contains(counts);
     }
 
@@ -313,19 +319,6 @@ final class ImportObjectsTest {
             responses.onNext(response);
             responses.onCompleted();
         }
-    }
-
-    @Test
-    void a_failure_names_no_last_line_while_earlier_objects_wait() {
-        exported("/r/pods/shop/a", object("pod"));
-        exportPadding();
-        export.append("not JSON\n");
-
-        assertThat(run("import")).isNotZero();
-
-        assertThat(importer.err())
-                .startsWith(
-                        "1 keys written, 0 existed already; 1 of Kubernetes' objects not imported\n");
     }
 
     @ParameterizedTest

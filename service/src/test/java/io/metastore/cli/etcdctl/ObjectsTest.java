@@ -204,15 +204,21 @@ final class ObjectsTest {
         put(WEB, marked(object("web")));
         delete(POD, SET, WEB, "pods/shop/other", "secrets/shop/card");
 
-        assertThat(ok("undo deploy/web -n shop --dry-run").lines())
+        String card = "/registry/secrets/shop/card";
+        assertThat(refused("undo deploy/web -n shop -y"))
+                .contains("nothing was changed", "--with " + card);
+        assertThat(script.out()).startsWith("? " + card).hasLineCount(1);
+        assertThat(ok("undo deploy/web -n shop --dry-run --with all").lines())
                 .containsExactly(
                         "+ /registry/" + WEB,
                         "+ /registry/" + POD,
                         "+ /registry/" + SET,
-                        "+ /registry/secrets/shop/card");
-        assertThat(script.err()).contains("secret/card -n shop is in the plan");
-        assertThat(ok("undo deploy/web -n shop --rev 10 --dry-run")).doesNotContain("revoked");
-        assertThat(script.err()).contains("run: undo secret/revoked -n shop");
+                        "+ " + card);
+        assertThat(refused("undo deploy/web -n shop --rev 10 -y --with " + card))
+                .contains("--with /registry/secrets/shop/revoked");
+        assertThat(ok("undo deploy/web -n shop --rev 10 --dry-run --without all --with " + card))
+                .contains(card)
+                .doesNotContain("revoked");
     }
 
     @Test

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.metastore.Eventually;
 import io.metastore.grpc.SoloServer;
+import io.metastore.kubernetes.Samples;
 import io.metastore.node.SoloMember;
 import java.time.Instant;
 import java.util.List;
@@ -160,8 +161,8 @@ final class UndoControllersTest {
     @Tag("real-time")
     void an_owner_waits_if_its_claim_has_changed_since_the_plan() {
         put(CLAIM, with(OWNED, "'deletionTimestamp':'2020-01-05T09:41:03Z'"));
-        // The claim vanishes while the user reads the question.
-        var answer = UndoTest.yesAfter(() -> ok("del " + CLAIM));
+        // Another claim takes its name while the user reads the question.
+        var answer = UndoTest.yesAfter(() -> put(CLAIM, Samples.object("other")));
         var person = new EtcdctlRun(server.endpoint()).forPeople();
 
         assertThat(person.run(answer, List.of("undo", "/r/", "--rev=6"))).isOne();

@@ -255,10 +255,10 @@ final class UndoTest {
         assertThat(run(undo)).isOne();
 
         assertThat(script.err())
-                .contains("nothing was changed", "a quota of about 2.5 MB", "Do not compact");
+                .contains("nothing was changed", "a quota of about 2.4 MB", "Do not compact");
         assertThat(script.out()).as("the plan").isEmpty();
         assertThat(ok("get --prefix /large/") + ok("alarm list")).isEmpty();
-        quota(2_550_000);
+        quota(2_450_000);
         assertThat(ok(undo).lines()).hasSize(250);
     }
 
@@ -481,7 +481,7 @@ final class UndoTest {
         Map.of(
                         "--namespace shop --before 20", "use --before 13",
                         "--namespace shop --before 4", "did not exist then",
-                        "--namespace shop2", "cannot find when",
+                        "--namespace shop3", "cannot find when",
                         "--namespace= --before 13", "did not exist then",
                         "/other --namespace shop", "\"/other/namespaces/shop\"")
                 .forEach(

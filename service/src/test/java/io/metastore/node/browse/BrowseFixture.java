@@ -49,7 +49,7 @@ final class BrowseFixture {
 
     final ReplicaFixture member = new ReplicaFixture(1);
     final BrowseService service;
-    final Restorer restorer;
+
     final Indexes indexes;
 
     /**
@@ -69,17 +69,12 @@ final class BrowseFixture {
                         new Budget(() -> Long.MAX_VALUE),
                         guard,
                         member.environment.environment());
-        restorer =
-                new Restorer(
-                        kv(memory, guard, reads, limits),
-                        new TestEnvironment(member.timer).environment().timer(),
-                        () -> 0);
+
         service =
                 new BrowseService(
                         new StateReader(
                                 member.store, reads, new ResponseBuilder(memory, browsing), guard),
                         member.store.history(),
-                        restorer,
                         indexes,
                         member.timer::nanoTime);
     }

@@ -9,10 +9,8 @@ import io.metastore.api.authpb.Permission;
 import io.metastore.api.etcdserverpb.AuthEnableRequest;
 import io.metastore.command.Command;
 import io.metastore.node.access.Caller;
-import io.metastore.node.browse.RestoreRequest.Mode;
 import io.metastore.query.Query;
 import java.time.Duration;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.BeforeEach;
@@ -102,38 +100,6 @@ final class PermissionsTest {
 
     private CompletionStage<KeyHistory> history(String key) {
         return member.service.history(new KeyHistoryRequest(bytes(key), 0, 10, true, false), alice);
-    }
-
-    @Test
-    void putting_back_needs_the_right_to_write() {
-        RestoreRequest request =
-                new RestoreRequest(
-                        bytes("a/"), bytes("a0"), 1, 0, ALL, Mode.COMPLETE, 0, Set.of(), null);
-        assertDenied(member.service.restore(request, alice));
-    }
-
-    @Test
-    void only_a_partial_undo_of_a_deletion_passes_over_forbidden_keys() {
-        Restored partial = member.await(undoDeletion(Mode.PARTIAL));
-
-        assertThat(partial.keys()).isEmpty();
-        assertThat(partial.restricted()).isTrue();
-        assertDenied(undoDeletion(Mode.COMPLETE));
-    }
-
-    private CompletionStage<Restored> undoDeletion(Mode mode) {
-        return member.service.restore(
-                new RestoreRequest(bytes("a"), bytes("c"), 2, 0, ALL, mode, 3, Set.of(), null),
-                alice);
-    }
-
-    @Test
-    void the_checks_of_a_restore_see_only_what_the_caller_may_read() {
-        try (var txn = member.member.store.read()) {
-            var objects = new ReadableObjects(txn, txn.revision(), alice);
-            assertThat(objects.visit("a/", (key, object) -> true)).isTrue();
-            assertThat(objects.visit("b/", (key, object) -> true)).isFalse();
-        }
     }
 
     private static void assertDenied(CompletionStage<?> answer) {

@@ -93,6 +93,13 @@ public final class SimulatedThreads implements NodeExecutors {
     }
 
     @Override
+    public Executor undos() {
+        return job -> {
+            throw new UnsupportedOperationException("an undo blocks its thread");
+        };
+    }
+
+    @Override
     public Executor backups() {
         return backups;
     }

@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import io.metastore.kubernetes.KubernetesValue;
 import io.metastore.kubernetes.KubernetesValues;
 import java.util.List;
+import java.util.Map;
 
 /**
  * One stored version of an object, decoded.
@@ -103,6 +104,13 @@ public record ObjectContent(Legibility legibility, ObjectNode json) {
         if (is("v1", "Service") && !copy.at("/spec/clusterIP").asText().equals("None")) {
             remove(copy, "/spec", "clusterIP", "clusterIPs");
         }
+        if (is("v1", "PersistentVolume")) {
+            // A claim that is applied again has another UID.
+            remove(copy, "/spec/claimRef", "uid", "resourceVersion");
+        }
+        if (is("apiextensions.k8s.io/v1beta1", "CustomResourceDefinition")) {
+            toServedVersion(copy);
+        }
         if (is("batch/v1", "Job") && !copy.at("/spec/manualSelector").asBoolean()) {
             remove(copy, "/spec", "selector");
             for (String labels : List.of("/metadata/labels", "/spec/template/metadata/labels")) {
@@ -110,6 +118,52 @@ public record ObjectContent(Legibility legibility, ObjectNode json) {
             }
         }
         return copy;
+    }
+
+    /**
+     * Definitions are stored in a version that no API server serves. It shares fields among its
+     * versions, which v1 repeats in each.
+     */
+    private static void toServedVersion(ObjectNode definition) {
+        definition.put("apiVersion", "apiextensions.k8s.io/v1");
+        ObjectNode spec = definition.withObjectProperty("spec");
+        Map<String, String> shared =
+                Map.of(
+                        "validation",
+                        "schema",
+                        "subresources",
+                        "subresources",
+                        "additionalPrinterColumns",
+                        "additionalPrinterColumns",
+                        "selectableFields",
+                        "selectableFields");
+        for (JsonNode listed : spec.path("versions")) {
+            if (listed instanceof ObjectNode version) {
+                shared.forEach(
+                        (name, own) -> {
+                            if (spec.hasNonNull(name) && !version.hasNonNull(own)) {
+                                version.set(own, spec.path(name).deepCopy());
+                            }
+                        });
+                version.path("additionalPrinterColumns")
+                        .forEach(column -> move(column, "JSONPath", column, "jsonPath"));
+            }
+        }
+        spec.remove(shared.keySet()).remove("version");
+        if (spec.path("conversion") instanceof ObjectNode conversion
+                && conversion.has("webhookClientConfig")) {
+            ObjectNode webhook = conversion.putObject("webhook");
+            move(conversion, "webhookClientConfig", webhook, "clientConfig");
+            move(conversion, "conversionReviewVersions", webhook, "conversionReviewVersions");
+        }
+    }
+
+    private static void move(JsonNode from, String name, JsonNode to, String newName) {
+        if (from instanceof ObjectNode source
+                && to instanceof ObjectNode target
+                && source.has(name)) {
+            target.set(newName, source.remove(name));
+        }
     }
 
     private static void remove(JsonNode object, String pointer, String... fields) {

@@ -23,6 +23,10 @@ public record Advice(Kind kind, String key, ControllerManager manager) {
         UNJUDGED,
         /** A claim stays deleted, and what comes back may need it. */
         CLAIM,
+        /** A service comes back with a node port, which Kubernetes counts as free for a while. */
+        NODE_PORT,
+        /** An object comes back that cannot be read, and may be an owner. */
+        UNREADABLE,
         /** The garbage collector remembers an object that comes back as deleted. */
         RESTART
     }
@@ -56,6 +60,10 @@ public record Advice(Kind kind, String key, ControllerManager manager) {
             case CLAIM ->
                     "Deleted claims such as %s do not come back. If an object of this plan needs one, its controller may create an empty one, so bring back the claim first."
                             .formatted(key);
+            case NODE_PORT ->
+                    "Kubernetes counts a restored node port as free until the API server repairs its table, at its start and every three minutes. Create no service with node ports until then.";
+            case UNREADABLE ->
+                    "Some objects cannot be read, so owners may come back after what they own, and Kubernetes may delete that again. Stop kube-controller-manager while they are written.";
             case RESTART -> manager.restartAdvice();
         };
     }

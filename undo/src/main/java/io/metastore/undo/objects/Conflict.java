@@ -35,7 +35,11 @@ public record Conflict(Kind kind, String reason, boolean unchecked) {
         /** The definition of a custom resource lacks a version that is stored. */
         VERSION,
         /** No order of writes keeps Kubernetes' controllers from deleting or replacing objects. */
-        CONTROLLERS;
+        CONTROLLERS,
+        /** A living object would lose its status, which cannot be read or carried over. */
+        STATUS,
+        /** Somebody else has changed the key since the action that is taken back. */
+        CHANGED;
 
         /**
          * Reads names with commas between them.

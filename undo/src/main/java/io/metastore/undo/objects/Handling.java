@@ -1,7 +1,6 @@
 package io.metastore.undo.objects;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
@@ -14,6 +13,9 @@ import java.util.stream.Stream;
  * @param deletedOwners the UIDs of further owners that stay deleted. The object loses these
  *     references, because Kubernetes would delete it while they are its only ones
  * @param earlierOwners the UIDs of the owners that are written first, if they come back too
+ * @param markedOwners the UIDs of the owners that are only marked for deletion, while this object
+ *     still exists. It keeps these references, without which their deletion would end at once, and
+ *     is written in one wave with them
  * @param unorderable whether no order wins: encryption hides the owners, or a successor of one
  *     would adopt the object
  */
@@ -23,6 +25,7 @@ public record Handling(
         List<Owner> laterOwners,
         List<String> deletedOwners,
         List<String> earlierOwners,
+        List<String> markedOwners,
         Turn turn,
         boolean unorderable,
         List<Advice> advice) {
@@ -42,16 +45,12 @@ public record Handling(
          */
         TOP,
         /** All others. Until a namespace is back, no controller can create anything in it. */
-        LAST;
-
-        @Override
-        public String toString() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        LAST
     }
 
     static Handling onlyAdvice(List<Advice> advice) {
-        return new Handling("", false, List.of(), List.of(), List.of(), Turn.ANY, false, advice);
+        return new Handling(
+                "", false, List.of(), List.of(), List.of(), List.of(), Turn.ANY, false, advice);
     }
 
     /** The UIDs of the owners whose references the object is written without. */

@@ -33,6 +33,14 @@ public final class RestoreChecks {
     private static final Pattern VOLUME =
             Pattern.compile(".*/(persistentvolumeclaims/[^/]+|persistentvolumes)/[^/]+");
 
+    /** The resources whose objects have no status. */
+    private static final Pattern WITHOUT_STATUS =
+            Pattern.compile(
+                    ".*/(secrets|configmaps|serviceaccounts|(cluster)?role(binding)?s|services/endpoints|endpointslices|events|leases"
+                            + "|limitranges|podtemplates|controllerrevisions|networkpolicies|ranges|ipaddresses"
+                            + "|(ingress|storage|priority|runtime|device|volumeattributes)classes|csidrivers|resourceclaimtemplates"
+                            + "|(mutating|validating)(webhookconfigurations|admissionpolicybindings))/");
+
     private final StoredObjects past;
     private final StoredObjects present;
     private final Set<Kind> overridden;
@@ -95,7 +103,8 @@ public final class RestoreChecks {
                                                 .filter(this::counts))
                         .or(() -> checkAddresses(key, then, now))
                         .or(() -> definitions.check(place, then, now).filter(this::counts))
-                        .or(() -> controllers.checkClaims(place, then, now).filter(this::counts));
+                        .or(() -> controllers.checkClaims(place, then, now).filter(this::counts))
+                        .or(() -> ofStatus(place, then, now).filter(this::counts));
         if (conflict.isPresent()) {
             skip(then, now);
         }
@@ -170,6 +179,30 @@ public final class RestoreChecks {
     /** The folders of services on which the checks so far have relied to find addresses free. */
     public Set<String> serviceFolders() {
         return overridden.contains(Kind.ADDRESS) ? Set.of() : addresses.completeFolders();
+    }
+
+    /** {@link LivingObjects} keeps the status wherever that can be done. */
+    private static Optional<Conflict> ofStatus(
+            Place place, StoredObject then, @Nullable StoredObject now) {
+        if (now == null
+                || !then.isSameAs(now)
+                || then.isMergeableWith(now)
+                || now.isAllocationTable()) {
+            return Optional.empty();
+        }
+        if (then.isReadable() && now.isReadable()) {
+            return Optional.of(
+                            new Conflict(
+                                    Kind.STATUS,
+                                    "it is stored in another version or format now, so its status cannot be kept"))
+                    .filter(conflict -> now.hasStatus);
+        }
+        return place.definitionName().isEmpty()
+                        && WITHOUT_STATUS.matcher(place.resource()).matches()
+                ? Optional.empty()
+                : Optional.of(
+                        new Conflict(
+                                Kind.STATUS, "it cannot be read, so its status would go back too"));
     }
 
     private boolean counts(Conflict conflict) {

@@ -34,13 +34,15 @@ public final class RunningControllers {
      * @param living null unless it is known to exist, and is not being deleted
      * @param returns whether the plan brings it back
      * @param succeeded whether another object has its name. That one would adopt its dependents
+     * @param marked whether it still exists, and is being deleted
      */
     private record Fate(
             Owner owner,
             StoredObject then,
             @Nullable StoredObject living,
             boolean returns,
-            boolean succeeded) {
+            boolean succeeded,
+            boolean marked) {
         boolean returnsReadably() {
             return returns && then.isReadable();
         }
@@ -54,7 +56,7 @@ public final class RunningControllers {
     final StoredObjects present;
     final Predicate<String> planned;
     final KeyLayout layout;
-    private final Predicate<String> writtenNow;
+
     private final Instant time;
     private final OwnerSearch pastOwners;
     private final OwnerSearch presentOwners;
@@ -67,18 +69,13 @@ public final class RunningControllers {
 
     /**
      * @param planned whether the plan brings back a key if its object is lost
-     * @param writtenNow the same for this part of a plan, if a client writes it in parts
      */
     public RunningControllers(
-            StoredObjects past,
-            StoredObjects present,
-            Predicate<String> planned,
-            Predicate<String> writtenNow,
-            Instant time) {
+            StoredObjects past, StoredObjects present, Predicate<String> planned, Instant time) {
         this.past = past;
         this.present = present;
         this.planned = planned;
-        this.writtenNow = writtenNow;
+
         this.time = time;
         this.layout = new KeyLayout(past, present);
         this.pastOwners = new OwnerSearch(past);
@@ -100,19 +97,41 @@ public final class RunningControllers {
         List<Fate> fates = fates(place, then.ownerReferences);
         // A job that adopts a finished pod counts it a second time.
         boolean early = !lost || (exposed && !then.finished);
+        List<String> marked =
+                fates.stream()
+                        .filter(
+                                fate ->
+                                        fate.marked
+                                                && fate.returns
+                                                && now != null
+                                                && then.isSameAs(now))
+                        .map(fate -> fate.owner.uid())
+                        .toList();
         List<Owner> later =
                 fates.stream()
-                        .filter(fate -> early && fate.returnsReadably())
+                        .filter(
+                                fate ->
+                                        early
+                                                && fate.returnsReadably()
+                                                && !marked.contains(fate.owner.uid()))
                         .map(Fate::owner)
                         .toList();
         List<String> earlier = new ArrayList<>(then.owners);
         later.forEach(owner -> earlier.remove(owner.uid()));
+        earlier.removeAll(marked);
         if (now != null && !lost) {
             earlier.removeAll(now.owners);
         }
         boolean custom = place.definitionName().isPresent();
         if (lost && (custom || then.needsCleanup) && isOfApiServer(place)) {
             advice.add(new Advice(Advice.Kind.UNJUDGED, key));
+        }
+        if (then.hasNodePort() && (now == null || !now.addresses.containsAll(then.addresses))) {
+            advice.add(new Advice(Advice.Kind.NODE_PORT, key));
+        }
+        // Secrets are often encrypted, but rarely own anything.
+        if (now == null && !then.isReadable() && !key.contains("/secrets/")) {
+            advice.add(new Advice(Advice.Kind.UNREADABLE, key));
         }
         lostClaimsBeside(place, then, now)
                 .flatMap(claims -> claims.warningFor(key))
@@ -138,6 +157,7 @@ public final class RunningControllers {
                 later,
                 later.isEmpty() ? List.of() : deletedOwners(place, then, fates),
                 List.copyOf(earlier),
+                marked,
                 turn,
                 (hidden || adoptable) && isRaced(place),
                 List.copyOf(advice));
@@ -168,14 +188,6 @@ public final class RunningControllers {
         return lacking(key, then, now).stream()
                 .filter(fate -> fate.returnsReadably() || wasInterrupted(fate, then, now))
                 .map(Fate::owner)
-                .toList();
-    }
-
-    /** The UIDs of the living owners that an object had then and lacks now. */
-    public List<String> linkableOwners(String key, StoredObject then, StoredObject now) {
-        return lacking(key, then, now).stream()
-                .filter(fate -> fate.living != null)
-                .map(fate -> fate.owner.uid())
                 .toList();
     }
 
@@ -218,12 +230,6 @@ public final class RunningControllers {
         return place.prefix() + "namespaces/" + place.namespace();
     }
 
-    /** Whether a controller manager is known to run, and could create objects beside this key. */
-    public boolean mayRaceFor(String key) {
-        Place place = layout.placeOf(key);
-        return mayOwn(place) && isExposed(place) && isRaced(place);
-    }
-
     /** Whether each owner that an object would gain lives, or is linked only once it is back. */
     boolean gainsOnlySafeOwners(String key, StoredObject then, StoredObject now) {
         List<String> gained = new ArrayList<>(then.owners);
@@ -261,7 +267,7 @@ public final class RunningControllers {
     }
 
     private boolean staysLost(String claimKey, StoredObject then) {
-        if (then.isBeingDeleted() || writtenNow.test(claimKey)) {
+        if (then.isBeingDeleted() || planned.test(claimKey)) {
             return false;
         }
         StoredObject now = present.get(claimKey);
@@ -315,7 +321,8 @@ public final class RunningControllers {
                         then.isLost(now)
                                 && planned.test(found.key())
                                 && present.mayRead(found.key()),
-                        now != null && !now.isBeingDeleted() && then.isLost(now)));
+                        now != null && !now.isBeingDeleted() && then.isLost(now),
+                        now != null && then.isEndingAs(now)));
     }
 
     private static boolean isNamespace(Place place) {

@@ -4,12 +4,14 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.google.protobuf.ByteString;
+import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.kubernetes.CborObjects;
 import io.metastore.kubernetes.DecodedObject;
 import io.metastore.kubernetes.FieldTree;
 import io.metastore.kubernetes.JsonPart;
 import io.metastore.kubernetes.KubernetesValues;
 import io.metastore.kubernetes.MessagePart;
+import io.metastore.query.Query;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
@@ -31,6 +33,7 @@ public final class StoredObject {
                             List.of("kind"),
                             List.of("metadata", "finalizers"),
                             List.of("metadata", "uid"),
+                            List.of("metadata", "generation"),
                             List.of("metadata", "deletionTimestamp"),
                             List.of("metadata", "ownerReferences"),
                             List.of("spec", "clusterIP"),
@@ -56,6 +59,8 @@ public final class StoredObject {
             Pattern.compile(
                     "k8s:enc:([^:]*:[^:]*:[^:]*(?:(?<=T\\d\\d):\\d\\d:\\d\\d(?:Z|[+-]\\d\\d:\\d\\d))?):");
 
+    private static final Query MARKED = Query.parse("", "metadata.deletionTimestamp", "");
+
     private static final int ENCRYPTION_BYTES_MAX = 512;
     private static final String NODE_PORT = "node port ";
 
@@ -69,6 +74,16 @@ public final class StoredObject {
                     "orphan");
 
     final long createRevision;
+
+    /** 0 if its kind has none. */
+    final long generation;
+
+    /** As in {@code apps/v1/Deployment}. */
+    final String kind;
+
+    final boolean hasStatus;
+    private final boolean protobuf;
+    private final boolean finalized;
     private final boolean derived;
     private final boolean beingDeleted;
 
@@ -118,7 +133,9 @@ public final class StoredObject {
     /** Of a lease: when it expires unless it is renewed. */
     final @Nullable Instant leaseEnd;
 
-    private StoredObject(JsonNode json, String encryptionKey, long createRevision) {
+    private StoredObject(
+            JsonNode json, boolean protobuf, String encryptionKey, long createRevision) {
+        this.protobuf = protobuf;
         this.createRevision = createRevision;
         this.encryptionKey = encryptionKey;
         JsonNode metadata = json.path("metadata");
@@ -138,7 +155,10 @@ public final class StoredObject {
                         .filter(owner -> !owner.isEmpty())
                         .toList();
         String apiVersion = json.path("apiVersion").asText();
-        String kind = apiVersion + "/" + json.path("kind").asText();
+        kind = (apiVersion + "/" + json.path("kind").asText()).intern();
+        generation = metadata.path("generation").asLong();
+        hasStatus = json.has("status");
+        finalized = !metadata.path("finalizers").isEmpty();
         addresses = apiVersion.startsWith("resource.k8s.io/") ? devices(json) : addresses(spec);
         podRanges =
                 Stream.concat(Stream.of(spec.path("podCIDR")), spec.path("podCIDRs").valueStream())
@@ -164,6 +184,16 @@ public final class StoredObject {
         leaseEnd = kind.equals("coordination.k8s.io/v1/Lease") ? leaseEnd(json.path("spec")) : null;
     }
 
+    /** Null if the key has no object of Kubernetes. */
+    public static @Nullable StoredObject of(KeyValue key) {
+        return of(key.getValue(), key.getCreateRevision());
+    }
+
+    /** Whether Kubernetes has begun to delete the object of a key. */
+    public static boolean isMarked(KeyValue key) {
+        return MARKED.apply(key.getValue()).verdict() == Query.Verdict.MATCHES;
+    }
+
     /**
      * Returns null if the value is no object of Kubernetes.
      *
@@ -172,19 +202,22 @@ public final class StoredObject {
     public static @Nullable StoredObject of(ByteString value, long createRevision) {
         if (KubernetesValues.isEncrypted(value)) {
             return new StoredObject(
-                    MissingNode.getInstance(), encryptionKey(value), createRevision);
+                    MissingNode.getInstance(), false, encryptionKey(value), createRevision);
         }
         if (KubernetesValues.isProtobuf(value)) {
             DecodedObject object = KubernetesValues.decodePart(value, FIELDS);
             return new StoredObject(
-                    object == null ? MissingNode.getInstance() : object.json(), "", createRevision);
+                    object == null ? MissingNode.getInstance() : object.json(),
+                    true,
+                    "",
+                    createRevision);
         }
         try {
             JsonNode json =
                     JsonPart.parse(
                             Objects.requireNonNullElse(CborObjects.toJson(value), value), FIELDS);
             return json != null && json.has("apiVersion") && json.at("/metadata/uid").isTextual()
-                    ? new StoredObject(json, "", createRevision)
+                    ? new StoredObject(json, false, "", createRevision)
                     : null;
         } catch (StreamConstraintsException tooLarge) {
             return null;
@@ -194,6 +227,30 @@ public final class StoredObject {
     /** Whether its UID, owners and addresses are known. */
     public boolean isReadable() {
         return !uid.isEmpty();
+    }
+
+    /**
+     * Whether both are readable versions of one object in one format, so that fields can pass
+     * between them.
+     */
+    public boolean isMergeableWith(StoredObject other) {
+        return isReadable()
+                && uid.equals(other.uid)
+                && kind.equals(other.kind)
+                && hasEncodingOf(other);
+    }
+
+    public boolean hasEncodingOf(StoredObject other) {
+        return protobuf == other.protobuf;
+    }
+
+    /** Whether it is an API server's table of the addresses or node ports that are taken. */
+    public boolean isAllocationTable() {
+        return kind.equals("v1/RangeAllocation");
+    }
+
+    public boolean hasFinalizers() {
+        return finalized;
     }
 
     public String uid() {
@@ -268,7 +325,7 @@ public final class StoredObject {
     }
 
     /** Without UIDs, a key that was deleted and created again counts as another object. */
-    boolean isSameAs(StoredObject other) {
+    public boolean isSameAs(StoredObject other) {
         return (isReadable() && other.isReadable())
                 ? uid.equals(other.uid)
                 : createRevision == other.createRevision;

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Splits the changes of a plan into waves, as their {@link Handling} asks. Kubernetes watches each
@@ -40,6 +41,7 @@ public final class WriteOrder {
             for (T change : left) {
                 (unwritten.holdUp(handlingOf.apply(change)) ? waiting : ready).add(change);
             }
+            holdTogether(ready, waiting, handlingOf);
             // None is ready if objects own each other in a circle.
             if (ready.isEmpty() || waves.size() == WAVES_MAX - 1) {
                 waves.add(left);
@@ -49,6 +51,27 @@ public final class WriteOrder {
             left = waiting;
         }
         return waves;
+    }
+
+    /** Marked owners and what they own wait for each other. */
+    private static <T> void holdTogether(
+            List<T> ready, List<T> waiting, Function<T, Handling> handlingOf) {
+        for (int known = 0; known < waiting.size(); ) {
+            Set<String> uids = new HashSet<>();
+            for (T change : waiting) {
+                uids.add(handlingOf.apply(change).uid());
+                uids.addAll(handlingOf.apply(change).markedOwners());
+            }
+            uids.remove("");
+            known = waiting.size();
+            Predicate<T> tied =
+                    change ->
+                            uids.contains(handlingOf.apply(change).uid())
+                                    || handlingOf.apply(change).markedOwners().stream()
+                                            .anyMatch(uids::contains);
+            waiting.addAll(0, ready.stream().filter(tied).toList());
+            ready.removeIf(tied);
+        }
     }
 
     /** The changes that have no wave yet. */

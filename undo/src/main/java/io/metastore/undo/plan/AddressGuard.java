@@ -17,7 +17,7 @@ import java.util.Set;
  * the check and the write, so a transaction with services fails if any service has been written
  * since the check. Used for one transaction at a time.
  */
-public final class AddressGuard {
+final class AddressGuard {
     /** By folder of services, the revision up to which its changes are known. */
     private final Map<ByteString, Long> known = new HashMap<>();
 

@@ -3,8 +3,11 @@ package io.metastore.undo.objects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnknownFieldSet;
+import io.metastore.kubernetes.Samples;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,13 +29,25 @@ final class OwnerEditsTest {
     @ParameterizedTest
     @ValueSource(strings = {"pod", "deployment", "secret", "service"})
     void a_value_of_an_api_server_keeps_all_other_bytes(String name) throws IOException {
-        try (var file = getClass().getResourceAsStream(name + ".value")) {
+        try (var file = Samples.class.getResourceAsStream(name + ".value")) {
             ByteString value = ByteString.readFrom(file);
 
-            ByteString linked = OwnerEdits.with(value, OWNED, SET);
+            ObjectFields<?> owned = ObjectFields.of(value);
+            var reference =
+                    UnknownFieldSet.newBuilder()
+                            .addField(
+                                    4,
+                                    ProtobufFields.fieldOf(
+                                            ByteString.copyFromUtf8(SET.iterator().next())));
+            ((ProtobufFields) owned)
+                    .setItems(
+                            ObjectFields.Items.OWNERS,
+                            Map.of("", ProtobufFields.fieldOf(reference.build().toByteString())));
+            owned.setGeneration(99);
 
-            assertThat(StoredObject.of(linked, 1).ownerReferences)
-                    .containsAll(StoredObject.of(OWNED, 1).ownerReferences);
+            ByteString linked = OwnerEdits.with(value, owned.value(), SET);
+
+            assertThat(StoredObject.of(linked, 1).owners()).containsAll(SET);
             assertThat(OwnerEdits.without(linked, SET)).isEqualTo(value);
         }
     }

@@ -38,6 +38,7 @@ final class OwnersTest {
                             : List.of(),
                     List.of(),
                     first ? List.of() : object.owners,
+                    List.of(),
                     top.contains(name) ? Handling.Turn.TOP : Handling.Turn.ANY,
                     false,
                     List.of());
@@ -75,6 +76,7 @@ final class OwnersTest {
                                                 List.of(),
                                                 List.of(),
                                                 List.of("u" + (i - 1)),
+                                                List.of(),
                                                 Handling.Turn.ANY,
                                                 false,
                                                 List.of()))

@@ -7,6 +7,7 @@ import static io.metastore.kubernetes.Samples.withSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.metastore.kubernetes.Samples;
 import io.metastore.undo.objects.Conflict.Kind;
 import java.io.IOException;
 import java.time.Instant;
@@ -63,7 +64,7 @@ final class RestoreChecksTest {
     /** For a plan that brings back no other key. */
     static RestoreChecks checks(Store past, Store present, Kind... overridden) {
         return new RestoreChecks(
-                new RunningControllers(past, present, key -> false, key -> false, Instant.EPOCH),
+                new RunningControllers(past, present, key -> false, Instant.EPOCH),
                 Set.of(overridden),
                 conflict -> false);
     }
@@ -224,7 +225,7 @@ final class RestoreChecksTest {
 
     @Test
     void a_service_takes_nothing_that_another_has() throws IOException {
-        try (var real = getClass().getResourceAsStream("service.value")) {
+        try (var real = Samples.class.getResourceAsStream("service.value")) {
             present.objects.put(
                     "/r/services/specs/b/real", StoredObject.of(ByteString.readFrom(real), 1));
         }

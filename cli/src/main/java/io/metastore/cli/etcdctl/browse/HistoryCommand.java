@@ -12,10 +12,7 @@ import io.metastore.cli.etcdctl.kv.WatchStream;
 import io.metastore.cli.etcdctl.objects.ObjectHistory;
 import io.metastore.cli.etcdctl.versions.BackupVersions;
 import io.metastore.cli.etcdctl.versions.ForcedStart;
-import io.metastore.cli.etcdctl.versions.KeyChange;
-import io.metastore.cli.etcdctl.versions.KeyChoice;
-import io.metastore.cli.etcdctl.versions.VersionReader;
-import io.metastore.cli.etcdctl.versions.VersionSpan;
+import io.metastore.cli.etcdctl.versions.Versions;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
@@ -25,6 +22,9 @@ import io.metastore.cli.output.LineAnswer;
 import io.metastore.cli.output.RevisionColumn;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.text.Times;
+import io.metastore.undo.versions.KeyChange;
+import io.metastore.undo.versions.KeyChoice;
+import io.metastore.undo.versions.VersionSpan;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.LinkedHashMap;
@@ -99,20 +99,21 @@ public final class HistoryCommand {
     }
 
     private int listWith(BackupVersions backup) {
-        VersionSpan span = VersionSpan.ofFlags(call, backup);
+        VersionSpan span = Versions.spanOfFlags(call, backup);
         var reader =
-                new VersionReader(
+                Versions.read(
                         call,
+                        backup,
                         KeyChoice.only(key),
                         span,
+                        /* dated= */ true,
                         change -> {
                             if (!span.beginsAfter(change)
                                     && !(change.isOldest() && span.sinceSecond() != 0)) {
                                 show(eventOf(change), change.second());
                             }
                         });
-        reader.read(backup, /* dated= */ true);
-        return reader.reportGaps();
+        return Versions.reportGaps(call, reader);
     }
 
     private Event eventOf(KeyChange change) {

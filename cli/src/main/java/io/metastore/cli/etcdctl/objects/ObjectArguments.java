@@ -7,18 +7,19 @@ import io.grpc.StatusRuntimeException;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.command.Invocation;
+import io.metastore.cli.etcdctl.kv.ClusterStore;
 import io.metastore.cli.etcdctl.kv.KeyPages;
 import io.metastore.cli.etcdctl.kv.KeyRange;
 import io.metastore.cli.etcdctl.versions.BackupVersions;
-import io.metastore.cli.etcdctl.versions.KeyChoice;
-import io.metastore.cli.etcdctl.versions.VersionReader;
-import io.metastore.cli.etcdctl.versions.VersionSpan;
+import io.metastore.cli.etcdctl.versions.Versions;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Numbers;
 import io.metastore.text.ShellWord;
 import io.metastore.undo.kubectl.ObjectKind;
 import io.metastore.undo.kubectl.ObjectName;
+import io.metastore.undo.versions.KeyChoice;
+import io.metastore.undo.versions.VersionSpan;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -128,9 +129,7 @@ public final class ObjectArguments {
 
     private boolean hasExisted(KeyChoice keys, @Nullable BackupVersions source) {
         var found =
-                new AtomicBoolean(
-                        call.kv().range(keys.range().read().setCountOnly(true).build()).getCount()
-                                > 0);
+                new AtomicBoolean(new ClusterStore(call).keys(keys.range(), 0, false).hasNext());
         if (!found.get()) {
             // The reader is told to want none of the keys, so that it keeps no values.
             Predicate<ByteString> notice =
@@ -138,12 +137,13 @@ public final class ObjectArguments {
                         found.compareAndSet(false, keys.wanted().test(key));
                         return false;
                     };
-            new VersionReader(
-                            call,
-                            new KeyChoice(keys.range(), notice),
-                            VersionSpan.ALL,
-                            change -> {})
-                    .read(source);
+            Versions.read(
+                    call,
+                    source,
+                    new KeyChoice(keys.range(), notice),
+                    VersionSpan.ALL,
+                    /* dated= */ false,
+                    change -> {});
         }
         return found.get();
     }
@@ -194,12 +194,13 @@ public final class ObjectArguments {
                 };
         new KeyPages(call.client(), KeyRange.prefix(folder), 0, false).forEachRemaining(consider);
         if (found.isEmpty()) {
-            new VersionReader(
-                            call,
-                            KeyChoice.below(folder),
-                            VersionSpan.ALL,
-                            change -> Optional.ofNullable(change.after()).ifPresent(consider))
-                    .read(backup);
+            Versions.read(
+                    call,
+                    backup,
+                    KeyChoice.below(folder),
+                    VersionSpan.ALL,
+                    /* dated= */ false,
+                    change -> Optional.ofNullable(change.after()).ifPresent(consider));
         }
         if (found.size() > 1 && !found.containsKey(word)) {
             throw new CommandFailure(

@@ -5,16 +5,16 @@ import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
 import io.metastore.cli.etcdctl.versions.BackupVersions;
-import io.metastore.cli.etcdctl.versions.KeyChange;
-import io.metastore.cli.etcdctl.versions.KeyChoice;
-import io.metastore.cli.etcdctl.versions.VersionReader;
-import io.metastore.cli.etcdctl.versions.VersionSpan;
+import io.metastore.cli.etcdctl.versions.Versions;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.kubernetes.KubernetesValues;
 import io.metastore.undo.kubectl.ObjectContent;
 import io.metastore.undo.kubectl.ObjectName;
+import io.metastore.undo.versions.KeyChange;
+import io.metastore.undo.versions.KeyChoice;
+import io.metastore.undo.versions.VersionSpan;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -98,12 +98,11 @@ public final class ObjectHistory {
 
     private int print(KeyChoice keys, String subject, boolean single) {
         call.output().requireOneOf("simple", "json");
-        VersionSpan span = VersionSpan.ofFlags(call, backup);
+        VersionSpan span = Versions.spanOfFlags(call, backup);
         var printer = new ChangePrinter(call, names.prefix(), span, single);
-        var reader = new VersionReader(call, keys, span, printer::add);
-        reader.read(backup, /* dated= */ true);
+        var reader = Versions.read(call, backup, keys, span, /* dated= */ true, printer::add);
         boolean found = printer.finish();
-        int exitCode = reader.reportGaps();
+        int exitCode = Versions.reportGaps(call, reader);
         if (!found) {
             throw notFound(subject);
         }
@@ -150,17 +149,19 @@ public final class ObjectHistory {
      * deleted object.
      */
     private KeyValue chosenVersion(ObjectName object) {
-        long to = VersionSpan.ofFlags(call, backup).to();
+        long to = Versions.spanOfFlags(call, backup).to();
         boolean newest = to == VersionSpan.ALL.to();
         var last = new AtomicReference<KeyChange>();
         var reader =
-                new VersionReader(
+                Versions.read(
                         call,
+                        backup,
                         KeyChoice.only(object.key()),
                         new VersionSpan(newest ? 0 : to, 0, to),
+                        /* dated= */ false,
                         last::set);
-        reader.read(backup);
-        if (reader.reportGaps() != ExitCode.OK || (!newest && reader.reached() < to)) {
+        if (Versions.reportGaps(call, reader) != ExitCode.OK
+                || (!newest && reader.reached() < to)) {
             throw new CommandFailure(
                     "that version cannot be read; without -o yaml, history lists the known ones");
         }

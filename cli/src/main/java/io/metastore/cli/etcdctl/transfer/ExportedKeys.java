@@ -45,8 +45,9 @@ final class ExportedKeys {
      * A key and its value.
      *
      * @param line where its object begins
+     * @param leased whether it had a lease when it was exported
      */
-    record Entry(ByteString key, ByteString value, long line) {
+    record Entry(ByteString key, ByteString value, long line, boolean leased) {
         int bytes() {
             return key.size() + value.size();
         }
@@ -112,7 +113,8 @@ final class ExportedKeys {
             if (key.isEmpty()) {
                 throw invalid("the key is empty");
             }
-            receiver.accept(new Entry(key, value(object, inArray), line));
+            receiver.accept(
+                    new Entry(key, value(object, inArray), line, object.hasNonNull("lease")));
         }
         line = 0;
     }

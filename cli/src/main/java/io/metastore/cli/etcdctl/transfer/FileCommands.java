@@ -7,11 +7,13 @@ import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.KeyPages;
 import io.metastore.cli.etcdctl.kv.KeyRange;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
-import io.metastore.cli.etcdctl.undo.ObjectImport;
+import io.metastore.cli.etcdctl.undo.PlanRun;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.output.GoJson;
+import io.metastore.cli.tool.BackupFlags;
+import io.metastore.undo.plan.Permits;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -49,7 +51,7 @@ public final class FileCommands {
                                 + " Existing keys stay unchanged.",
                         FileCommands::read)
                 .explained(
-                        "Below the prefix of a Kubernetes API server, objects get the checks of undo.\nOne that would do harm is left out and shown with !, and the exit code is 1.")
+                        "The whole input is checked before anything is written. Keys that had a lease are left out, and those that have one now stay.\nBelow the prefix of a Kubernetes API server, objects get the checks of undo.\nOne that would do harm is left out and shown with !, and the exit code is 1.")
                 .with(
                         Flag.bool("overwrite", "Replace the values of existing keys."),
                         Flag.bool(
@@ -58,8 +60,22 @@ public final class FileCommands {
                         Flag.bool(
                                 "ignore-flags",
                                 "Import keys of Consul that have flags, without the flags."))
-                .with(ObjectImport.FLAGS)
-                .examples("import < config.json", "import --ignore-flags < consul.json");
+                .with(
+                        Flag.text("prefix", "", "What all keys of the input begin with."),
+                        Flag.text(
+                                "dest-prefix",
+                                "",
+                                "Write the keys with this prefix in place of that one."),
+                        Flag.bool(
+                                "leased-keys",
+                                "Also import keys that had a lease, which then never expire. With --overwrite, also replace keys that have one now, and existing Leases of Kubernetes."),
+                        Flag.bool("dry-run", "Only list the keys: + is new, ~ is replaced."),
+                        PlanRun.OVERRIDE,
+                        BackupFlags.WORK_DIR)
+                .examples(
+                        "import < config.json",
+                        "import --prefix /src/ --dest-prefix /dst/ --dry-run < src.json",
+                        "import --ignore-flags < consul.json");
     }
 
     private static int write(Invocation call) {
@@ -88,6 +104,9 @@ public final class FileCommands {
         Map<String, ByteString> fields = new LinkedHashMap<>();
         fields.put("key", key.getKey());
         fields.put("value", key.getValue());
+        if (key.getLease() != 0) {
+            fields.put("lease", ByteString.copyFromUtf8(Long.toHexString(key.getLease())));
+        }
         return GoJson.readableLine(fields);
     }
 
@@ -103,9 +122,12 @@ public final class FileCommands {
                         call.terminal().in().bytes(),
                         call.arguments().isOn("ignore-flags"),
                         call.arguments().isOn("allow-empty"));
-        boolean overwrite = call.arguments().isOn("overwrite");
-        try (var objects = new ObjectImport(call, overwrite)) {
-            return new KeyImport(call, overwrite, objects).run(keys);
-        }
+        var permits =
+                new Permits(
+                        PlanRun.overridden(call),
+                        call.arguments().isOn("leased-keys"),
+                        Permits.EndedLeases.NONE);
+        return PlanRun.with(
+                call, permits, /* mayAsk= */ false, run -> new KeyImport(call, run).run(keys));
     }
 }

@@ -3,7 +3,6 @@ package io.metastore.cli.etcdctl.transfer;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.Compare;
 import io.metastore.api.etcdserverpb.Compare.CompareTarget;
 import io.metastore.api.etcdserverpb.PutRequest;
@@ -11,31 +10,37 @@ import io.metastore.api.etcdserverpb.RequestOp;
 import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.etcdserverpb.TxnResponse;
 import io.metastore.cli.command.Invocation;
+import io.metastore.cli.command.RpcErrors;
 import io.metastore.cli.etcdctl.transfer.ExportedKeys.Entry;
-import io.metastore.cli.etcdctl.undo.ObjectImport;
-import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.etcdctl.undo.PlanPrinter;
+import io.metastore.cli.etcdctl.undo.PlanRun;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.output.GoQuote;
+import io.metastore.undo.plan.Change;
+import io.metastore.undo.plan.ImportedObjects;
+import io.metastore.undo.plan.Plan;
+import io.metastore.undo.plan.Progress;
+import io.metastore.undo.store.Fault;
+import io.metastore.undo.store.StoreKeys;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the keys of an export in their order, and tells how far it has come. Reads far ahead, so
- * that a mistake in a file of the usual size is found before anything is written. Objects that
- * could harm Kubernetes are passed to an {@link ObjectImport}, and come last.
+ * Writes the keys of an export in their order, and tells how far it has come. Objects that could
+ * harm Kubernetes get a plan, and come last. Used once.
  */
-final class KeyImport implements ObjectImport.Writer {
-    private static final int AHEAD_KEYS_MAX = 100_000;
-    private static final int AHEAD_BYTES_MAX = 16 << 20;
+final class KeyImport {
 
     /** Limits of one transaction, well below the default ones of members. */
     private static final int TXN_KEYS_MAX = 50;
 
     private static final int TXN_BYTES_MAX = 512 << 10;
-    private static final int KEY_SHOWN_BYTES_MAX = 100;
+
+    /** No member that is of any use refuses a key with a value of this size. */
+    private static final int SMALL_BYTES = 64 << 10;
 
     /** After any other failure, the transaction may have been applied. */
     private static final Set<Status.Code> REJECTIONS =
@@ -47,97 +52,197 @@ final class KeyImport implements ObjectImport.Writer {
 
     private final Invocation call;
     private final boolean overwrite;
-    private final ObjectImport objects;
-    private final Map<ByteString, Entry> ahead = new LinkedHashMap<>();
-    private long aheadBytes;
+    private final boolean dry;
+    private final PlanRun run;
+    private final ImportedObjects objects;
+    private @Nullable Plan plan;
+    private boolean guardsLeases;
+    private boolean unguarded;
     private final List<Entry> waiting = new ArrayList<>();
     private long waitingBytes;
     private long written;
     private long existing;
+    private long held;
+    private ByteString firstHeld = ByteString.EMPTY;
+
+    /** The objects that are not written yet, or were left out or lost. */
+    private long missing;
+
     private String lastImported = "";
     private String failed = "";
 
-    KeyImport(Invocation call, boolean overwrite, ObjectImport objects) {
+    KeyImport(Invocation call, PlanRun run) {
         this.call = call;
-        this.overwrite = overwrite;
-        this.objects = objects;
+        this.run = run;
+        overwrite = call.arguments().isOn("overwrite");
+        dry = call.arguments().isOn("dry-run");
+        guardsLeases = overwrite && !run.setting().permits().leasedKeys();
+        objects = new ImportedObjects(run.setting(), overwrite);
     }
 
     /** Returns the exit code. */
     int run(ExportedKeys keys) {
-        try {
-            keys.forEach(this::add);
-            writeAhead();
-            objects.write(this);
-        } catch (CommandFailure | StatusRuntimeException e) {
+        try (var input = new ImportInput(call, run.setting().workspace())) {
+            input.read(keys);
+            input.largest()
+                    .filter(entry -> !dry && entry.bytes() > SMALL_BYTES)
+                    .ifPresent(this::requireAccepted);
+            input.forEach(
+                    entry -> {
+                        if (!objects.offer(ImportInput.versionOf(entry))) {
+                            put(entry);
+                        }
+                        missing = objects.size();
+                    });
+            flush();
+            writeObjects();
+        } catch (RuntimeException e) {
             // Objects are written out of turn, so with them no line divides the written keys from
             // the others.
-            report((objects.isEmpty() ? lastImported : "") + failed);
+            report((objects.size() == 0 ? lastImported : "") + failed);
             throw e;
         }
         report("");
-        return objects.isComplete() ? ExitCode.OK : ExitCode.FAILURE;
+        return dry
+                        || (missing == 0
+                                && run.progress().setbacks().stream().allMatch(this::isHarmless))
+                ? ExitCode.OK
+                : ExitCode.FAILURE;
     }
 
-    @Override
-    public void put(ByteString key, ByteString value, long line) {
-        var entry = new Entry(key, value, line);
-        if (waiting.size() == TXN_KEYS_MAX || waitingBytes + entry.bytes() > TXN_BYTES_MAX) {
+    /** Only the member knows its limit, so it gets the key in a transaction that never writes. */
+    private void requireAccepted(Entry entry) {
+        var put = PutRequest.newBuilder().setKey(entry.key()).setValue(entry.value());
+        var never = TxnRequest.newBuilder().addFailure(RequestOp.newBuilder().setRequestPut(put));
+        try {
+            var unused =
+                    call.kv()
+                            .txn(
+                                    TxnRequest.newBuilder()
+                                            .addSuccess(RequestOp.newBuilder().setRequestTxn(never))
+                                            .build());
+        } catch (StatusRuntimeException e) {
+            // Far too large a message does not reach etcd's own check.
+            if (Fault.of(e) != Fault.TOO_LARGE
+                    && !RpcErrors.message(e).contains("larger than max")) {
+                throw e;
+            }
+            throw ImportInput.invalid(
+                    entry,
+                    "the value of %s is too large for this cluster; see --max-request-bytes"
+                            .formatted(ImportInput.shown(entry)));
+        }
+    }
+
+    private void writeObjects() {
+        Plan checked =
+                objects.plan(
+                        version -> {
+                            put(ImportInput.entryOf(version));
+                            missing--;
+                        });
+        plan = checked;
+        flush();
+        existing += objects.existing();
+        missing -= objects.existing() + checked.leftAlone().size();
+        checked.leftAlone().forEach(one -> countHeld(one.key()));
+        var printer = new PlanPrinter(call, checked);
+        if (dry) {
+            printer.showChanges();
+        } else if (!overwrite) {
+            checked.changes().stream()
+                    .filter(change -> change.type() == Change.Type.CHANGED)
+                    .forEach(
+                            change ->
+                                    call.note(
+                                            GoQuote.of(change.key())
+                                                    + " exists, and gets its owners back"));
+        }
+        printer.showWarnings();
+        if (!dry) {
+            run.carryOut(checked);
+        }
+        long unmet = checked.leftOut().size();
+        for (Progress.Setback setback : run.progress().setbacks()) {
+            if (isHarmless(setback)) {
+                existing++;
+                missing--;
+            } else if (setback.kind() != Progress.Setback.Kind.UNLINKED) {
+                unmet++;
+            }
+        }
+        written += missing - unmet;
+        missing = unmet;
+    }
+
+    /**
+     * An object that has appeared since the checks exists, like any other that is not overwritten.
+     */
+    private boolean isHarmless(Progress.Setback setback) {
+        return !overwrite && setback.kind() == Progress.Setback.Kind.CHANGED;
+    }
+
+    private void put(Entry entry) {
+        // A long input can have a key twice, which one transaction cannot.
+        if (waiting.size() == TXN_KEYS_MAX
+                || waitingBytes + entry.bytes() > TXN_BYTES_MAX
+                || waiting.stream().anyMatch(other -> other.key().equals(entry.key()))) {
             flush();
         }
         waiting.add(entry);
         waitingBytes += entry.bytes();
     }
 
-    @Override
-    public void flush() {
-        write(waiting);
+    private void flush() {
+        if (dry) {
+            new StoreKeys(run.setting().store(), 0)
+                    .tryAll(waiting.stream().map(Entry::key).toList())
+                    .forEachRemaining(this::show);
+        } else {
+            write(waiting);
+        }
         waiting.clear();
         waitingBytes = 0;
     }
 
+    private void show(StoreKeys.Read now) {
+        boolean writes =
+                now.value()
+                        .map(one -> overwrite && !(guardsLeases && one.getLease() != 0))
+                        .orElse(true);
+        unguarded |= now.denied();
+        count(now.key(), writes);
+        if (writes) {
+            PlanPrinter.print(
+                    call,
+                    PlanPrinter.line(
+                            now.key(),
+                            now.value().isEmpty() ? Change.Type.ADDED : Change.Type.CHANGED));
+        }
+    }
+
     private void report(String progress) {
-        objects.warnOfUnchecked();
-        call.note(counts() + progress + missingObjects());
-        objects.remindOfRestart();
-    }
-
-    private String counts() {
-        return "%d keys written, %d existed already"
-                .formatted(written + objects.written(), existing + objects.existing());
-    }
-
-    private String missingObjects() {
-        return objects.missing() == 0
-                ? ""
-                : "; %d of Kubernetes' objects not imported".formatted(objects.missing());
-    }
-
-    private void add(Entry entry) {
-        Entry earlier = ahead.remove(entry.key());
-        if (earlier != null && !overwrite && !earlier.value().equals(entry.value())) {
-            throw new CommandFailure(
-                            ExitCode.INVALID_INPUT,
-                            "the key %s has another value in line %d; --overwrite takes the last one"
-                                    .formatted(shown(entry), earlier.line()))
-                    .at(ExportedKeys.SOURCE, entry.line());
+        Set<String> unchecked = new TreeSet<>(objects.reasonsUnchecked());
+        if (unguarded) {
+            unchecked.add(ImportedObjects.DENIED);
         }
-        ahead.put(entry.key(), entry);
-        aheadBytes += entry.bytes();
-        if (ahead.size() >= AHEAD_KEYS_MAX || aheadBytes >= AHEAD_BYTES_MAX) {
-            writeAhead();
+        if (!unchecked.isEmpty()) {
+            call.terminal()
+                    .alert("warning: not every key was checked: " + String.join("; ", unchecked));
         }
-    }
-
-    private void writeAhead() {
-        for (Entry entry : ahead.values()) {
-            if (!objects.offer(entry.key(), entry.value(), entry.line())) {
-                put(entry.key(), entry.value(), entry.line());
-            }
+        if (held > 0) {
+            PlanPrinter.noteHeld(call, held, firstHeld);
         }
-        flush();
-        ahead.clear();
-        aheadBytes = 0;
+        call.note(
+                "%d keys %s, %d existed already"
+                                .formatted(written, dry ? "would be written" : "written", existing)
+                        + progress
+                        + (missing == 0
+                                ? ""
+                                : "; %d of Kubernetes' objects not imported".formatted(missing)));
+        if (plan != null) {
+            new PlanPrinter(call, plan).remindOfRestart();
+        }
     }
 
     /** Divides the batch if the member has lower limits. */
@@ -151,7 +256,15 @@ final class KeyImport implements ObjectImport.Writer {
         try {
             count(batch, member.txn(txn.build()));
         } catch (StatusRuntimeException e) {
-            if (batch.size() == 1 || !exceedsLimit(e.getStatus())) {
+            if (guardsLeases && Fault.of(e) == Fault.DENIED) {
+                // A comparison needs the permission to read.
+                guardsLeases = false;
+                write(batch);
+                guardsLeases = true;
+                unguarded = true;
+                return;
+            }
+            if (batch.size() == 1 || Fault.of(e) != Fault.TOO_LARGE) {
                 failed = failure(batch, e.getStatus());
                 throw e;
             }
@@ -167,41 +280,42 @@ final class KeyImport implements ObjectImport.Writer {
         if (!overwrite) {
             var absent = Compare.newBuilder().setKey(entry.key());
             one.addCompare(absent.setTarget(CompareTarget.CREATE).setCreateRevision(0));
+        } else if (guardsLeases) {
+            one.addCompareBuilder().setKey(entry.key()).setTarget(CompareTarget.LEASE).setLease(0);
         }
         return RequestOp.newBuilder().setRequestTxn(one).build();
     }
 
     private void count(List<Entry> batch, TxnResponse response) {
         for (int i = 0; i < batch.size(); i++) {
-            boolean succeeded = response.getResponses(i).getResponseTxn().getSucceeded();
-            if (!objects.acknowledge(batch.get(i).key(), succeeded)) {
-                written += succeeded ? 1 : 0;
-                existing += succeeded ? 0 : 1;
-            }
+            count(batch.get(i).key(), response.getResponses(i).getResponseTxn().getSucceeded());
         }
-        lastImported = ", up to " + place(batch.get(batch.size() - 1));
+        lastImported = ", up to " + ImportInput.place(batch.get(batch.size() - 1));
     }
 
-    private static boolean exceedsLimit(Status status) {
-        return EtcdError.REQUEST_TOO_LARGE.message().equals(status.getDescription())
-                || EtcdError.TOO_MANY_OPS.message().equals(status.getDescription());
+    private void count(ByteString key, boolean isWritten) {
+        if (isWritten) {
+            written++;
+        } else if (overwrite) {
+            countHeld(key);
+        } else {
+            existing++;
+        }
+    }
+
+    private void countHeld(ByteString key) {
+        firstHeld = held++ == 0 ? key : firstHeld;
+        existing++;
     }
 
     private static String failure(List<Entry> batch, Status status) {
         String keys =
                 batch.size() == 1
-                        ? place(batch.get(0))
-                        : "the %d keys from %s on".formatted(batch.size(), place(batch.get(0)));
+                        ? ImportInput.place(batch.get(0))
+                        : "the %d keys from %s on"
+                                .formatted(batch.size(), ImportInput.place(batch.get(0)));
         return REJECTIONS.contains(status.getCode())
                 ? "; the member rejected " + keys
                 : "; %s may or may not have been written".formatted(keys);
-    }
-
-    private static String place(Entry entry) {
-        return "%s in line %d".formatted(shown(entry), entry.line());
-    }
-
-    private static String shown(Entry entry) {
-        return GoQuote.beginning(entry.key(), KEY_SHOWN_BYTES_MAX);
     }
 }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.Point;
 import io.metastore.cli.etcdctl.versions.BackupVersions;
+import io.metastore.undo.store.Past;
 import java.util.function.ToIntFunction;
 
 /**

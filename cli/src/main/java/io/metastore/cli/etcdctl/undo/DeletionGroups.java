@@ -3,14 +3,15 @@ package io.metastore.cli.etcdctl.undo;
 import com.google.protobuf.ByteString;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.objects.ObjectArguments;
-import io.metastore.cli.etcdctl.undo.Deletions.Deletion;
 import io.metastore.cli.etcdctl.undo.LatestChanges.Row;
-import io.metastore.cli.etcdctl.versions.KeyChoice;
-import io.metastore.cli.etcdctl.versions.VersionReader;
-import io.metastore.cli.etcdctl.versions.VersionSpan;
+import io.metastore.cli.etcdctl.versions.Versions;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.text.ControlCharacters;
 import io.metastore.undo.kubectl.ObjectName;
+import io.metastore.undo.versions.Deletions;
+import io.metastore.undo.versions.Deletions.Deletion;
+import io.metastore.undo.versions.KeyChoice;
+import io.metastore.undo.versions.VersionSpan;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -81,12 +82,13 @@ final class DeletionGroups {
                 keys.add(row.key());
             }
         }
-        new VersionReader(
-                        call,
-                        KeyChoice.below(listed, keys::contains),
-                        new VersionSpan(from - 1, 0, Long.MAX_VALUE),
-                        deletions::add)
-                .read(backups);
+        Versions.read(
+                call,
+                backups,
+                KeyChoice.below(listed, keys::contains),
+                new VersionSpan(from - 1, 0, Long.MAX_VALUE),
+                false,
+                deletions::add);
         Map<Object, Row> groups = new LinkedHashMap<>();
         rows.forEach(row -> add(row, groups));
         return List.copyOf(groups.values());

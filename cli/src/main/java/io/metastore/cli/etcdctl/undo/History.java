@@ -5,18 +5,24 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
-import io.metastore.api.etcdserverpb.RangeRequest;
-import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.api.mvccpb.Event;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.command.Invocation;
-import io.metastore.cli.etcdctl.kv.KeyRange;
+import io.metastore.cli.etcdctl.kv.ClusterStore;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
-import io.metastore.cli.etcdctl.kv.WatchStream;
 import io.metastore.cli.etcdctl.versions.ForcedStart;
+import io.metastore.cli.etcdctl.versions.Versions;
 import io.metastore.cli.output.GoQuote;
+import io.metastore.input.Range;
+import io.metastore.undo.store.Past;
+import io.metastore.undo.store.Store;
+import io.metastore.undo.store.StoreKeys;
+import io.metastore.undo.versions.Deletions;
+import io.metastore.undo.versions.KeyChoice;
+import io.metastore.undo.versions.VersionSpan;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -27,19 +33,31 @@ final class History {
     /** The first stretch that is read. Each further one is four times as long. */
     private static final long FIRST_REVISIONS = 5_000;
 
+    /** Most deletions are undone soon, so this much of the backup is searched before all of it. */
+    private static final long RECENT_SECONDS = 3600;
+
     private final Invocation call;
-    private final KeyRange range;
+    private final Store store;
+    private final ByteString prefix;
+    private final Range range;
     private final @Nullable Backups backups;
+    private boolean ofOtherLineage;
 
     History(Invocation call, ByteString prefix, @Nullable Backups backups) {
         this.call = call;
-        this.range = KeyRange.prefix(prefix);
+        this.store = new ClusterStore(call);
+        this.prefix = prefix;
+        this.range = Range.ofPrefix(prefix);
         this.backups = backups;
     }
 
+    ByteString prefix() {
+        return prefix;
+    }
+
     /** With 0, the present. */
-    Past at(long revision) {
-        return new ClusterKeys(call, revision);
+    StoreKeys at(long revision) {
+        return new StoreKeys(store, revision);
     }
 
     /** The current revision, however long it is read. */
@@ -48,27 +66,51 @@ final class History {
     }
 
     long currentRevision() {
-        return probe(0);
+        return store.probe(range.key(), 0);
     }
 
-    /** When Kubernetes last began to delete an object, up to a revision; 0 if that is not known. */
-    long deletionBegan(ByteString key, long upTo) {
-        var list = new LatestChanges(LatestChanges.LIMIT_MAX, null);
-        long compacted = new History(call, key, null).readLatest(list);
-        long began = list.lastBeginning(key, upTo);
-        if (compacted == 0
-                || (began > 0 && at(began - 1).get(key).filter(Namespace::isMarked).isEmpty())) {
-            return began;
+    /**
+     * The last deletion of an object that began up to a revision, from as far back as it takes to
+     * find one.
+     */
+    Optional<Deletions.Deletion> lastDeletion(ByteString key, long upTo) {
+        Optional<Deletions.Deletion> found = lastDeletion(key, new VersionSpan(0, 0, upTo), null);
+        for (long since : new long[] {store.now().getEpochSecond() - RECENT_SECONDS, 0}) {
+            if (backups != null && found.isEmpty()) {
+                found = lastDeletion(key, new VersionSpan(0, since, upTo), backups);
+            }
         }
-        if (backups == null) {
-            return 0;
-        }
-        backups.readLatest(call, key, compacted, list);
-        return list.lastBeginning(key, upTo);
+        return found;
+    }
+
+    private Optional<Deletions.Deletion> lastDeletion(
+            ByteString key, VersionSpan span, @Nullable Backups source) {
+        var deletions = new Deletions();
+        ofOtherLineage =
+                !Versions.read(
+                                call,
+                                source,
+                                KeyChoice.only(key),
+                                span,
+                                /* dated= */ false,
+                                deletions::add)
+                        .includesCluster();
+        return deletions.last(key).filter(deletion -> deletion.intactUntil() > 0);
+    }
+
+    /**
+     * Whether the revisions of the last deletion that was found mean something else in this
+     * cluster.
+     */
+    boolean isOfOtherLineage() {
+        return ofOtherLineage;
     }
 
     String explainMark(KeyValue object) {
-        long began = deletionBegan(object.getKey(), object.getModRevision());
+        long began =
+                lastDeletion(object.getKey(), object.getModRevision())
+                        .map(Deletions.Deletion::revision)
+                        .orElse(0L);
         return "Kubernetes was already deleting %s then, and would delete it again. %s"
                 .formatted(
                         GoQuote.of(object.getKey()),
@@ -80,7 +122,7 @@ final class History {
     /** Names the backups whose agents report to the cluster. */
     String backupAdvice() {
         if (backups != null) {
-            return "A higher --limit reads more of the backup.";
+            return "The backup does not have it either.";
         }
         var advice = new StringJoiner("\n");
         advice.setEmptyValue("If there is a continuous backup, add --backup LOCATION.");
@@ -112,7 +154,7 @@ final class History {
     /** Why a revision cannot be read; empty if it can. */
     String obstacle(long revision) {
         try {
-            var unused = probe(revision);
+            var unused = store.probe(range.key(), revision);
             return "";
         } catch (StatusRuntimeException e) {
             String reason = e.getStatus().getDescription();
@@ -120,20 +162,10 @@ final class History {
                 return "revision %d has been compacted".formatted(revision);
             }
             if (EtcdError.FUTURE_REVISION.message().equals(reason)) {
-                return "the cluster has only reached revision " + probe(0);
+                return "the cluster has only reached revision " + store.probe(range.key(), 0);
             }
             throw e;
         }
-    }
-
-    /** Reads at a revision, and returns the current one. */
-    private long probe(long revision) {
-        var request =
-                RangeRequest.newBuilder()
-                        .setKey(range.key())
-                        .setRevision(revision)
-                        .setCountOnly(true);
-        return call.kv().range(request.build()).getHeader().getRevision();
     }
 
     /**
@@ -143,7 +175,7 @@ final class History {
      */
     long readLatest(LatestChanges list) {
         long compacted = 0;
-        long to = probe(0);
+        long to = store.probe(range.key(), 0);
         for (long length = FIRST_REVISIONS; to > Math.max(1, compacted) && !list.isFull(); ) {
             long from = Math.max(Math.max(1, compacted) + 1, to - length + 1);
             // The revision before a change must be readable, too.
@@ -169,13 +201,7 @@ final class History {
     }
 
     private long read(long from, long to, Consumer<Event> events) {
-        var watcher =
-                WatchCreateRequest.newBuilder()
-                        .setKey(range.key())
-                        .setRangeEnd(range.end())
-                        .setStartRevision(from);
-        return WatchStream.readPast(
-                call.client(), watcher.build(), to, some -> some.forEach(events));
+        return store.changes(range, from, to, false, some -> some.forEach(events));
     }
 
     /** Whoever types the time of a deletion into {@code --at} gets the keys after it. */

@@ -9,6 +9,9 @@ import io.metastore.cli.tool.BackupFlags;
 import io.metastore.text.ShellWord;
 import io.metastore.text.Times;
 import io.metastore.undo.kubectl.ObjectName;
+import io.metastore.undo.objects.StoredObject;
+import io.metastore.undo.plan.Namespace;
+import io.metastore.undo.plan.RestoreCount;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -100,7 +103,7 @@ public final class LatestChanges {
                         1,
                         deletion && groups != null ? groups.nameOf(key) : null);
         keep(row, deletion ? deletions : writes, deletion ? DELETIONS_MAX : limit + 1);
-        if (!deletion && Namespace.isMarked(event.getKv())) {
+        if (!deletion && StoredObject.isMarked(event.getKv())) {
             keep(row, marks, DELETIONS_MAX);
         }
     }
@@ -110,11 +113,6 @@ public final class LatestChanges {
         if (rows.size() > rowsMax) {
             rows.pollFirstEntry();
         }
-    }
-
-    /** The revision at which Kubernetes last began to delete an object; 0 if it has not. */
-    long lastBeginning(ByteString key, long upTo) {
-        return beginning(key, revisions(marks.headMap(upTo, true), key).max().orElse(0));
     }
 
     /** The first step of a deletion that has a step at this revision. */

@@ -7,10 +7,6 @@ import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.Point;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
 import io.metastore.cli.etcdctl.objects.ObjectArguments;
-import io.metastore.cli.etcdctl.undo.Deletions.Deletion;
-import io.metastore.cli.etcdctl.versions.KeyChoice;
-import io.metastore.cli.etcdctl.versions.VersionReader;
-import io.metastore.cli.etcdctl.versions.VersionSpan;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.text.ControlCharacters;
@@ -18,8 +14,14 @@ import io.metastore.text.ShellWord;
 import io.metastore.undo.kubectl.ObjectContent;
 import io.metastore.undo.kubectl.ObjectName;
 import io.metastore.undo.objects.Conflict;
-import java.time.Instant;
-import java.util.LinkedHashSet;
+import io.metastore.undo.objects.StoredObject;
+import io.metastore.undo.plan.Answers;
+import io.metastore.undo.plan.Moment;
+import io.metastore.undo.plan.Ownership;
+import io.metastore.undo.plan.Scope;
+import io.metastore.undo.store.Difference;
+import io.metastore.undo.store.Past;
+import io.metastore.undo.versions.Deletions.Deletion;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -28,14 +30,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Takes back one object of Kubernetes, with what it owned. Used for one command. */
 final class ObjectUndo {
-    /** Most deletions are undone soon, so this much of the backup is searched before all of it. */
-    private static final long RECENT_SECONDS = 3600;
 
     private final Invocation call;
     private final History history;
     private final ObjectName object;
     private final @Nullable Backups backups;
-    private boolean ofOtherLineage;
 
     ObjectUndo(Invocation call, History history, ObjectName object, @Nullable Backups backups) {
         this.backups = backups;
@@ -46,7 +45,7 @@ final class ObjectUndo {
 
     /** The moment before Kubernetes last began to delete the object. */
     Point beforeDeletion() {
-        Optional<Deletion> found = ownDeletion(search(KeyChoice.only(object.key())));
+        Optional<Deletion> found = history.lastDeletion(object.key(), Long.MAX_VALUE);
         String changes =
                 "To take back a change, add --before with its revision, from: history "
                         + object.arguments();
@@ -73,11 +72,6 @@ final class ObjectUndo {
         return Point.of(deletion.intactUntil());
     }
 
-    /** Whether the revision of {@link #beforeDeletion} means something else in this cluster. */
-    boolean isOfOtherLineage() {
-        return ofOtherLineage;
-    }
-
     /** Either of these deletions may be days older than the accident that the user has in mind. */
     private void requireMeant(Deletion deletion, String changes) {
         if (!deletion.lasts() && mayLiveAs(object, deletion.uid())) {
@@ -92,31 +86,6 @@ final class ObjectUndo {
         }
     }
 
-    /** The deletions of some keys, from as far back as it takes to find one of the object. */
-    private Deletions search(KeyChoice keys) {
-        Deletions found = read(keys, VersionSpan.ALL, null);
-        var recent =
-                new VersionSpan(0, Instant.now().getEpochSecond() - RECENT_SECONDS, Long.MAX_VALUE);
-        for (VersionSpan span : List.of(recent, VersionSpan.ALL)) {
-            if (backups != null && ownDeletion(found).isEmpty()) {
-                found = read(keys, span, backups);
-            }
-        }
-        return found;
-    }
-
-    private Deletions read(KeyChoice keys, VersionSpan span, @Nullable Backups source) {
-        var deletions = new Deletions();
-        var reader = new VersionReader(call, keys, span, deletions::add);
-        reader.read(source);
-        ofOtherLineage = !reader.includesCluster();
-        return deletions;
-    }
-
-    private Optional<Deletion> ownDeletion(Deletions found) {
-        return found.last(object.key()).filter(deletion -> deletion.intactUntil() > 0);
-    }
-
     /** Shows the plan, carries it out, and returns the exit code. */
     int run(Past past) {
         KeyValue then =
@@ -128,7 +97,7 @@ final class ObjectUndo {
                                                         .formatted(
                                                                 object.text(),
                                                                 object.arguments())));
-        if (Namespace.isMarked(then)) {
+        if (StoredObject.isMarked(then)) {
             throw new CommandFailure(history.explainMark(then));
         }
         if (object.kind().namespaced() && !lives(object.namespaceKey())) {
@@ -144,7 +113,7 @@ final class ObjectUndo {
                 now.filter(
                                 one ->
                                         one.getCreateRevision() == then.getCreateRevision()
-                                                && !Namespace.isMarked(one))
+                                                && !StoredObject.isMarked(one))
                         .isPresent();
 
         NavigableSet<ByteString> keys = ownership.family();
@@ -160,14 +129,38 @@ final class ObjectUndo {
                         "Of what it owned, only claims are in the plan. --only-deleted brings back all that is deleted.");
             }
         } else {
-            addEncrypted(ownership, keys, !onlyChanged && object.kind().namespaced());
+            addEncrypted(ownership, keys);
         }
-        return new Plan(
-                        call,
-                        history,
-                        new Scope(ByteString.copyFromUtf8(object.prefix()), null, keys),
-                        past)
-                .run(this::isChosen, count -> true);
+        return PlanRun.with(
+                call,
+                run ->
+                        run.returnTo(
+                                past,
+                                new Scope.Named(keys),
+                                history,
+                                change ->
+                                        isChosen(change)
+                                                ? Moment.Wish.WRITE
+                                                : Moment.onlyDeleted(change),
+                                count -> true));
+    }
+
+    /**
+     * Nothing is written until the user has decided on each encrypted object that is deleted too.
+     */
+    private void addEncrypted(Ownership ownership, Set<ByteString> planned) {
+        if (ownership.isEncrypted(object.key())) {
+            call.note(
+                    "%s is encrypted, so it comes back without anything that it owned. If it had finalizers, its last version is marked for deletion, and does not stay: then choose an earlier one with --before."
+                            .formatted(object.text()));
+            return;
+        }
+        List<Answers.Question> questions = ownership.questions(history.at(0));
+        Answers answers = Questions.settle(call, questions, ownership::isEncrypted);
+        questions.stream()
+                .map(Answers.Question::key)
+                .filter(key -> answers.about(key).orElseThrow())
+                .forEach(planned::add);
     }
 
     /**
@@ -202,7 +195,7 @@ final class ObjectUndo {
             }
             deleted = owner;
         }
-        if (deleted != null && !Conflicts.overridden(call).contains(Conflict.Kind.OWNER)) {
+        if (deleted != null && !PlanRun.overridden(call).contains(Conflict.Kind.OWNER)) {
             throw new CommandFailure(
                     "nothing was changed, because its owner is deleted, and Kubernetes would delete it again (--override owner). Run: undo "
                             + ControlCharacters.escaped(deleted.arguments())
@@ -213,73 +206,14 @@ final class ObjectUndo {
     private boolean mayLiveAs(ObjectName owner, String uid) {
         return history.at(0)
                 .get(owner.key())
-                .filter(now -> !Namespace.isMarked(now))
+                .filter(now -> !StoredObject.isMarked(now))
                 .map(ObjectUndo::uidOf)
                 .filter(now -> now.isEmpty() || now.equals(uid))
                 .isPresent();
     }
 
-    /**
-     * The owners of an encrypted object cannot be read, so one counts as owned if it was deleted
-     * right after the object. To bring it back later would be too late: by then, an operator has
-     * made up a new password.
-     */
-    private void addEncrypted(
-            Ownership ownership, Set<ByteString> planned, boolean deletedInNamespace) {
-        if (ownership.unreadable().contains(object.key())) {
-            call.note(
-                    "%s is encrypted, so it comes back without anything that it owned. If it had finalizers, its last version is marked for deletion, and does not stay: then choose an earlier one with --before."
-                            .formatted(object.text()));
-            return;
-        }
-        Set<ByteString> deleted = new LinkedHashSet<>();
-        new NamedKeys(call)
-                .read(ownership.unreadable())
-                .forEachRemaining(
-                        read -> {
-                            if (read.value().isEmpty() && !planned.contains(read.key())) {
-                                deleted.add(read.key());
-                            }
-                        });
-        if (deleted.isEmpty()) {
-            return;
-        }
-        Deletions found =
-                !deletedInNamespace
-                        ? new Deletions()
-                        : search(
-                                KeyChoice.below(
-                                        ByteString.copyFromUtf8(object.prefix()),
-                                        key -> key.equals(object.key()) || deleted.contains(key)));
-        for (ByteString key : deleted) {
-            if (ownDeletion(found)
-                    .flatMap(
-                            own ->
-                                    found.last(key)
-                                            .filter(
-                                                    one ->
-                                                            one.revision() >= own.revision()
-                                                                    && one.soonAfter(
-                                                                            own.revision(),
-                                                                            own.second())))
-                    .isPresent()) {
-                planned.add(key);
-                call.terminal()
-                        .alert(
-                                "%s is in the plan because it was deleted right after %s. It is encrypted, so its owners cannot be read."
-                                        .formatted(argumentsOf(key), object.text()));
-            } else {
-                call.terminal()
-                        .alert(
-                                "An encrypted object is deleted too, and is not in the plan. If this one needs it, run: undo "
-                                        + argumentsOf(key)
-                                        + BackupFlags.toRepeat(call.arguments()));
-            }
-        }
-    }
-
     private boolean lives(ByteString key) {
-        return history.at(0).get(key).filter(now -> !Namespace.isMarked(now)).isPresent();
+        return history.at(0).get(key).filter(now -> !StoredObject.isMarked(now)).isPresent();
     }
 
     private String argumentsOf(ByteString key) {

@@ -7,6 +7,10 @@ import io.metastore.cli.etcdctl.kv.TimeFlags;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
+import io.metastore.undo.plan.Change;
+import io.metastore.undo.plan.Moment;
+import io.metastore.undo.plan.Scope;
+import io.metastore.undo.store.Difference;
 import java.util.List;
 
 /** Compares keys at two revisions, and returns keys to an earlier one. */
@@ -48,7 +52,7 @@ public final class RevisionCommands {
                                         "yes",
                                         "Delete newer keys without a question. Needed for that without a terminal.")
                                 .or('y'))
-                .with(Plan.FLAGS)
+                .with(PlanRun.FLAGS)
                 .examples(
                         "restore-keys /config/ --rev 100 --dry-run",
                         "restore-keys /config/ --before 09:41:07");
@@ -66,7 +70,11 @@ public final class RevisionCommands {
         var after = history.at(revisions.size() == 2 ? revisions.get(1) : 0).keys(prefix);
         for (var pair : Difference.pairs(history.at(revisions.get(0)).keys(prefix), after)) {
             if (!pair.hasOneValue()) {
-                call.print(pair.line(false));
+                Change.Type kept =
+                        pair.before().isPresent() ? Change.Type.CHANGED : Change.Type.ADDED;
+                call.print(
+                        PlanPrinter.line(
+                                pair.key(), pair.after().isPresent() ? kept : Change.Type.DELETED));
             }
         }
         return ExitCode.OK;
@@ -81,7 +89,14 @@ public final class RevisionCommands {
         }
         var history = new History(call, prefix, null);
         history.noteDeletionsInSecond(revision);
-        return new Plan(call, history, new Scope(prefix, null), history.at(revision))
-                .run(change -> true, count -> count.deleted() > 0);
+        return PlanRun.with(
+                call,
+                run ->
+                        run.returnTo(
+                                history.at(revision),
+                                Scope.ofPrefix(prefix),
+                                history,
+                                change -> Moment.Wish.WRITE,
+                                count -> count.deleted() > 0));
     }
 }

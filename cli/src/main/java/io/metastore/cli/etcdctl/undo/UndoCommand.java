@@ -19,6 +19,11 @@ import io.metastore.text.ShellWord;
 import io.metastore.undo.kubectl.ObjectName;
 import io.metastore.undo.objects.Conflict;
 import io.metastore.undo.objects.StoredObject;
+import io.metastore.undo.plan.Moment;
+import io.metastore.undo.plan.Namespace;
+import io.metastore.undo.plan.Scope;
+import io.metastore.undo.store.Past;
+import io.metastore.undo.versions.Deletions;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
@@ -103,7 +108,8 @@ Neither does a deleted object, such as deployment/web. It comes back with what i
                                 "other-cluster",
                                 "Use the backup although it is not of this cluster or tenant."),
                         BackupFlags.TIMELINE)
-                .with(Plan.FLAGS)
+                .with(PlanRun.FLAGS)
+                .with(Questions.FLAGS)
                 .with(BackupFlags.LOCATION)
                 .examples(
                         "undo /config/",
@@ -117,13 +123,10 @@ Neither does a deleted object, such as deployment/web. It comes back with what i
     private int run() {
         List<Point> points = TimeFlags.points(call);
         if (points.isEmpty() && object != null) {
-            Point found = object.beforeDeletion();
-            return backups != null && object.isOfOtherLineage()
-                    ? backups.withKeys(call, found, this::undo)
-                    : undo(found);
+            return undoDeletion(object.beforeDeletion());
         }
         if (points.isEmpty()) {
-            return namespace == null ? list() : undo(beforeDeletion(namespace));
+            return namespace == null ? list() : undoDeletion(beforeDeletion(namespace));
         }
         Point point = points.get(0);
         if (points.size() > 1 || (point.second() == null && point.revision() <= 0)) {
@@ -132,14 +135,21 @@ Neither does a deleted object, such as deployment/web. It comes back with what i
         return undo(point);
     }
 
+    private int undoDeletion(Point before) {
+        return backups != null && history.isOfOtherLineage()
+                ? backups.withKeys(call, before, this::undo)
+                : undo(before);
+    }
+
     private Point beforeDeletion(Namespace wanted) {
-        long began = history.deletionBegan(wanted.key(), Long.MAX_VALUE);
-        if (began == 0
+        Deletions.Deletion deletion =
+                history.lastDeletion(wanted.key(), Long.MAX_VALUE).orElse(null);
+        if (deletion == null
                 && history.at(0)
                         .get(wanted.key())
                         .filter(
                                 now ->
-                                        !Namespace.isMarked(now)
+                                        !StoredObject.isMarked(now)
                                                 && !KubernetesValues.isEncrypted(now.getValue()))
                         .isPresent()) {
             String flags =
@@ -152,13 +162,20 @@ Neither does a deleted object, such as deployment/web. It comes back with what i
                     "the namespace exists, and no deletion of it is known. To see what has happened in it, run: history %1$s\nTo bring back one object, run: undo KIND/NAME %1$s\nTo take all of it back, add --before. %2$s"
                             .formatted(flags, history.backupAdvice()));
         }
-        if (began == 0) {
+        if (deletion == null) {
             throw new CommandFailure(
                     "cannot find when Kubernetes began to delete %s. Check the name; one object is written as KIND/NAME. If the API server has another --etcd-prefix, give that flag too. If it encrypts namespaces, give --before.\nThe deletion may also be compacted. %s"
                             .formatted(GoQuote.of(wanted.key()), history.backupAdvice()));
         }
-        call.note("The deletion of the namespace began at revision %d.".formatted(began));
-        return Point.of(began - 1);
+        if (deletion.intactUntil() != deletion.revision() - 1) {
+            throw new CommandFailure(
+                    "the namespace was deleted in a gap of the history, and may have been changed before that. For its last known state, add: --rev "
+                            + deletion.intactUntil());
+        }
+        call.note(
+                "The deletion of the namespace began at revision %d."
+                        .formatted(deletion.revision()));
+        return Point.of(deletion.intactUntil());
     }
 
     private int undo(Point point) {
@@ -193,23 +210,31 @@ Neither does a deleted object, such as deployment/web. It comes back with what i
         boolean repeated =
                 namespace != null
                         && TimeFlags.points(call).isEmpty()
-                        && !Conflicts.overridden(call).contains(Conflict.Kind.RECREATED)
+                        && !PlanRun.overridden(call).contains(Conflict.Kind.RECREATED)
                         && isBack(namespace.key(), past);
         if (repeated) {
             call.note(
                     "The namespace is back already, so only what is still deleted is in the plan. To take back later changes too, add --before.");
         }
         boolean all = !repeated && !call.arguments().isOn("only-deleted");
-        return new Plan(call, history, new Scope(prefix, namespace), past)
-                .run(change -> all || change.after().isEmpty(), count -> true);
+        Scope scope = namespace == null ? Scope.ofPrefix(prefix) : namespace;
+        return PlanRun.with(
+                call,
+                run ->
+                        run.returnTo(
+                                past,
+                                scope,
+                                history,
+                                change -> all ? Moment.Wish.WRITE : Moment.onlyDeleted(change),
+                                count -> true));
     }
 
     private boolean isBack(ByteString key, Past past) {
-        StoredObject then = past.get(key).map(KubernetesObjects::of).orElse(null);
+        StoredObject then = past.get(key).map(StoredObject::of).orElse(null);
         return then != null
                 && history.at(0)
                         .get(key)
-                        .map(KubernetesObjects::of)
+                        .map(StoredObject::of)
                         .filter(now -> now.livesAs(then.uid()))
                         .isPresent();
     }
@@ -218,11 +243,11 @@ Neither does a deleted object, such as deployment/web. It comes back with what i
         String missing =
                 GoQuote.of(key) + " did not exist then; check the name, the prefix and the time";
         KeyValue then = past.get(key).orElseThrow(() -> new CommandFailure(missing));
-        if (Namespace.isMarked(then)) {
+        if (StoredObject.isMarked(then)) {
             throw new CommandFailure(history.explainMark(then));
         }
         if (!call.arguments().isOn("force")
-                && history.at(0).get(key).filter(Namespace::isMarked).isPresent()) {
+                && history.at(0).get(key).filter(StoredObject::isMarked).isPresent()) {
             throw new CommandFailure(
                     "Kubernetes is still deleting the namespace, and would delete its objects again. Wait until it is gone, or stop kube-controller-manager and add --force");
         }

@@ -1,6 +1,7 @@
 package io.metastore.cli.etcdctl.versions;
 
 import io.metastore.cli.command.Invocation;
+import io.metastore.undo.versions.VersionReader;
 import java.time.Instant;
 
 /** The versions in the continuous backup that the flags of a command name. */

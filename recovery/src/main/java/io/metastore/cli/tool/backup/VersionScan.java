@@ -3,8 +3,6 @@ package io.metastore.cli.tool.backup;
 import io.metastore.api.mvccpb.Event;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.command.Invocation;
-import io.metastore.cli.etcdctl.versions.VersionReader;
-import io.metastore.cli.etcdctl.versions.VersionSpan;
 import io.metastore.cli.tool.snapshot.WorkOption;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.KeyScan;
@@ -12,6 +10,8 @@ import io.metastore.continuous.PointSearch;
 import io.metastore.continuous.WorkDirectory;
 import io.metastore.feed.Base;
 import io.metastore.feed.SegmentHeader;
+import io.metastore.undo.versions.VersionReader;
+import io.metastore.undo.versions.VersionSpan;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -41,6 +41,9 @@ final class VersionScan implements KeyScan.Findings {
                 || timeline != catalog.head().header().getTimeline()
                 || newest.getPosition().getRevision() > reader.currentRevision()) {
             reader.leaveClusterOut();
+            call.terminal()
+                    .alert(
+                            "Only the backup is read, because it is of another cluster or tenant, or of this one before it was restored.");
         }
         List<SegmentHeader> chapters =
                 catalog.chapters().stream()
@@ -84,6 +87,7 @@ final class VersionScan implements KeyScan.Findings {
     @Override
     public void damage(String message) {
         coversStart = false;
-        reader.addDamage(message);
+        reader.addDamage();
+        call.terminal().alert(message + "; see backup verify");
     }
 }

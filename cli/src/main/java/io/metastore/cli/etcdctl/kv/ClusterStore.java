@@ -1,0 +1,85 @@
+package io.metastore.cli.etcdctl.kv;
+
+import com.google.protobuf.ByteString;
+import io.metastore.api.etcdserverpb.LeaseGrpc;
+import io.metastore.api.etcdserverpb.LeaseTimeToLiveRequest;
+import io.metastore.api.etcdserverpb.RangeRequest;
+import io.metastore.api.etcdserverpb.StatusResponse;
+import io.metastore.api.etcdserverpb.TxnRequest;
+import io.metastore.api.etcdserverpb.TxnResponse;
+import io.metastore.api.mvccpb.Event;
+import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.cli.command.Invocation;
+import io.metastore.input.Range;
+import io.metastore.undo.store.Store;
+import java.time.Instant;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The cluster that a command is connected to, which may be etcd. */
+public record ClusterStore(Invocation call) implements Store {
+
+    @Override
+    public long probe(ByteString key, long revision) {
+        var request =
+                RangeRequest.newBuilder().setKey(key).setRevision(revision).setCountOnly(true);
+        return call.kv().range(request.build()).getHeader().getRevision();
+    }
+
+    @Override
+    public Iterator<KeyValue> keys(Range range, long revision, boolean withValues) {
+        return new KeyPages(
+                call.client(), new KeyRange(range.key(), range.end()), revision, !withValues);
+    }
+
+    @Override
+    public TxnResponse txn(TxnRequest request) {
+        return call.kv().txn(request);
+    }
+
+    @Override
+    public long changes(
+            Range range, long from, long to, boolean withPrevious, Consumer<List<Event>> events) {
+        var watcher =
+                new KeyRange(range.key(), range.end())
+                        .watch()
+                        .setStartRevision(from)
+                        .setPrevKv(withPrevious);
+        return WatchStream.readPast(call.client(), watcher.build(), to, events);
+    }
+
+    @Override
+    public Optional<List<Long>> secondsOf(List<Long> revisions) {
+        return TimeFlags.secondsOf(call, revisions);
+    }
+
+    @Override
+    public boolean hasLease(long id) {
+        var request = LeaseTimeToLiveRequest.newBuilder().setID(id).build();
+        return call.client().stub(LeaseGrpc::newBlockingStub).leaseTimeToLive(request).getTTL()
+                >= 0;
+    }
+
+    @Override
+    public Room room() {
+        StatusResponse status = call.client().status();
+        return new Room(status.getDbSizeInUse(), status.getDbSizeQuota());
+    }
+
+    @Override
+    public Instant now() {
+        return Instant.now();
+    }
+
+    @Override
+    public void pause(long millis) {
+        call.pause(millis);
+    }
+
+    @Override
+    public void reconnect() {
+        call.reconnect();
+    }
+}

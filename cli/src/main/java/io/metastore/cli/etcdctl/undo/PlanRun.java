@@ -1,0 +1,264 @@
+package io.metastore.cli.etcdctl.undo;
+
+import io.grpc.StatusRuntimeException;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.command.RpcErrors;
+import io.metastore.cli.etcdctl.kv.ClusterStore;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.ExitCode;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.output.GoQuote;
+import io.metastore.cli.tool.BackupFlags;
+import io.metastore.text.ByteSize;
+import io.metastore.undo.objects.Conflict;
+import io.metastore.undo.plan.Moment;
+import io.metastore.undo.plan.Permits;
+import io.metastore.undo.plan.Plan;
+import io.metastore.undo.plan.PlanFile;
+import io.metastore.undo.plan.Planner;
+import io.metastore.undo.plan.Progress;
+import io.metastore.undo.plan.Progress.Setback;
+import io.metastore.undo.plan.RestoreCount;
+import io.metastore.undo.plan.Scope;
+import io.metastore.undo.plan.UndoException;
+import io.metastore.undo.store.Difference;
+import io.metastore.undo.store.Past;
+import io.metastore.undo.store.Workspace;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+
+/**
+ * The one plan of a command: where it is kept, the user's consent, and what is said about its
+ * writes.
+ */
+public final class PlanRun implements Progress.Listener {
+
+    public static final Flag OVERRIDE =
+            Flag.text(
+                    "override",
+                    "Write despite these conflicts: recreated,volume,address,encryption,owner,version,controllers,status,changed.");
+
+    static final List<Flag> FLAGS =
+            List.of(
+                    Flag.bool("dry-run", "Only show the plan."),
+                    Flag.bool(
+                            "ended-leases",
+                            "Also bring back keys whose lease has ended. They then never expire."),
+                    Flag.bool(
+                            "leased-keys",
+                            "Also change or delete keys that have a lease now, and existing Leases of Kubernetes. Two programs may then hold one lock."),
+                    Flag.bool(
+                            "force",
+                            "Begin although the quota seems too small, or the namespace is still being deleted."),
+                    OVERRIDE,
+                    BackupFlags.WORK_DIR);
+
+    private static final String UNFINISHED =
+"""
+%s
+Some keys are not back yet. Do not compact: the history may have their only copy.
+If the quota is full, raise it and run metastore alarm disarm.""";
+
+    private final Invocation call;
+    private final Planner.Setting setting;
+    private final Progress progress = new Progress(this);
+    private final boolean mayAsk;
+
+    private PlanRun(Invocation call, Planner.Setting setting, boolean mayAsk) {
+        this.call = call;
+        this.setting = setting;
+        this.mayAsk = mayAsk;
+    }
+
+    /**
+     * Lets a command with the {@link #FLAGS} and {@code --yes} make a plan, and returns its exit
+     * code.
+     */
+    static int with(Invocation call, ToIntFunction<PlanRun> command) {
+        call.output().requireOneOf("simple", "json");
+        var permits =
+                new Permits(
+                        overridden(call),
+                        call.arguments().isOn("leased-keys"),
+                        call.arguments().isOn("ended-leases")
+                                ? Permits.EndedLeases.ALL
+                                : Permits.EndedLeases.NONE);
+        return with(call, permits, !call.arguments().isOn("yes"), command);
+    }
+
+    /** With {@code mayAsk}, a person can have a refused write repeated. */
+    public static int with(
+            Invocation call, Permits permits, boolean mayAsk, ToIntFunction<PlanRun> command) {
+        Workspace workspace = Workspace.in(BackupFlags.workDirectory(call.arguments()));
+        try (var file = new PlanFile(workspace)) {
+            return command.applyAsInt(
+                    new PlanRun(
+                            call,
+                            new Planner.Setting(new ClusterStore(call), permits, workspace, file),
+                            mayAsk));
+        } catch (UndoException e) {
+            // Without a cause, for which the usual remedy would be a compaction.
+            throw new CommandFailure(explain(e));
+        }
+    }
+
+    public static Set<Conflict.Kind> overridden(Invocation call) {
+        try {
+            return Conflict.Kind.parse(String.join(",", call.arguments().texts(OVERRIDE.name())));
+        } catch (IllegalArgumentException e) {
+            throw CommandFailure.arguments("--override: " + e.getMessage());
+        }
+    }
+
+    private static String explain(UndoException e) {
+        String what = e.getMessage();
+        String cause =
+                e.getCause() instanceof StatusRuntimeException refusal
+                        ? RpcErrors.message(refusal)
+                        : "";
+        return switch (e.kind()) {
+            case PLAN_FILE -> what + "; give --work-dir or set TMPDIR";
+            case NEW_CONFLICT -> what + ". Run this command again";
+            case UNWRITTEN -> UNFINISHED.formatted(cause) + " Then run this command again.";
+            case RESTLESS_SERVICES ->
+                    what
+                            + ". Stop the program that writes them, or add --override address, and run this command again";
+            case UNLINKED ->
+                    "%s: %s. Do not compact, and run this command again".formatted(what, cause);
+            case UNVERIFIED -> "%s: %s. Check that they have stayed".formatted(what, cause);
+        };
+    }
+
+    public Planner.Setting setting() {
+        return setting;
+    }
+
+    public Progress progress() {
+        return progress;
+    }
+
+    /** Plans the way back to a moment, and then does as {@link #finish}. */
+    int returnTo(
+            Past past,
+            Scope scope,
+            History history,
+            Function<Difference, Moment.Wish> wishes,
+            Predicate<RestoreCount> asks) {
+        var moment = new Moment(setting, scope, past, key -> true);
+        Plan plan = moment.plan(history.current(), wishes, Integer.MAX_VALUE);
+        if (!moment.foundKeys()) {
+            call.note(
+                    "no key begins with %s, neither now nor then; a prefix is no pattern, and a leading / counts"
+                            .formatted(GoQuote.of(history.prefix())));
+        }
+        return finish(plan, history, asks);
+    }
+
+    /**
+     * Shows a plan, carries it out, and returns the exit code.
+     *
+     * @param asks whether such a plan needs the user's consent
+     */
+    int finish(Plan plan, History history, Predicate<RestoreCount> asks) {
+        boolean dry = call.arguments().isOn("dry-run");
+        Optional<String> shortage = shortage(plan);
+        if (!dry && shortage.isPresent()) {
+            throw new CommandFailure(shortage.get());
+        }
+        var printer = new PlanPrinter(call, plan);
+        printer.showChanges();
+        printer.showLeftAlone();
+        printer.showWarnings();
+        plan.marked().map(history::explainMark).ifPresent(call.terminal()::alert);
+        shortage.ifPresent(call.terminal()::alert);
+        boolean writes = !dry && !plan.count().equals(RestoreCount.NONE);
+        if (writes && !call.arguments().isOn("yes") && asks.test(plan.count())) {
+            requireConsent(plan.count());
+        }
+        try {
+            if (writes) {
+                carryOut(plan);
+            }
+        } finally {
+            int leftOut = plan.leftOut().size();
+            call.note(
+                    (writes ? progress.done() : plan.count()).summary(dry)
+                            + (leftOut == 0
+                                    ? ""
+                                    : ", %s left out".formatted(RestoreCount.keys(leftOut))));
+            printer.remindOfRestart();
+        }
+        return dry || (plan.leftOut().isEmpty() && progress.isFaultless())
+                ? ExitCode.OK
+                : ExitCode.FAILURE;
+    }
+
+    public void carryOut(Plan plan) {
+        plan.carryOut(progress);
+        if (progress.setbacks().stream().anyMatch(one -> one.kind() == Setback.Kind.LOST)) {
+            call.terminal()
+                    .alert(
+                            "Stop the program that deletes these keys, and run this command again. Kubernetes deletes an object whose owner is missing.");
+        }
+    }
+
+    private Optional<String> shortage(Plan plan) {
+        if (call.arguments().isOn("force")) {
+            return Optional.empty();
+        }
+        try {
+            return plan.shortage()
+                    .map(
+                            lack ->
+                                    "nothing was changed: this needs a quota of about %s, and there are %s. Raise --quota-backend-bytes, or a tenant's --quota. Do not compact: the history may have the only copy of these keys. To try anyway, add --force"
+                                            .formatted(
+                                                    ByteSize.text(lack.neededBytes()),
+                                                    ByteSize.text(lack.quotaBytes())));
+        } catch (StatusRuntimeException e) {
+            call.note("cannot check that the keys fit into the quota: " + RpcErrors.message(e));
+            return Optional.empty();
+        }
+    }
+
+    private void requireConsent(RestoreCount count) {
+        if (!call.terminal().interaction().answers()) {
+            throw new CommandFailure(
+                    "nothing was changed; without a terminal, add --yes (%s)"
+                            .formatted(count.summary(true)));
+        }
+        if (!call.terminal().confirm(count.question())) {
+            throw new CommandFailure("nothing was changed");
+        }
+    }
+
+    @Override
+    public void advanced(RestoreCount done) {
+        call.terminal().prompt(done.summary(false) + "\r");
+    }
+
+    @Override
+    public void setBack(Setback setback) {
+        boolean again =
+                setback.kind() == Setback.Kind.HELD_BACK || setback.kind() == Setback.Kind.UNLINKED;
+        call.note(
+                GoQuote.of(setback.key())
+                        + " "
+                        + setback.reason()
+                        + (again ? ". Run this command again" : ""));
+    }
+
+    @Override
+    public boolean triesAgain(RuntimeException refusal) {
+        return mayAsk
+                && call.terminal().interaction().answers()
+                && refusal instanceof StatusRuntimeException status
+                && call.terminal()
+                        .confirm(
+                                UNFINISHED.formatted(RpcErrors.message(status))
+                                        + " The plan is kept while this command waits. Try again?");
+    }
+}

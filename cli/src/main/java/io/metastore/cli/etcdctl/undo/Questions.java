@@ -1,0 +1,126 @@
+package io.metastore.cli.etcdctl.undo;
+
+import com.google.common.collect.Iterables;
+import com.google.protobuf.ByteString;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.flags.Numbers;
+import io.metastore.cli.output.GoQuote;
+import io.metastore.cli.output.LineAnswer;
+import io.metastore.text.ControlCharacters;
+import io.metastore.text.ShellWord;
+import io.metastore.undo.plan.Answers;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Gets the user's answers about keys of which the data cannot tell whether they belong to an undo.
+ */
+final class Questions {
+
+    private static final String ALL = "all";
+
+    static final List<Flag> FLAGS =
+            List.of(
+                    Flag.text(
+                            "with",
+                            "Answers a question of the plan: take this key back too. \"all\" answers those that are not named."),
+                    Flag.text(
+                            "without",
+                            "The opposite: leave this key, or all that are asked about, as it is."));
+
+    /** With more questions, nobody wants to answer each in a terminal. */
+    private static final int ASKED_MAX = 20;
+
+    private Questions() {}
+
+    static Answers given(Invocation call) {
+        List<String> with = call.arguments().texts("with");
+        List<String> without = call.arguments().texts("without");
+        Optional<String> both = with.stream().filter(without::contains).findFirst();
+        if (both.isPresent()) {
+            throw CommandFailure.arguments(
+                    "--with and --without both name " + ShellWord.quote(both.get()));
+        }
+        Boolean others = with.contains(ALL) || without.contains(ALL) ? with.contains(ALL) : null;
+        return new Answers(keys(with), keys(without), others);
+    }
+
+    private static Set<ByteString> keys(List<String> words) {
+        return words.stream()
+                .filter(word -> !word.equals(ALL))
+                .map(Numbers::bytes)
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Answers to all questions, from the flags or from a person. A dry run goes on without the keys
+     * that have none.
+     *
+     * @param known whether a key that the flags name has anything to do with this undo
+     * @throws CommandFailure with the questions that stay open, and the flags for each choice
+     */
+    static Answers settle(
+            Invocation call, List<Answers.Question> questions, Predicate<ByteString> known) {
+        Answers given = given(call);
+        for (ByteString key : Iterables.concat(given.with(), given.without())) {
+            if (!known.test(key)) {
+                call.terminal()
+                        .alert(
+                                "%s is not among the keys that this undo could change; give a key as the plan shows it."
+                                        .formatted(GoQuote.of(key)));
+            }
+        }
+        List<Answers.Question> open = given.open(questions);
+        boolean dry = call.arguments().isOn("dry-run");
+        if (open.isEmpty()) {
+            return given;
+        }
+        if (!dry
+                && open.size() <= ASKED_MAX
+                && call.terminal().interaction().answers()
+                && !call.arguments().isOn("yes")) {
+            Set<ByteString> with = new HashSet<>(given.with());
+            open.stream()
+                    .filter(
+                            one ->
+                                    call.terminal()
+                                            .confirm(
+                                                    "%s: %s. Take it back too?"
+                                                            .formatted(
+                                                                    GoQuote.of(one.key()),
+                                                                    one.reason())))
+                    .forEach(one -> with.add(one.key()));
+            return new Answers(with, given.without(), false);
+        }
+        for (Answers.Question one : open) {
+            call.print(
+                    new LineAnswer(
+                            "? ",
+                            one.key()
+                                    .concat(
+                                            ByteString.copyFromUtf8(
+                                                    " (%s)".formatted(one.reason()))),
+                            Map.of("type", "question", "key", one.key(), "reason", one.reason())));
+        }
+        String first = ControlCharacters.escaped(ShellWord.quote(open.get(0).key().toStringUtf8()));
+        String choices =
+"""
+the data cannot tell whether the keys with ? belong to this undo, and --yes does not decide that. Run this command again, and add one of:
+  --with all       to take them back too
+  --without all    to leave them as they are
+  --with KEY or --without KEY for each, as in: --with %s"""
+                        .formatted(first);
+        if (!dry) {
+            throw new CommandFailure("nothing was changed: " + choices);
+        }
+        call.terminal().alert("This plan is not complete: " + choices);
+        return new Answers(given.with(), given.without(), false);
+    }
+}

@@ -1,0 +1,136 @@
+package io.metastore.node.undo;
+
+import com.google.common.collect.Iterators;
+import com.google.common.collect.PeekingIterator;
+import com.google.protobuf.ByteString;
+import io.metastore.api.EtcdError;
+import io.metastore.api.RangeEnds;
+import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.input.Range;
+import io.metastore.mvcc.row.KeyRange;
+import io.metastore.node.access.Caller;
+import io.metastore.undo.objects.StoredObject;
+import io.metastore.undo.plan.Moment;
+import io.metastore.undo.plan.Permits;
+import io.metastore.undo.plan.Plan;
+import io.metastore.undo.plan.Planner;
+import io.metastore.undo.plan.Scope;
+import io.metastore.undo.store.Difference;
+import io.metastore.undo.store.Store;
+import io.metastore.undo.store.StoreKeys;
+import java.util.Collections;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes a range back to an earlier revision.
+ *
+ * @param seen the revision that the caller has seen; 0 for the present one. Keys that were changed
+ *     after it are not written
+ * @param deletedBy if not 0, only the keys that were deleted after {@code revision} and missing at
+ *     this revision come back
+ * @param only if not null, the other keys of the range stay as they are
+ * @param lenient whether the keys of a deletion are passed over if the caller may not read or write
+ *     them. Its range reaches from its first key to its last, so other users' keys may lie in
+ *     between
+ * @param keysMax see {@link Moment#plan}
+ */
+public record MomentPlanning(
+        Range range,
+        long revision,
+        long seen,
+        long deletedBy,
+        @Nullable List<ByteString> only,
+        Permits permits,
+        boolean lenient,
+        int keysMax)
+        implements Planning {
+
+    @Override
+    public Planned plan(Planner.Setting setting, Caller caller) {
+        boolean skips = lenient && deletedBy != 0;
+        KeyRange whole = KeyRange.of(range.key(), range.end());
+        List<KeyRange> readable = caller.readable(whole);
+        var restricted = new AtomicBoolean(!caller.mayRead(whole));
+        if (restricted.get() && (!skips || readable.isEmpty())) {
+            throw EtcdError.PERMISSION_DENIED.exception();
+        }
+        List<Range> ranges =
+                restricted.get()
+                        ? readable.stream().map(MomentPlanning::rangeOf).toList()
+                        : List.of(range);
+        Scope scope = scopeIn(new Scope.Ranges(ranges));
+        Store store = setting.store();
+        long present = store.probe(ranges.get(0).key(), revision);
+        long compared = seen == 0 ? present : seen;
+        var afterDeletion = new StoreKeys(store, deletedBy);
+        var moment =
+                new Moment(
+                        setting,
+                        scope,
+                        new StoreKeys(store, revision),
+                        key ->
+                                deletedBy == 0
+                                        || (Planning.mayWrite(caller, key)
+                                                && afterDeletion.get(key).isEmpty()));
+        PeekingIterator<KeyValue> survivors =
+                Iterators.peekingIterator(
+                        deletedBy == 0
+                                ? Collections.emptyIterator()
+                                : scope.keysIn(afterDeletion, false));
+        var forbidden = new AtomicBoolean();
+        Function<Difference, Moment.Wish> wishes =
+                pair -> {
+                    Moment.Wish wish =
+                            deletedBy == 0 ? Moment.Wish.WRITE : ofDeletion(pair, survivors);
+                    if (wish == Moment.Wish.KEEP || Planning.mayWrite(caller, pair.key())) {
+                        return wish;
+                    }
+                    (skips ? restricted : forbidden).set(true);
+                    return skips ? Moment.Wish.KEEP : wish;
+                };
+        Plan plan = moment.plan(new StoreKeys(store, compared), wishes, keysMax);
+        return new Planned(
+                plan, revision, compared, restricted.get(), forbidden.get(), moment.next());
+    }
+
+    private Scope scopeIn(Scope ranges) {
+        if (only == null) {
+            return ranges;
+        }
+        NavigableSet<ByteString> named = Scope.Named.newSet();
+        only.stream().filter(key -> !key.isEmpty() && ranges.contains(key)).forEach(named::add);
+        return new Scope.Named(named);
+    }
+
+    private static Range rangeOf(KeyRange part) {
+        byte[] end = part.to();
+        return new Range(
+                ByteString.copyFrom(part.from()),
+                end == null ? RangeEnds.NONE : ByteString.copyFrom(end),
+                null);
+    }
+
+    private static Moment.Wish ofDeletion(Difference pair, PeekingIterator<KeyValue> survivors) {
+        KeyValue old = pair.before().orElse(null);
+        while (old != null
+                && survivors.hasNext()
+                && Difference.BY_KEY.compare(survivors.peek(), old) < 0) {
+            survivors.next();
+        }
+        if (old == null
+                || (survivors.hasNext() && survivors.peek().getKey().equals(old.getKey()))) {
+            return Moment.Wish.KEEP;
+        }
+        StoredObject then = StoredObject.of(old);
+        // An API server never creates a UID again, so an earlier undo has brought that object back.
+        if (then != null
+                && pair.after().map(StoredObject::of).filter(then::isMergeableWith).isPresent()) {
+            return Moment.onlyDeleted(pair);
+        }
+        return pair.after().isEmpty() ? Moment.Wish.WRITE : Moment.Wish.RECREATED;
+    }
+}

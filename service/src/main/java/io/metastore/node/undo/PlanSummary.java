@@ -1,0 +1,75 @@
+package io.metastore.node.undo;
+
+import com.google.protobuf.ByteString;
+import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.undo.objects.Advice;
+import io.metastore.undo.objects.Conflict;
+import io.metastore.undo.plan.Change;
+import io.metastore.undo.plan.Plan;
+import io.metastore.undo.plan.RestoreCount;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The beginning of a plan, which outlives its file.
+ *
+ * @param changes deletions first
+ * @param marked an object that comes back although Kubernetes was deleting it
+ */
+public record PlanSummary(
+        long revision,
+        long seen,
+        boolean restricted,
+        RestoreCount count,
+        List<Change> changes,
+        List<Plan.LeftOut> leftOut,
+        Map<Conflict.Kind, Long> conflicts,
+        List<Plan.LeftAlone> leftAlone,
+        Map<Plan.LeftAlone.Reason, Long> leases,
+        List<Advice> advice,
+        Optional<ByteString> marked,
+        Optional<Plan.Shortage> shortage) {
+
+    /** The length of its lists. */
+    public static final int SHOWN_MAX = 100;
+
+    static PlanSummary of(Planning.Planned planned) {
+        Plan plan = planned.plan();
+        Predicate<Change> deletes = change -> change.type() == Change.Type.DELETED;
+        List<Change> changes = new ArrayList<>();
+        plan.changes().stream()
+                .filter(deletes)
+                .limit(Math.min(SHOWN_MAX, plan.count().deleted()))
+                .forEach(changes::add);
+        plan.changes().stream()
+                .filter(deletes.negate())
+                .limit(SHOWN_MAX - changes.size())
+                .forEach(changes::add);
+        return new PlanSummary(
+                planned.revision(),
+                planned.seen(),
+                planned.restricted(),
+                plan.count(),
+                changes,
+                plan.leftOut().stream().limit(SHOWN_MAX).toList(),
+                plan.leftOut().stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        left -> left.conflict().kind(),
+                                        TreeMap::new,
+                                        Collectors.counting())),
+                plan.leftAlone().stream().limit(SHOWN_MAX).toList(),
+                plan.leftAlone().stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        Plan.LeftAlone::reason, Collectors.counting())),
+                plan.advice(),
+                plan.marked().map(KeyValue::getKey),
+                plan.shortage());
+    }
+}

@@ -1,0 +1,39 @@
+package io.metastore.node.undo;
+
+import com.google.protobuf.ByteString;
+import io.metastore.api.etcdserverpb.PutRequest;
+import io.metastore.node.access.Caller;
+import io.metastore.undo.plan.Permits;
+import io.metastore.undo.plan.Plan;
+import io.metastore.undo.plan.Planner;
+import java.util.Optional;
+
+/** Makes the plan of a job, on its thread. */
+public interface Planning {
+
+    Permits permits();
+
+    Planned plan(Planner.Setting setting, Caller caller);
+
+    /**
+     * A plan, and how it came about.
+     *
+     * @param revision the one that it goes back to
+     * @param seen the one that it has compared with
+     * @param restricted whether keys were passed over that the caller may not read or write
+     * @param forbidden whether it has keys that the caller may not write
+     * @param next the first key that the plan had no room for
+     */
+    record Planned(
+            Plan plan,
+            long revision,
+            long seen,
+            boolean restricted,
+            boolean forbidden,
+            Optional<ByteString> next) {}
+
+    static boolean mayWrite(Caller caller, ByteString key) {
+        return caller.refusal(check -> check.put(PutRequest.newBuilder().setKey(key).build()))
+                == null;
+    }
+}

@@ -1,0 +1,237 @@
+package io.metastore.node.undo;
+
+import com.google.common.collect.Iterables;
+import io.metastore.api.EtcdError;
+import io.metastore.node.access.Caller;
+import io.metastore.node.access.RequestKind;
+import io.metastore.node.runtime.Failures;
+import io.metastore.undo.plan.Plan;
+import io.metastore.undo.plan.PlanFile;
+import io.metastore.undo.plan.Planner;
+import io.metastore.undo.plan.Progress;
+import io.metastore.undo.plan.RestoreCount;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One undo on this member: its plan, and how far that is written. It is in no replicated state. Any
+ * thread.
+ */
+public final class UndoJob {
+
+    /** In the order in which a job goes through them, up to one of the last three. */
+    public enum State {
+        PLANNING,
+        PLANNED,
+        WRITING,
+        /** All is written, and has stayed. */
+        DONE,
+        /** Keys were left out, or have not become as planned. */
+        INCOMPLETE,
+        /** It may be half done. */
+        FAILED
+    }
+
+    /** What it is at one moment. A part is null until it exists. */
+    public record View(
+            String id,
+            State state,
+            @Nullable PlanSummary plan,
+            @Nullable Result result,
+            @Nullable Throwable failure) {}
+
+    /** How far it has come. It has only the first setbacks. */
+    public record Result(RestoreCount done, List<Progress.Setback> setbacks, int setbackCount) {
+        static Result of(Progress progress) {
+            List<Progress.Setback> all = progress.setbacks();
+            return new Result(
+                    progress.done(),
+                    all.stream().limit(PlanSummary.SHOWN_MAX).toList(),
+                    all.size());
+        }
+    }
+
+    /**
+     * The caller's word that the plan is to be written.
+     *
+     * @param partial although it leaves keys out
+     * @param force although the quota seems too small
+     */
+    public record Consent(boolean partial, boolean force) {}
+
+    private final String id;
+    private final MemberStore store;
+    private final Executor threads;
+    private final JobSpace space;
+    private final PlanFile file;
+
+    private State state = State.PLANNING;
+    private Planning.@Nullable Planned planned;
+    private @Nullable PlanSummary summary;
+    private @Nullable Progress progress;
+    private @Nullable Result result;
+    private @Nullable Throwable failure;
+
+    /** Completes when it is next neither planning nor writing. */
+    private CompletableFuture<Void> settled = new CompletableFuture<>();
+
+    UndoJob(String id, MemberStore store, Executor threads, JobSpace space) {
+        this.id = id;
+        this.store = store;
+        this.threads = threads;
+        this.space = space;
+        file = new PlanFile(space);
+    }
+
+    boolean belongsTo(Caller other) {
+        Caller own = store.caller();
+        return own.principal().user().equals(other.principal().user())
+                && own.hasEntered() == other.hasEntered();
+    }
+
+    /** With a consent, it goes on to write. */
+    void plan(Planning planning, @Nullable Consent consent) {
+        inThread(
+                () -> {
+                    Planning.Planned made =
+                            planning.plan(
+                                    new Planner.Setting(store, planning.permits(), space, file),
+                                    store.caller());
+                    PlanSummary first = PlanSummary.of(made);
+                    synchronized (this) {
+                        if (state != State.PLANNING) {
+                            return;
+                        }
+                        planned = made;
+                        summary = first;
+                        state = State.PLANNED;
+                        if (consent == null) {
+                            settled.complete(null);
+                        } else {
+                            run(consent);
+                        }
+                    }
+                });
+    }
+
+    /**
+     * Begins to write, unless it has begun already.
+     *
+     * @throws RuntimeException the reason for which nothing is written
+     */
+    public synchronized void run(Consent consent) {
+        if (state == State.PLANNING) {
+            throw new UndoRefusedException(
+                    "the plan is not made yet; wait for the state \"planned\"");
+        }
+        if (state != State.PLANNED) {
+            return;
+        }
+        Plan plan = Objects.requireNonNull(planned).plan();
+        requireWritable(
+                planned, Objects.requireNonNull(summary).shortage(), consent, store.caller());
+        var writing = new Progress(new Progress.Listener() {});
+        progress = writing;
+        state = State.WRITING;
+        settled = settled.isDone() ? new CompletableFuture<>() : settled;
+        inThread(
+                () -> {
+                    plan.carryOut(writing);
+                    end(
+                            plan.leftOut().isEmpty() && writing.isFaultless()
+                                    ? State.DONE
+                                    : State.INCOMPLETE,
+                            null);
+                });
+    }
+
+    /** Refuses what would fail halfway, or would pass for a whole undo without being one. */
+    static void requireWritable(
+            Planning.Planned planned,
+            Optional<Plan.Shortage> shortage,
+            Consent consent,
+            Caller caller) {
+        caller.admit(RequestKind.WRITE);
+        if (planned.forbidden()) {
+            throw EtcdError.PERMISSION_DENIED.exception();
+        }
+        Plan.LeftOut first = Iterables.getFirst(planned.plan().leftOut(), null);
+        if (first != null && !consent.partial) {
+            throw new UndoRefusedException(
+                    "this request has changed nothing, because %s has the conflict %s: %s. The plan lists all conflicts. Name them in \"override\", or set \"partial\" to write only the other keys"
+                            .formatted(
+                                    first.change().key().toStringUtf8(),
+                                    first.conflict().kind(),
+                                    first.conflict().reason()));
+        }
+        if (shortage.isPresent() && !consent.force) {
+            throw new UndoRefusedException(shortage.get());
+        }
+    }
+
+    private void inThread(Runnable work) {
+        CompletableFuture.runAsync(work, threads)
+                .whenComplete(
+                        (done, thrown) -> {
+                            if (thrown != null) {
+                                end(State.FAILED, Failures.cause(thrown));
+                            }
+                        });
+    }
+
+    /** Stops it, and gives back what it has taken. */
+    void discard() {
+        store.stop();
+        end(State.FAILED, new CancellationException());
+    }
+
+    private synchronized void end(State last, @Nullable Throwable cause) {
+        if (hasEnded()) {
+            return;
+        }
+        state = last;
+        failure = cause;
+        result = progress == null ? null : Result.of(progress);
+        progress = null;
+        planned = null;
+        space.close();
+        settled.complete(null);
+        file.close();
+    }
+
+    synchronized boolean hasEnded() {
+        return state == State.DONE || state == State.INCOMPLETE || state == State.FAILED;
+    }
+
+    public synchronized State state() {
+        return state;
+    }
+
+    public synchronized View view() {
+        return new View(
+                id, state, summary, progress == null ? result : Result.of(progress), failure);
+    }
+
+    /** Completes when it is neither planning nor writing, or after a time. */
+    public synchronized CompletionStage<Void> settled(long millisMax) {
+        return settled.copy().completeOnTimeout(null, millisMax, TimeUnit.MILLISECONDS);
+    }
+
+    /** Reads a part of the plan, which may come from the disk. */
+    public synchronized <T> CompletionStage<T> read(Function<Plan, T> part) {
+        if (planned == null) {
+            throw new UndoRefusedException(
+                    "a plan has items only from the state \"planned\" until it is written");
+        }
+        Plan plan = planned.plan();
+        return CompletableFuture.supplyAsync(() -> part.apply(plan), threads);
+    }
+}

@@ -1,0 +1,87 @@
+package io.metastore.undo.plan;
+
+import com.google.protobuf.ByteString;
+import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.undo.objects.RestoreChecks;
+import io.metastore.undo.store.Difference;
+import io.metastore.undo.store.Past;
+import java.util.Iterator;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Plans the way back to the keys of one moment. Used once. */
+public final class Moment {
+
+    /** What becomes of a key that differs. */
+    public enum Wish {
+        WRITE,
+        KEEP,
+        /** It was deleted, and has got another value since. */
+        RECREATED
+    }
+
+    private final Scope scope;
+    private final Past past;
+    private final Planner planner;
+    private boolean foundKeys;
+    private @Nullable ByteString next;
+
+    /**
+     * @param returning whether a key of the scope comes back if its object is lost
+     */
+    public Moment(
+            Planner.Setting setting, Scope scope, Past past, Predicate<ByteString> returning) {
+        this.scope = scope;
+        this.past = past;
+        planner =
+                new Planner(
+                        setting,
+                        past,
+                        key -> scope.contains(key) && returning.test(key),
+                        conflict -> false);
+    }
+
+    /** The wish for what is deleted, or being deleted, and for nothing else. */
+    public static Wish onlyDeleted(Difference pair) {
+        return pair.after().isEmpty() || Planner.isBeingDeleted(pair) ? Wish.WRITE : Wish.KEEP;
+    }
+
+    /**
+     * Compares the past with the present.
+     *
+     * @param wishes is asked in the order of the keys
+     * @param keysMax the plan ends after so many keys, unless it has objects of Kubernetes, which
+     *     are ordered together
+     */
+    public Plan plan(Past present, Function<Difference, Wish> wishes, int keysMax) {
+        Iterator<KeyValue> now = scope.keysIn(present, true);
+        for (Difference pair : Difference.pairs(scope.keysIn(past, true), now)) {
+            foundKeys = true;
+            if (pair.isUntouched()) {
+                continue;
+            }
+            if (planner.size() >= keysMax && !planner.sawObjects()) {
+                next = pair.key();
+                break;
+            }
+            switch (pair.isNone() ? Wish.KEEP : wishes.apply(pair)) {
+                case WRITE -> planner.want(pair);
+                case KEEP -> planner.keep(pair);
+                case RECREATED -> planner.wantDespite(pair, RestoreChecks.RECREATED);
+            }
+        }
+        return planner.finish(scope);
+    }
+
+    /** Whether the scope has a key now, or had one then. */
+    public boolean foundKeys() {
+        return foundKeys;
+    }
+
+    /** The first key that the plan had no room for. */
+    public Optional<ByteString> next() {
+        return Optional.ofNullable(next);
+    }
+}

@@ -1,0 +1,306 @@
+package io.metastore.undo.plan;
+
+import com.google.protobuf.ByteString;
+import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.undo.objects.Advice;
+import io.metastore.undo.objects.Conflict;
+import io.metastore.undo.objects.Handling;
+import io.metastore.undo.objects.LivingObjects;
+import io.metastore.undo.objects.RestoreChecks;
+import io.metastore.undo.objects.RunningControllers;
+import io.metastore.undo.objects.StoredObject;
+import io.metastore.undo.store.Difference;
+import io.metastore.undo.store.Fault;
+import io.metastore.undo.store.Past;
+import io.metastore.undo.store.Store;
+import io.metastore.undo.store.StoreKeys;
+import io.metastore.undo.store.Workspace;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sorts keys into the steps of a plan, conflicts, and owner references to add. It gets each key
+ * once, in order, with the version that it should have and the one that it has. Used once.
+ */
+public final class Planner {
+
+    /** The key of a Lease of Kubernetes, which may be encrypted. */
+    private static final Pattern LEASE = Pattern.compile(".*/leases/[^/]+/[^/]+");
+
+    /** About what memory a step takes, with its places in the lists of the waves. */
+    private static final long STEP_BYTES = 80;
+
+    /** About what the checks remember of one version of an object, without its owners. */
+    private static final long OBJECT_BYTES = 750;
+
+    /** About what an owner takes, or a key that is left out, without its name. */
+    private static final long ENTRY_BYTES = 200;
+
+    /** How far the beginning of a deletion is looked for. */
+    private static final int MARKED_VERSIONS_MAX = 100;
+
+    /** Where a plan is made and kept, and what it may do. Who made the file closes it. */
+    public record Setting(Store store, Permits permits, Workspace workspace, PlanFile file) {}
+
+    private final Store store;
+    private final Permits permits;
+    private final Workspace workspace;
+    private final PlanFile file;
+    private final RunningControllers controllers;
+    private final Conflicts conflicts;
+    private final OwnerLinks links;
+    private final List<Step> steps = new ArrayList<>();
+    private final List<Plan.LeftAlone> leftAlone = new ArrayList<>();
+    private final Set<Advice> adviceOfKept = new HashSet<>();
+    private final Map<Long, Boolean> leases = new HashMap<>();
+    private boolean sawObjects;
+
+    /**
+     * @param planned whether a key comes back if its object is lost
+     * @param tolerated accepts the conflicts that leave no key out although they are not overridden
+     */
+    public Planner(
+            Setting setting,
+            Past past,
+            Predicate<ByteString> planned,
+            Predicate<Conflict> tolerated) {
+        store = setting.store;
+        permits = setting.permits;
+        workspace = setting.workspace;
+        file = setting.file;
+        controllers =
+                new RunningControllers(
+                        new KubernetesObjects(past),
+                        new KubernetesObjects(new StoreKeys(store, 0)),
+                        key -> planned.test(ByteString.copyFromUtf8(key)),
+                        store.now());
+        conflicts =
+                new Conflicts(
+                        store, new RestoreChecks(controllers, permits.overridden(), tolerated));
+        links = new OwnerLinks(store);
+    }
+
+    /** Adds a key that should get its earlier version, as far as that does no harm. */
+    public void want(Difference pair) {
+        Difference change = ofLiving(pair);
+        KeyValue old = change.before().orElse(KeyValue.getDefaultInstance());
+        long present = change.after().map(KeyValue::getLease).orElse(0L);
+        // An owner may have taken a new lease, while the old one is about to end.
+        if (change.isNone() || (change.hasOneValue() && old.getLease() != 0 && present != 0)) {
+            keep(pair);
+        } else if (isHeld(change) && !permits.leasedKeys()) {
+            leaveAlone(change, Plan.LeftAlone.Reason.HELD);
+            keep(pair);
+        } else if (old.getLease() == 0 || leases.computeIfAbsent(old.getLease(), this::hasLease)) {
+            add(change, false);
+        } else if (!change.hasOneValue() && permits.endedLeases().include(old)) {
+            add(
+                    new Difference(
+                            Optional.of(old.toBuilder().setLease(present).build()), change.after()),
+                    present == 0);
+        } else if (!change.hasOneValue()) {
+            leaveAlone(change, Plan.LeftAlone.Reason.LEASE_ENDED);
+        }
+    }
+
+    /** Adds a key that the user wants only if a conflict is overridden. */
+    public void wantDespite(Difference pair, Conflict conflict) {
+        if (permits.overridden().contains(conflict.kind())) {
+            want(pair);
+            return;
+        }
+        StoredObject then = objectOf(pair.before());
+        StoredObject now = objectOf(pair.after());
+        workspace.takeHeap(ENTRY_BYTES + pair.key().size());
+        conflicts.leaveOut(pair, then, then != null && then.isLost(now), conflict);
+        if (then != null) {
+            conflicts.skip(then, now);
+        }
+    }
+
+    /** Adds a key that keeps its present value. */
+    public void keep(Difference pair) {
+        StoredObject then = objectOf(pair.before());
+        if (then == null) {
+            return;
+        }
+        StoredObject now = pair.after().map(StoredObject::of).orElse(null);
+        conflicts.skip(then, now);
+        if (now == null) {
+            return;
+        }
+        String key = pair.key().toStringUtf8();
+        controllers.restartFor(key, then, now).ifPresent(adviceOfKept::add);
+        List<Handling.Owner> owners = controllers.unlinkedOwners(key, then, now);
+        if (!owners.isEmpty()) {
+            links.add(new OwnerLinks.Link(pair.key(), file.add(pair), owners, /* kept= */ true));
+        }
+    }
+
+    /** How many keys the plan lists so far. */
+    int size() {
+        return steps.size() + conflicts.leftOut.size() + leftAlone.size();
+    }
+
+    /** Whether a key so far had an object of Kubernetes, whose turn depends on the others. */
+    boolean sawObjects() {
+        return sawObjects;
+    }
+
+    /**
+     * Call it after the last key.
+     *
+     * @param scope has all keys of the plan, and is read again after they are written
+     */
+    public Plan finish(Scope scope) {
+        conflicts.removeDoomed(steps, file);
+        for (Step step : steps) {
+            List<Handling.Owner> owners = step.handling().laterOwners();
+            if (!owners.isEmpty()) {
+                links.add(
+                        new OwnerLinks.Link(
+                                file.read(step.place()).key(),
+                                step.place(),
+                                owners,
+                                /* kept= */ false));
+            }
+        }
+        links.forgetOwners(conflicts::staysAbsent);
+        List<Advice> advice =
+                Advice.summary(
+                        Stream.concat(
+                                steps.stream().flatMap(step -> step.handling().advice().stream()),
+                                adviceOfKept.stream()));
+        return new Plan(
+                store, scope, new Plan.Writes(file, steps, links, conflicts), leftAlone, advice);
+    }
+
+    /**
+     * An object that only waits for its finalizers, or for its containers to end, counts as
+     * deleted.
+     */
+    public static boolean isBeingDeleted(Difference pair) {
+        StoredObject then = pair.before().map(StoredObject::of).orElse(null);
+        return then != null
+                && pair.after().map(StoredObject::of).filter(then::isEndingAs).isPresent();
+    }
+
+    /** An object that still exists keeps what Kubernetes has recorded in it. */
+    private Difference ofLiving(Difference pair) {
+        if (pair.before().isEmpty() || pair.after().isEmpty() || pair.hasOneValue()) {
+            return pair;
+        }
+        KeyValue present = pair.after().get();
+        ByteString wanted = pair.before().get().getValue();
+        StoredObject then = StoredObject.of(pair.before().get());
+        StoredObject now = StoredObject.of(present);
+        if (then == null || now == null) {
+            return pair;
+        }
+        if (then.isAllocationTable() && now.isAllocationTable()) {
+            return pair.withValueBefore(LivingObjects.joinTables(wanted, present.getValue()));
+        }
+        if (!then.isMergeableWith(now)) {
+            return pair;
+        }
+        ByteString recorded =
+                then.isEndingAs(now)
+                        ? lastUnmarked(present, then)
+                                .map(last -> LivingObjects.withRecordOf(wanted, last))
+                                .orElse(wanted)
+                        : wanted;
+        return pair.withValueBefore(LivingObjects.setBack(recorded, present.getValue()));
+    }
+
+    /** The value of an object just before its deletion began; empty if that is compacted. */
+    private Optional<ByteString> lastUnmarked(KeyValue marked, StoredObject object) {
+        KeyValue version = marked;
+        try {
+            for (int i = 0; i < MARKED_VERSIONS_MAX; i++) {
+                version =
+                        new StoreKeys(store, version.getModRevision() - 1)
+                                .get(marked.getKey())
+                                .orElse(KeyValue.getDefaultInstance());
+                StoredObject earlier = StoredObject.of(version);
+                if (earlier == null || !earlier.isMergeableWith(object)) {
+                    break;
+                }
+                if (!earlier.isBeingDeleted()) {
+                    return Optional.of(version.getValue());
+                }
+            }
+        } catch (RuntimeException e) {
+            Fault.COMPACTED.expect(e);
+        }
+        return Optional.empty();
+    }
+
+    /** Whether a program may rely on the present key as on a lock. */
+    private static boolean isHeld(Difference pair) {
+        return pair.after()
+                        .filter(
+                                now ->
+                                        now.getLease() != 0
+                                                || (LEASE.matcher(now.getKey().toStringUtf8())
+                                                                .matches()
+                                                        && StoredObject.of(now) != null))
+                        .isPresent()
+                && !isBeingDeleted(pair);
+    }
+
+    private boolean hasLease(long id) {
+        workspace.takeHeap(STEP_BYTES);
+        return store.hasLease(id);
+    }
+
+    private void leaveAlone(Difference change, Plan.LeftAlone.Reason reason) {
+        workspace.takeHeap(STEP_BYTES + change.key().size());
+        leftAlone.add(new Plan.LeftAlone(change.key(), reason));
+    }
+
+    private void add(Difference change, boolean leaseEnded) {
+        StoredObject then = objectOf(change.before());
+        StoredObject now = objectOf(change.after());
+        workspace.takeHeap(STEP_BYTES);
+        if (conflicts.admit(change, then, now)) {
+            // The present value of an object tells later whether more than its status has changed.
+            long place =
+                    file.add(
+                            now != null
+                                    ? change
+                                    : new Difference(
+                                            change.before(),
+                                            change.after()
+                                                    .map(
+                                                            one ->
+                                                                    one.toBuilder()
+                                                                            .clearValue()
+                                                                            .build())));
+            steps.add(
+                    Step.of(
+                            place,
+                            change,
+                            then,
+                            controllers.handling(change.key().toStringUtf8(), then, now),
+                            leaseEnded));
+        }
+    }
+
+    private @Nullable StoredObject objectOf(Optional<KeyValue> version) {
+        StoredObject object = version.map(StoredObject::of).orElse(null);
+        if (object != null) {
+            sawObjects = true;
+            workspace.takeHeap(OBJECT_BYTES + ENTRY_BYTES * object.owners().size());
+        }
+        return object;
+    }
+}

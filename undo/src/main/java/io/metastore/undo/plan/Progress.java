@@ -1,0 +1,98 @@
+package io.metastore.undo.plan;
+
+import com.google.common.collect.DiscreteDomain;
+import com.google.common.collect.ImmutableRangeSet;
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
+import com.google.common.collect.TreeRangeSet;
+import com.google.protobuf.ByteString;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** How far a plan has been carried out. One thread writes it, and any may read it. */
+public final class Progress {
+
+    /** A key that has not become as planned. */
+    public record Setback(ByteString key, Kind kind, String reason) {
+
+        /** What has become of it. */
+        public enum Kind {
+            /** Somebody else has changed it, so it was not written. */
+            CHANGED,
+            /** Its address is taken, or what it needs has not come back, so it was not written. */
+            HELD_BACK,
+            /** It lacks owner references. */
+            UNLINKED,
+            /** It is an object of Kubernetes that was written, and has not stayed. */
+            LOST,
+            /**
+             * The same for another key. That is no failure: the jobs in a queue are meant to go at
+             * once.
+             */
+            CONSUMED
+        }
+    }
+
+    /** Learns on the writing thread what happens. */
+    public interface Listener {
+        default void advanced(RestoreCount done) {}
+
+        default void setBack(Setback setback) {}
+
+        /** Whether to repeat a write that the store has refused. The plan is kept meanwhile. */
+        default boolean triesAgain(RuntimeException refusal) {
+            return false;
+        }
+    }
+
+    final Listener listener;
+    private final Map<ByteString, Setback> setbacks = new LinkedHashMap<>();
+    private final RangeSet<Long> revisions = TreeRangeSet.create();
+    private volatile RestoreCount done = RestoreCount.NONE;
+
+    public Progress(Listener listener) {
+        this.listener = listener;
+    }
+
+    /** The keys that were written, without the objects that have not stayed. */
+    public RestoreCount done() {
+        return done;
+    }
+
+    public synchronized List<Setback> setbacks() {
+        return List.copyOf(setbacks.values());
+    }
+
+    public synchronized boolean isUnwritten(ByteString key) {
+        Setback setback = setbacks.get(key);
+        return setback != null
+                && (setback.kind == Setback.Kind.CHANGED || setback.kind == Setback.Kind.HELD_BACK);
+    }
+
+    /** Whether no key has failed so far. */
+    public synchronized boolean isFaultless() {
+        return setbacks.values().stream().allMatch(one -> one.kind == Setback.Kind.CONSUMED);
+    }
+
+    /** The revisions that the undo has made, as far as the store has confirmed them. */
+    public synchronized RangeSet<Long> revisions() {
+        return ImmutableRangeSet.copyOf(revisions);
+    }
+
+    synchronized void wrote(long revision) {
+        revisions.add(Range.singleton(revision).canonical(DiscreteDomain.longs()));
+    }
+
+    synchronized void count(long restored, long deleted) {
+        done = new RestoreCount(done.restored() + restored, done.deleted() + deleted);
+    }
+
+    void add(ByteString key, Setback.Kind kind, String reason) {
+        var setback = new Setback(key, kind, reason);
+        synchronized (this) {
+            setbacks.put(key, setback);
+        }
+        listener.setBack(setback);
+    }
+}

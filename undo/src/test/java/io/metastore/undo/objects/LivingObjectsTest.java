@@ -1,0 +1,103 @@
+package io.metastore.undo.objects;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnknownFieldSet;
+import io.metastore.kubernetes.Samples;
+import io.metastore.undo.kubectl.ObjectContent;
+import io.metastore.undo.objects.ObjectFields.Items;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** With objects in protobuf, as a real API server has stored them. */
+final class LivingObjectsTest {
+
+    private static ByteString stored(String kind) throws IOException {
+        try (InputStream in = Samples.class.getResourceAsStream(kind + ".value")) {
+            return ByteString.readFrom(in);
+        }
+    }
+
+    private static JsonNode json(ByteString value) {
+        return ObjectContent.of(value).json();
+    }
+
+    private static ByteString edited(ByteString value, Consumer<ObjectFields<?>> edit) {
+        ObjectFields<?> object = ObjectFields.of(value);
+        edit.accept(object);
+        return object.value();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"deployment", "cronjob"})
+    void the_spec_goes_back_and_the_record_stays(String kind) throws IOException {
+        ByteString whole = stored(kind);
+        ByteString then =
+                edited(
+                        whole,
+                        object -> {
+                            object.remove("status");
+                            object.remove(
+                                    Items.ANNOTATIONS, name -> name.startsWith("deployment."));
+                        });
+        ByteString now =
+                edited(
+                        whole,
+                        object -> {
+                            object.remove("spec");
+                            object.setGeneration(7);
+                        });
+        ObjectNode expected = json(whole).deepCopy();
+        expected.withObjectProperty("metadata").put("generation", 8);
+
+        assertThat(json(LivingObjects.setBack(then, now)).toString())
+                .isEqualTo(expected.toString());
+        assertThat(LivingObjects.setBack(then, whole)).isEqualTo(whole);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pod,nodeName", "node,podCIDR"})
+    void what_is_allocated_stays(String kind, String field) throws IOException {
+        ByteString then = edited(stored(kind), object -> object.remove("spec", field));
+        ByteString now = edited(stored(kind), object -> object.remove("metadata", "labels"));
+
+        JsonNode back = json(LivingObjects.setBack(then, now));
+        assertThat(back.get("spec")).isEqualTo(json(stored(kind)).get("spec"));
+        assertThat(back.at("/metadata/labels")).isEqualTo(json(then).at("/metadata/labels"));
+    }
+
+    private static ByteString table(int bits) {
+        Function<String, UnknownFieldSet.Field> text =
+                one -> ProtobufFields.fieldOf(ByteString.copyFromUtf8(one));
+        var kind =
+                UnknownFieldSet.newBuilder()
+                        .addField(1, text.apply("v1"))
+                        .addField(2, text.apply("RangeAllocation"));
+        var table =
+                UnknownFieldSet.newBuilder()
+                        .addField(2, text.apply("30000-32767"))
+                        .addField(3, text.apply(Character.toString(bits)));
+        return ByteString.copyFromUtf8("k8s\0")
+                .concat(
+                        UnknownFieldSet.newBuilder()
+                                .addField(1, ProtobufFields.fieldOf(kind.build().toByteString()))
+                                .addField(2, ProtobufFields.fieldOf(table.build().toByteString()))
+                                .build()
+                                .toByteString());
+    }
+
+    @Test
+    void a_table_of_node_ports_keeps_those_of_both_moments() {
+        assertThat(StoredObject.of(table(1), 0)).matches(StoredObject::isAllocationTable);
+        assertThat(LivingObjects.joinTables(table(0b011), table(0b110))).isEqualTo(table(0b111));
+    }
+}
