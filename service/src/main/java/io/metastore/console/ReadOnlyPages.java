@@ -1,5 +1,6 @@
 package io.metastore.console;
 
+import io.metastore.rest.exchange.Exchange;
 import io.metastore.rest.routing.SessionCookie;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;
@@ -8,6 +9,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Refuses what the pages of a read-only console would write. It looks at all requests before
@@ -21,14 +23,21 @@ public final class ReadOnlyPages implements Handler<RoutingContext> {
     /** Paths that change nothing with any method, apart from the session itself. */
     private static final Set<String> HARMLESS = Set.of("/api/v1/session", "/api/v1/watch");
 
+    /** Makes or forgets the plan of an undo. Its endpoint refuses a body that also runs it. */
+    private static final Pattern PLAN =
+            Pattern.compile("POST /api/v1/undo|DELETE /api/v1/undo/\\p{XDigit}+");
+
     @Override
     public void handle(RoutingContext routing) {
         HttpServerRequest request = routing.request();
         boolean ownPage = request.headers().contains(SessionCookie.PAGE_HEADER);
-        if (ownPage && !READS.contains(request.method()) && !HARMLESS.contains(request.path())) {
-            refuse(request);
-        } else {
+        if (!ownPage || READS.contains(request.method()) || HARMLESS.contains(request.path())) {
             routing.next();
+        } else if (PLAN.matcher(request.method() + " " + request.path()).matches()) {
+            Exchange.markReadOnly(routing);
+            routing.next();
+        } else {
+            refuse(request);
         }
     }
 

@@ -94,6 +94,17 @@ final class WiringIT {
         assertThat(send("GET", "/kv/other", "").body()).isEqualTo("1");
     }
 
+    @Test
+    void a_read_only_console_plans_an_undo_and_does_not_run_it() throws Exception {
+        String[] page = {"Metastore-Console", "1", "Content-Type", "application/json"};
+        String body = "{\"key\":\"planned\",\"revision\":1,\"run\":%s}";
+
+        assertThat(send("POST", "/api/v1/undo?wait=60s", body.formatted(false), page).body())
+                .contains("\"state\":\"planned\"");
+        assertThat(send("POST", "/api/v1/undo", body.formatted(true), page).body())
+                .contains("PERMISSION_DENIED", "read-only");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -187,6 +187,9 @@ final class ConsoleRoutesTest {
         "POST,   /api/v1/users,      403",
         "POST,   /api/v1/restore,    403",
         "GET,    /api/v1/restore,    299",
+        "POST,   /api/v1/undo,       299",
+        "DELETE, /api/v1/undo/0a,    299",
+        "POST,   /api/v1/undo/0a/run, 403",
         "POST,   /api/v1/session,    299",
         "GET,    /kv/a,              299"
     })

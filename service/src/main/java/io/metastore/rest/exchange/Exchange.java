@@ -30,6 +30,7 @@ public final class Exchange {
     private static final Pattern REQUEST_ID = Pattern.compile("[!-~]{1,128}");
 
     private static final String PASSED_ON = Exchange.class.getName();
+    private static final String READ_ONLY = PASSED_ON + ".readOnly";
 
     private final RoutingContext routing;
     private final Context context;
@@ -83,6 +84,15 @@ public final class Exchange {
     /** Whether a request has been here, and is on its way to a later route. */
     public static boolean isPassedOn(RoutingContext routing) {
         return routing.get(PASSED_ON, false);
+    }
+
+    /** Marks a request of a read-only console whose body decides whether it writes. */
+    public static void markReadOnly(RoutingContext routing) {
+        routing.put(READ_ONLY, true);
+    }
+
+    public boolean isReadOnly() {
+        return routing.get(READ_ONLY, false);
     }
 
     public HttpServerRequest request() {

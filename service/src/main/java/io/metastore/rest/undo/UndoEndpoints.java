@@ -69,6 +69,10 @@ public record UndoEndpoints(UndoJobs jobs) {
                             Permits permits = input.permits(Permits.EndedLeases.NONE);
                             UndoJob.Consent consent = input.consent();
                             boolean runs = body.flag("run");
+                            if (runs && call.exchange().isReadOnly()) {
+                                throw ProblemCode.PERMISSION_DENIED.exception(
+                                        "the console of this member is read-only");
+                            }
                             Planning planning =
                                     input.moment(
                                             Range.required(body::bytes),
