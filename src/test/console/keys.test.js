@@ -144,27 +144,6 @@ test('without a leader, the keys are there and nothing can be changed', async t 
   assert.equal(await page.getByRole('button', {name: /Edit|Delete/}).count(), 0);
 });
 
-test('an export contains every byte, and an import leaves existing keys alone', async t => {
-  const {page, store, open} = await openConsole(t);
-  await store.put('/file/a', 'one\r\ntwo');
-  await store.put('/file/b\x00', '2');
-  await open('keys', '/file/');
-  await page.getByText('More', {exact: true}).click();
-  await page.getByRole('button', {name: 'Export'}).click();
-  const download = page.waitForEvent('download');
-  await page.getByRole('button', {name: 'Save file'}).click();
-  const file = await (await download).path();
-  await page.getByRole('dialog').waitFor({state: 'detached'});
-  await store.del('/file/b\x00');
-  await store.put('/file/a', 'newer');
-  await page.getByText('More', {exact: true}).click();
-  await page.getByRole('button', {name: 'Import'}).click();
-  await page.getByLabel('File').setInputFiles(file);
-  await page.getByRole('dialog').getByRole('button', {name: 'Import'}).click();
-  await page.getByText('1 key written. 1 key existed already.').waitFor();
-  assert.deepEqual([await store.get('/file/a'), await store.get('/file/b\x00')], ['newer', '2']);
-});
-
 test('the keyboard leads through a long list and back', async t => {
   const {page, store, open} = await openConsole(t);
   const operations = Array.from({length: 100}, (_, at) => ({op: 'put', key: `/long/${at + 100}`, value: 'x'}));

@@ -72,6 +72,16 @@ export async function startCluster(size = 1, options = []) {
 }
 
 /**
+ * Runs a command of MetaStore to its end.
+ *
+ * @param {string[]} words
+ * @returns {Promise<{code: number, stdout: string, stderr: string}>}
+ */
+export const runCommand = words => new Promise(resolve => {
+  execFile(LAUNCHER, words, {env}, (failure, stdout, stderr) => resolve({code: failure?.code ?? 0, stdout, stderr})).stdin.end();
+});
+
+/**
  * Runs a command of MetaStore that is no member.
  *
  * @param {string[]} words

@@ -1,4 +1,6 @@
 // A client of a member beside the console: the second writer, and the judge of what the console did.
+import {runCommand} from './members.js';
+
 const JSON_TYPE = {'Content-Type': 'application/json'};
 
 export const base64 = text => Buffer.from(text).toString('base64url');
@@ -36,6 +38,31 @@ export class Store {
   async get(key) {
     const response = await fetch(`${this.url}/kv?key64=${base64(key)}`, {headers: this.headers});
     return response.status === 404 ? null : response.text();
+  }
+
+  /** @returns {Promise<{key: string, value: string, lease?: string, modRevision: number}[]>} */
+  async entries(prefix) {
+    const response = await this.#send(`/api/v1/keys?prefix64=${base64(prefix)}`, {headers: {Accept: 'application/x-ndjson'}});
+    return (await response.text()).trim().split('\n').map(line => JSON.parse(line)).filter(({end}) => !end);
+  }
+
+  /** The values in a folder by the rest of their keys. */
+  async below(prefix) {
+    return Object.fromEntries((await this.entries(prefix)).map(({key, value}) => [key.slice(prefix.length), value]));
+  }
+
+  /** @returns {Promise<string>} the ID of a lease that outlasts the test */
+  async grant() {
+    return (await this.post('/api/v1/leases', {ttl: 3600})).data.id;
+  }
+
+  async revoke(lease) {
+    await this.#send(`/api/v1/leases/${lease}`, {method: 'DELETE'});
+  }
+
+  /** Runs a command against this member, and does not throw if it fails. */
+  command(...words) {
+    return runCommand([`--endpoints=${this.url}`, '--command-timeout=60s', ...words]);
   }
 
   async del(key) {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import {answer, checkAccessibility, openConsole, test} from './harness.js';
+import {checkAccessibility, openConsole, test} from './harness.js';
 import {until} from './members.js';
 
 const timeOf = async (store, revision) =>
@@ -204,31 +204,4 @@ test('a plan warns of objects that cannot be read or were being deleted', async 
   await dialog.getByText('already deleting /warned/pods/shop/a').waitFor();
   await dialog.getByLabel('can still decrypt').check();
   await dialog.getByText('Stop kube-controller-manager').waitFor();
-});
-
-test('objects of Kubernetes are not imported below an API server', async t => {
-  const {page, store, open} = await openConsole(t);
-  const forbidden = Buffer.from('/imported/pods/namespaces/kube-system').toString('base64url');
-  await answer(page, new RegExp(forbidden), 403, {code: 'PERMISSION_DENIED'});
-  await open('keys', '/imported/');
-  await page.getByText('More', {exact: true}).click();
-  await page.getByRole('button', {name: 'Import'}).click();
-  const dialog = page.getByRole('dialog');
-  const values = {json: object('a'), protobuf: 'k8s\0', encrypted: 'k8s:enc:', cbor: '\xd9\xd9\xf7\xa2JapiVersionBv1Hmetadata\xa1CuidAa'};
-  for (const [name, value] of Object.entries(values)) {
-    await store.put(`/import-${name}/namespaces/kube-system`, object('system'));
-    const lines = [{key: '/imported/plain', value: '1'}, {key: `/import-${name}/pods/shop/a`, value64: btoa(value)}];
-    const buffer = Buffer.from(lines.map(line => JSON.stringify(line)).join('\n'));
-    await dialog.getByLabel('File').setInputFiles({name, mimeType: 'text/plain', buffer});
-    await dialog.getByRole('button', {name: 'Import'}).click();
-    await dialog.getByText(`may conflict with those in /import-${name}/`).waitFor();
-  }
-  await store.put('/imported/pods/shop/b', object('b'));
-  await store.put('/imported/namespaces/kube-system', 'no object');
-  const harmless = [{key: '/imported/pods/shop/a', value: object('a')}, {key: '/import-cbor/pods/shop/a', value64: btoa('\xd9\xd9\xf7\xa0')}];
-  const buffer = Buffer.from(harmless.map(line => JSON.stringify(line)).join('\n'));
-  await dialog.getByLabel('File').setInputFiles({name: 'harmless', mimeType: 'text/plain', buffer});
-  await dialog.getByRole('button', {name: 'Import'}).click();
-  await dialog.getByText('2 keys written.').waitFor();
-  await dialog.getByText('were not checked').waitFor();
 });

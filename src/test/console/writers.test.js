@@ -1,5 +1,5 @@
 // Somebody else writes while the user decides. Nothing is replaced or deleted that the user has not seen.
-// key.test.js and keys.test.js have the same for the editor, new keys and imports.
+// key.test.js, keys.test.js and import.test.js have the same for the editor, new keys and imports.
 import assert from 'node:assert/strict';
 import {openConsole, test} from './harness.js';
 

@@ -64,7 +64,8 @@ test('a level tells about a problem and goes on after it', async () => {
 
 test('lines of an export keep every byte', () => {
   const [key, value] = [Uint8Array.of(0, 255), utf8('a\r\n"')];
-  assert.deepEqual(readKeyLine(keyLine(key, value)), {key, value});
+  assert.deepEqual(readKeyLine(keyLine(key, value)), {key, value, leased: false});
+  assert.ok(readKeyLine(keyLine(key, value, '7f')).leased);
   assert.throws(() => readKeyLine('{"end": true}'), SyntaxError);
 });
 

@@ -38,6 +38,13 @@ export function Field({label, value, onInput, hint, problem, multiline, children
   </div>`;
 }
 
+/** @param {{label: any, checked: boolean, onChange: (checked: boolean) => void}} props */
+export function Check({label, checked, onChange}) {
+  return html`<label class="check">
+    <input type="checkbox" checked=${checked} onChange=${event => onChange(event.target.checked)} />${label}
+  </label>`;
+}
+
 /**
  * @param {{label: string, value: string, options: {value: string, text: string}[],
  *   onChange: (value: string) => void, quiet?: boolean}} props quiet hides the label from the eye

@@ -7,11 +7,8 @@ import {AsCommand} from '../../parts/command.js';
 import {Confirm} from '../../parts/dialog.js';
 import {save} from '../../parts/download.js';
 import {operands} from '../../parts/operands.js';
-import {eachLine, keyLine} from './key-lines.js';
+import {FILE_BYTES_MAX, eachLine, keyLine} from './key-lines.js';
 import {argument} from './place.js';
-
-/** The browser holds the file until it is complete. */
-const SIZE_MAX = 256 << 20;
 
 /** Reads all keys of one revision. The last line says that nothing is missing. */
 async function read({prefix, revision}, onProgress, signal) {
@@ -25,9 +22,9 @@ async function read({prefix, revision}, onProgress, signal) {
     const entry = JSON.parse(line);
     complete = entry.end === true;
     if (complete) return;
-    const written = keyLine(fromEntry(entry), fromEntry(entry, 'value'));
+    const written = keyLine(fromEntry(entry), fromEntry(entry, 'value'), entry.lease);
     size += written.length;
-    if (size > SIZE_MAX) throw new Problem({code: 'TOO_LARGE', detail: t('keys.exportTooLarge')});
+    if (size > FILE_BYTES_MAX) throw new Problem({code: 'TOO_LARGE', detail: t('keys.exportTooLarge')});
     lines.push(written);
     if (lines.length % 1000 === 0) onProgress({count: lines.length, size});
   });

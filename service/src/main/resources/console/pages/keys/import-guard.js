@@ -53,7 +53,7 @@ export async function requireNoApiServer(folders) {
       else if (problem.code !== 'KEY_NOT_FOUND') throw problem;
     });
     if (found && isObject(fromEntry(found.data, 'value'))) {
-      throw new Problem({code: 'CONFLICT', detail: t('keys.importKubernetes', {folder})});
+      throw new Problem({code: 'CONFLICT', detail: t('import.kubernetes', {folder})});
     }
   }
   return checked;

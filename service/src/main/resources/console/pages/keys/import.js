@@ -1,105 +1,142 @@
-import {html, useId, useState} from '../../lib.js';
-import {Problem, post} from '../../api/client.js';
+import {html, useId, useMemo, useState} from '../../lib.js';
 import {sentences, t} from '../../i18n/text.js';
-import {toEntry} from '../../parts/bytes.js';
+import {same, startsWith, textOf, utf8} from '../../parts/bytes.js';
 import {AsCommand} from '../../parts/command.js';
-import {Confirm} from '../../parts/dialog.js';
-import {possiblePrefixes, requireNoApiServer} from './import-guard.js';
-import {EncodingError, eachLine, encodingOf, readKeyLine} from './key-lines.js';
+import {Button, Check, Field, Notice} from '../../parts/controls.js';
+import {Confirm, Dialog} from '../../parts/dialog.js';
+import {nameText} from '../../parts/key-name.js';
+import {ProblemNotice} from '../../parts/problem-notice.js';
+import {commonFolder, readKeys, renamed} from './import-file.js';
+import {fateOf, planImport, writeImport} from './import-plan.js';
+import {KeyList, SHOWN_MAX} from './key-list.js';
+import {argument, crumbsOf} from './place.js';
+import {TYPING_MILLIS, usePlan} from './use-plan.js';
 
-/** Limits of one transaction, well below those of the store. */
-const KEYS_MAX = 50;
-const BYTES_MAX = 512 << 10;
+/**
+ * @typedef {import('./import-plan.js').Found} Found
+ * @typedef {{from: string, to: Uint8Array}} Prefixes
+ */
 
-/** A transaction of its own for each key, so that existing keys do not stop the others. */
-function operation({key, value}, overwrite) {
-  const put = {op: 'put', ...toEntry(key), ...toEntry(value, 'value')};
-  const compare = overwrite ? [] : [{...toEntry(key), createRevision: 0}];
-  return {op: 'txn', compare, success: [put]};
-}
+/** What needs a look comes first. */
+const TONES = /** @type {const} */ ({replaced: 'bad', leased: 'quiet', new: 'good', kept: 'quiet'});
 
-/** Reads the whole file before anything is written. Returns false if a permission was missing for a check. */
-async function check(file) {
-  const folders = new Set();
-  await eachLineOfFile(file, (line, number) => {
-    for (const folder of possiblePrefixes(readLine(line, number))) folders.add(folder);
-  });
-  return requireNoApiServer(folders);
-}
-
-/** Writes the keys of a file. @returns {Promise<{written: number, existing: number}>} */
-async function write(file, overwrite, onProgress) {
-  const done = {written: 0, existing: 0};
-  let batch = [];
-  let size = 0;
-  const send = async () => {
-    if (batch.length === 0) return;
-    const {data} = await post('api/v1/txn', {success: batch});
-    const written = data.responses.filter(response => response.succeeded).length;
-    done.written += written;
-    done.existing += batch.length - written;
-    batch = [];
-    size = 0;
-    onProgress({...done});
+/**
+ * Writes the keys of an exported file, after showing them.
+ *
+ * @param {{place: import('./place.js').Place, onClose: () => void, onDone?: () => void}} props
+ */
+export function ImportKeys({place, onClose, onDone}) {
+  const [file, setFile] = useState(/** @type {File|null} */ (null));
+  const [typed, setTyped] = useState(/** @type {Prefixes|null} */ (null));
+  const [options, setOptions] = useState({overwrite: false, leasedKeys: false});
+  const [progress, setProgress] = useState(/** @type {import('./import-plan.js').Progress|null} */ (null));
+  const [ended, setEnded] = useState(/** @type {{problem?: Error}|null} */ (null));
+  const read = usePlan(file && (() => readKeys(file)), [file]);
+  const usual = useMemo(() => read.plan && usualPrefixes(read.plan, place), [read.plan]);
+  const prefixes = usual && (typed ?? usual);
+  const found = usePlan(prefixes ? async signal => planImport(renamed(read.plan, prefixes.from, prefixes.to), signal) : null,
+    [prefixes], typed ? TYPING_MILLIS : 0);
+  const fates = useMemo(() => byFate(found.plan?.keys ?? [], options), [found.plan, options]);
+  const count = fates.replaced.length + fates.new.length;
+  const write = async () => {
+    setProgress({written: 0, changed: []});
+    setEnded(await writeImport([...fates.new, ...fates.replaced], setProgress).then(() => ({}), problem => ({problem})));
+    onDone?.();
   };
-  await eachLineOfFile(file, async (line, number) => {
-    const entry = readLine(line, number);
-    const bytes = entry.key.length + entry.value.length;
-    if (batch.length === KEYS_MAX || size + bytes > BYTES_MAX) await send();
-    batch.push(operation(entry, overwrite));
-    size += bytes;
-  });
-  await send();
-  return done;
-}
-
-async function eachLineOfFile(file, onLine) {
-  try {
-    await eachLine(file.stream(), onLine, await encodingOf(file));
-  } catch (failure) {
-    if (!(failure instanceof EncodingError)) throw failure;
-    throw new Problem({code: 'INVALID_ARGUMENT', detail: t('keys.importEncoding')});
-  }
-}
-
-function readLine(line, number) {
-  try {
-    return readKeyLine(line);
-  } catch {
-    throw new Problem({code: 'INVALID_ARGUMENT', detail: t('keys.importLine', {number})});
-  }
-}
-
-/** Writes the keys of an exported file. */
-export function ImportKeys({onClose, onDone}) {
-  const [file, setFile] = useState(null);
-  const [overwrite, setOverwrite] = useState(false);
-  const [done, setDone] = useState(null);
-  const [finished, setFinished] = useState(false);
-  const [checked, setChecked] = useState(true);
   const id = useId();
-  const read = async () => {
-    if (finished) return onClose();
-    try {
-      setChecked(await check(file));
-      await write(file, overwrite, setDone);
-      setFinished(true);
-    } finally {
-      onDone?.();
-    }
+  if (ended) return html`<${Imported} progress=${progress} fates=${fates} problem=${ended.problem} onClose=${onClose} />`;
+  const choose = (/** @type {File|undefined} */ chosen) => {
+    setFile(chosen ?? null);
+    setTyped(null);
   };
-  return html`<${Confirm} title=${t('keys.import')} stay uninterruptible
-      action=${finished ? t('parts.close') : t('keys.importAction')} disabled=${!file}
-      onConfirm=${read} onClose=${onClose}>
-    <p>${t('keys.importHint')}</p>
-    <div class="field"><label for=${id}>${t('keys.file')}</label>
-      <input id=${id} type="file" onChange=${event => setFile(event.target.files[0] ?? null)} /></div>
-    <label class="check"><input type="checkbox" checked=${overwrite}
-      onChange=${event => setOverwrite(event.target.checked)} />${t('keys.overwrite')}</label>
-    ${!checked && html`<p class="bad">${t('keys.importUnchecked')}</p>`}
-    ${done && html`<p role="status">${sentences(
-      t('keys.imported', {count: done.written}), t('keys.existing', {count: done.existing}))}</p>`}
-    ${file && html`<${AsCommand} commands=${{
-      metastore: overwrite ? ['import', '--overwrite'] : ['import'], input: file.name}} />`}
+  const failed = [read, found].find(({problem}) => problem);
+  return html`<${Confirm} title=${t('keys.import')} wide stay uninterruptible danger=${fates.replaced.length > 0}
+      action=${count > 0 ? t('import.action', {count}) : t('keys.import')} disabled=${count === 0} onConfirm=${write} onClose=${onClose}>
+    <p>${t('import.hint')}</p>
+    <fieldset disabled=${progress !== null}>
+      <div class="field"><label for=${id}>${t('keys.file')}</label>
+        <input id=${id} type="file" onChange=${event => choose(event.target.files[0])} /></div>
+      ${prefixes && html`<${PrefixFields} prefixes=${prefixes} onChange=${setTyped} />`}
+      <${Check} label=${t('import.overwrite')} checked=${options.overwrite} onChange=${overwrite => setOptions({...options, overwrite})} />
+      ${(fates.leased.length > 0 || options.leasedKeys) && html`<${Check} label=${t('import.leasedKeys')} checked=${options.leasedKeys}
+        onChange=${leasedKeys => setOptions({...options, leasedKeys})} />`}
+    </fieldset>
+    ${(read.looking || found.looking) && html`<p class="quiet" role="status">${t('keys.restoreLook')}</p>`}
+    ${failed && html`<${ProblemNotice} problem=${failed.problem} retry=${failed === found ? found.renew : undefined} />`}
+    ${found.plan?.checked === false && html`<p class="bad">${t('import.unchecked')}</p>`}
+    <${Fates} fates=${fates} />
+    ${progress && html`<p role="status">${t('import.written', {count: progress.written})}</p>`}
+    ${file && html`<${AsCommand} commands=${{metastore: ['import', ...flagsOf(prefixes, options)], input: file.name}} />`}
+  <//>`;
+}
+
+/**
+ * Keys from elsewhere go into the open folder.
+ *
+ * @param {import('./import-file.js').FileKey[]} keys
+ * @param {import('./place.js').Place} place
+ * @returns {Prefixes}
+ */
+function usualPrefixes(keys, {prefix, delimiter}) {
+  const from = commonFolder(keys, delimiter);
+  const folder = crumbsOf(prefix, delimiter || '/').folders.at(-1)?.prefix ?? new Uint8Array();
+  return {from, to: keys.every(({key}) => startsWith(key, folder)) ? utf8(from) : folder};
+}
+
+/** @param {Found[]} keys @param {import('./import-plan.js').Options} options */
+function byFate(keys, options) {
+  /** @type {Record<keyof typeof TONES, Found[]>} */
+  const fates = {replaced: [], leased: [], new: [], kept: []};
+  for (const entry of keys) fates[fateOf(entry, options)].push(entry);
+  return fates;
+}
+
+/** @param {Prefixes} prefixes */
+const moves = ({from, to}) => !same(utf8(from), to);
+
+/** @param {Prefixes|undefined} prefixes @param {import('./import-plan.js').Options} options */
+const flagsOf = (prefixes, {overwrite, leasedKeys}) => [
+  ...prefixes && moves(prefixes) ? ['--prefix', prefixes.from, '--dest-prefix', argument(prefixes.to)] : [],
+  ...overwrite ? ['--overwrite'] : [], ...leasedKeys ? ['--leased-keys'] : [],
+];
+
+/** @param {{prefixes: Prefixes, onChange: (prefixes: Prefixes) => void}} props */
+function PrefixFields({prefixes, onChange}) {
+  const {from, to} = prefixes;
+  // Whoever ends a text with Enter has not yet read the keys.
+  const press = (/** @type {KeyboardEvent} */ event) => event.key === 'Enter' && event.preventDefault();
+  return html`
+    <${Field} label=${t('import.from')} value=${from} onInput=${text => onChange({from: text, to})} onKeyDown=${press} />
+    <${Field} label=${t('import.to')} value=${textOf(to) ?? nameText(to)} onInput=${text => onChange({from, to: utf8(text)})}
+      onKeyDown=${press} />
+    ${moves(prefixes) && html`<${Button} onClick=${() => onChange({from, to: utf8(from)})}>${t('import.keepNames')}<//>`}`;
+}
+
+/** @param {{fates: ReturnType<typeof byFate>}} props */
+function Fates({fates}) {
+  const groups = Object.entries(fates).filter(([, keys]) => keys.length > 0);
+  const lines = groups.flatMap(([fate, keys]) =>
+    keys.slice(0, SHOWN_MAX).map(({key}) => ({key, word: t(`import.word.${fate}`), tone: TONES[fate]})));
+  return html`<${KeyList} label=${t('import.keys')} lines=${lines} count=${groups.reduce((sum, [, keys]) => sum + keys.length, 0)}>
+    <p role="status">${sentences(...groups.map(([fate, keys]) => t(`import.count.${fate}`, {count: keys.length})))}</p>
+  <//>`;
+}
+
+/**
+ * @param {{progress: import('./import-plan.js').Progress, fates: ReturnType<typeof byFate>, problem?: Error,
+ *   onClose: () => void}} props
+ */
+function Imported({progress: {written, changed}, fates, problem, onClose}) {
+  const whole = !problem && changed.length === 0;
+  const lines = changed.slice(0, SHOWN_MAX).map(({key}) => ({key, word: t('import.word.kept'), tone: 'bad'}));
+  const title = t('import.changed', {count: changed.length});
+  return html`<${Dialog} title=${t('keys.import')} wide onClose=${onClose}>
+    <${Notice} tone=${whole ? 'good' : 'bad'} title=${t(whole ? 'import.done' : 'import.incomplete')}><p>${sentences(
+      t('import.written', {count: written}),
+      fates.kept.length > 0 && t('import.existing', {count: fates.kept.length}),
+      fates.leased.length > 0 && t('import.count.leased', {count: fates.leased.length}),
+      !whole && t('import.again'))}</p><//>
+    ${problem && html`<${ProblemNotice} problem=${problem} />`}
+    <${KeyList} label=${title} lines=${lines} count=${changed.length}><p>${title}</p><//>
   <//>`;
 }

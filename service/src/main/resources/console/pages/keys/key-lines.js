@@ -1,19 +1,22 @@
 /** Keys as lines of JSON, the format of the commands `export` and `import`. */
 import {fromEntry, toEntry} from '../../parts/bytes.js';
 
-/** @param {Uint8Array} key @param {Uint8Array} value */
-export const keyLine = (key, value) =>
-  `${JSON.stringify({...toEntry(key), ...toEntry(value, 'value')})}\n`;
+/** The browser holds the whole file of an export or an import. */
+export const FILE_BYTES_MAX = 256 << 20;
+
+/** @param {Uint8Array} key @param {Uint8Array} value @param {string} [lease] its ID, if the key has one */
+export const keyLine = (key, value, lease) =>
+  `${JSON.stringify({...toEntry(key), ...toEntry(value, 'value'), lease})}\n`;
 
 /**
- * @returns {{key: Uint8Array, value: Uint8Array}}
+ * @returns {{key: Uint8Array, value: Uint8Array, leased: boolean}}
  * @throws {SyntaxError} if the line is anything else
  */
 export function readKeyLine(line) {
   const fields = JSON.parse(line);
   const has = name => typeof (fields?.[name] ?? fields?.[`${name}64`]) === 'string';
   if (!has('key') || !has('value')) throw new SyntaxError('no key or no value');
-  return {key: fromEntry(fields), value: fromEntry(fields, 'value')};
+  return {key: fromEntry(fields), value: fromEntry(fields, 'value'), leased: (fields.lease ?? null) !== null};
 }
 
 /** The encoding that the byte order mark of a file names. @param {Blob} file */
