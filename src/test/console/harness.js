@@ -79,6 +79,14 @@ export const answer = (page, path, status, body) => page.addInitScript(([pattern
     : ask(url, options));
 }, [path.source, status, JSON.stringify(body)]);
 
+/** Waits for the result of an undo, checks its title, and closes it. */
+export async function closeResult(page, title = 'The undo is done') {
+  const result = page.getByRole('dialog').filter({has: page.getByRole('button', {name: 'OK', exact: true})});
+  assert.equal(await result.getByRole('heading').first().textContent(), title);
+  await result.getByRole('button', {name: 'OK', exact: true}).click();
+  await result.waitFor({state: 'detached'});
+}
+
 /** The answer to a request for data. */
 export const envelope = data => ({code: 'OK', message: '', data});
 

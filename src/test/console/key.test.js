@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import {readFile} from 'node:fs/promises';
-import {checkAccessibility, openConsole, test} from './harness.js';
+import {checkAccessibility, closeResult, openConsole, test} from './harness.js';
 import {repository} from './repository.js';
 
 const value = page => page.getByRole('textbox', {name: 'Value'});
@@ -78,7 +78,7 @@ test('a deleted key comes back from its history', async t => {
   await page.locator('.versions button').last().click();
   await page.getByRole('button', {name: 'Put back'}).click();
   await page.getByRole('dialog').getByRole('button', {name: 'Put back'}).click();
-  await page.getByRole('dialog').waitFor({state: 'detached'});
+  await closeResult(page);
   assert.equal(await store.get('/deleted'), 'precious');
 });
 

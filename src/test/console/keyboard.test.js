@@ -68,7 +68,9 @@ test('a key is found, changed, compared and put back without a mouse', async t =
   await keyboard.press('Enter');
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('button', {name: 'Put back'}).and(page.locator(':enabled')).waitFor();
-  await tabTo(page, 'button', 'Put back');
+  await tabTo(page, 'button', 'Put back 1 key');
+  await keyboard.press('Enter');
+  await dialog.getByText('The undo is done').waitFor();
   await keyboard.press('Enter');
   await dialog.waitFor({state: 'detached'});
   assert.equal(await store.get('/keyboard/limits'), 'rate: 100\n');

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import {answer, checkAccessibility, envelope, keyPath, openConsole, test} from './harness.js';
+import {answer, checkAccessibility, envelope, keyPath, closeResult, openConsole, test} from './harness.js';
 import {until} from './members.js';
 
 const HOSTILE = {
@@ -74,7 +74,8 @@ test('a prefix goes back to an earlier revision after showing the changes', asyn
   const confirm = dialog.getByRole('button', {name: 'Put back 2 keys, delete 1'});
   assert.match(await confirm.getAttribute('class'), /\bdanger\b/);
   await confirm.click();
-  await dialog.waitFor({state: 'detached'});
+  await dialog.getByText('2 keys were put back. 1 key was deleted.').waitFor();
+  await closeResult(page);
   assert.deepEqual(await Promise.all(['a', 'b', 'c'].map(name => store.get(`/back/${name}`))), ['old', 'old', null]);
 });
 
@@ -200,7 +201,7 @@ test('a folder goes back to a time of day with two clicks, and not with Enter', 
   await page.keyboard.press('Enter');
   assert.equal(await store.get('/at-night/a'), 'bad');
   await page.getByRole('button', {name: 'Put back 1 key'}).click();
-  await page.getByRole('dialog').waitFor({state: 'detached'});
+  await closeResult(page);
   assert.equal(await store.get('/at-night/a'), 'good');
 });
 
@@ -219,7 +220,7 @@ test('a folder shows its deleted keys, and the deletion has the way back', async
   await links.click();
   await page.getByRole('button', {name: 'Put back', exact: true}).click();
   await page.getByRole('dialog').getByRole('button', {name: 'Put back'}).click();
-  await page.getByRole('dialog').waitFor({state: 'detached'});
+  await closeResult(page);
   assert.equal(await store.get('/bin/lost'), 'precious');
 });
 

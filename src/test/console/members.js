@@ -81,6 +81,31 @@ export const runCommand = words => new Promise(resolve => {
   execFile(LAUNCHER, words, {env}, (failure, stdout, stderr) => resolve({code: failure?.code ?? 0, stdout, stderr})).stdin.end();
 });
 
+const IN_TERMINAL = 'import os, pty, sys; sys.exit(os.waitstatus_to_exitcode(pty.spawn(sys.argv[1:])))';
+
+/**
+ * The same in a terminal, for a command that asks one question. The answer is yes.
+ *
+ * @param {string[]} words
+ * @param {() => Promise<void>} meanwhile runs between the question and its answer
+ * @returns {Promise<{code: number, output: string}>}
+ */
+export const answerCommand = (words, meanwhile) => new Promise((resolve, reject) => {
+  const command = spawn('python3', ['-c', IN_TERMINAL, LAUNCHER, ...words], {env, stdio: ['pipe', 'pipe', 'inherit']});
+  const stop = () => command.kill('SIGKILL');
+  running.add(stop);
+  let output = '';
+  let answer;
+  command.stdout.on('data', part => {
+    output += part;
+    if (output.includes('[y/N]')) answer ??= meanwhile().then(() => command.stdin.write('y\n'), reject);
+  });
+  command.on('close', code => {
+    running.delete(stop);
+    resolve({code, output});
+  });
+});
+
 /**
  * Runs a command of MetaStore that is no member.
  *

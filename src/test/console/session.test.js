@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import {PAGES} from '../../../service/src/main/resources/console/routes.js';
 import {keyPath, openConsole, test} from './harness.js';
-import {startCluster} from './members.js';
+import {startCluster, until} from './members.js';
 import {share} from './shared.js';
 import {Store, base64 as base64url} from './store.js';
 
@@ -198,12 +198,9 @@ test('a user undoes the part of a deletion that the roles allow, and a compactio
   await page.locator('.change', {hasText: '/app/gone'}).click();
   await page.getByRole('button', {name: 'Undo', exact: true}).click();
   await page.getByText('only keys that you can read and write').waitFor();
-  await page.route('**/api/v1/restore', async route => {
-    const response = await route.fetch();
-    await root.compact(await root.put('/web/gone', object({deletionTimestamp: '2020-01-05T09:41:03Z'})));
-    await route.fulfill({response});
-  }, {times: 1});
   await page.getByRole('button', {name: 'Put back 2 keys'}).click();
-  await page.getByText('/web/gone was put back, and then deleted again').waitFor();
+  await until('the object is back', () => root.get('/web/gone'));
+  await root.compact(await root.put('/web/gone', object({deletionTimestamp: '2020-01-05T09:41:03Z'})));
+  await page.getByRole('listitem').filter({hasText: 'gone again'}).getByText('/web/gone').waitFor();
   assert.deepEqual(await Promise.all(keys.slice(0, 3).map(key => root.get(key))), [object(), null, null]);
 });

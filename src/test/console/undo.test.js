@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import {checkAccessibility, openConsole, test} from './harness.js';
+import {answer, checkAccessibility, closeResult, envelope, openConsole, test} from './harness.js';
 import {until} from './members.js';
 
 const timeOf = async (store, revision) =>
@@ -34,7 +34,7 @@ test('a change has an undo, for its series of deletions, its key or its folder',
   await dialog.getByText('2 keys change.').waitFor();
   await checkAccessibility(page);
   await dialog.getByRole('button', {name: 'Put back 2 keys'}).click();
-  await dialog.waitFor({state: 'detached'});
+  await closeResult(page);
   assert.deepEqual(await values(store, '/undo/'), ['1', '2']);
 });
 
@@ -49,7 +49,7 @@ test('the time of a deletion leads to the moment before it, and none to before t
   await dialog.getByLabel('Revision or time').fill(await page.evaluate(at => new Date(at).toLocaleTimeString('en-US'), time));
   await dialog.getByRole('button', {name: 'Go back to before the deletion'}).click();
   await dialog.getByRole('button', {name: 'Put back 2 keys'}).click();
-  await dialog.waitFor({state: 'detached'});
+  await closeResult(page);
   assert.deepEqual(await values(store, '/typed/'), ['1', '2']);
 });
 
@@ -72,7 +72,8 @@ test('one click undoes one whole deletion, and no later change', async t => {
   await dialog.getByText('1 key is left out').waitFor();
   await checkAccessibility(page);
   await dialog.getByRole('button', {name: 'Put back 2 keys'}).click();
-  await dialog.waitFor({state: 'detached'});
+  await dialog.getByText('2 keys were put back.').waitFor();
+  await closeResult(page, 'Not everything was put back');
   assert.deepEqual(await Promise.all([...keys, '/whole/b2', '/whole/b3'].map(key => store.get(key))), ['old', 'new', 'old', null, 'new']);
 });
 
@@ -88,30 +89,12 @@ test('a conflict with Kubernetes needs an override, and an object that does not 
   assert.ok(await dialog.getByRole('button', {name: 'Put back'}).isDisabled());
   await dialog.getByLabel(/Put services back.*go back a second time/).check();
   await dialog.getByText('counts a restored node port as free').waitFor();
-  await page.route('**/api/v1/restore', async route => {
-    const response = await route.fetch();
-    await store.del(key);
-    await route.fulfill({response});
-  }, {times: 1});
   await dialog.getByRole('button', {name: 'Put back 1 key'}).click();
-  await dialog.getByText(`${key} was put back, and then deleted again`).waitFor();
-});
-
-test('the objects that were written before a conflict are read again too', async t => {
-  const {page, store, open} = await openConsole(t);
-  const key = '/halted/pods/shop/a';
-  const revision = await store.put(key, JSON.stringify({apiVersion: 'v1', metadata: {uid: 'a'}})) + 1;
+  await until('the service is back', () => store.get(key));
   await store.del(key);
-  const dialog = await openUndo({page, open}, revision, key);
-  await page.route('**/api/v1/restore', async route => {
-    const response = await route.fetch();
-    const json = await response.json();
-    json.data.conflict = '/halted/pods/shop/b';
-    await store.del(key);
-    await route.fulfill({json, headers: {'Metastore-Revision': response.headers()['metastore-revision']}});
-  }, {times: 1});
-  await dialog.getByRole('button', {name: 'Put back 1 key'}).click();
-  await dialog.getByText(/b has changed in the meantime.*a was put back, and then deleted again/).waitFor();
+  await dialog.getByRole('listitem').filter({hasText: 'gone again'}).getByText(key).waitFor();
+  await checkAccessibility(page);
+  await closeResult(page, 'Not everything was put back');
 });
 
 const object = (uid, ...owners) =>
@@ -148,7 +131,7 @@ test('owners count across the steps of a large deletion, and its dialog stays op
   await page.keyboard.press('Escape');
   assert.equal(await mayLeave(), false);
   assert.ok(await dialog.isVisible());
-  await dialog.waitFor({state: 'detached'});
+  await closeResult(page, 'Not everything was put back');
   assert.equal(await mayLeave(), true);
   const {kvs} = await store.post('/v3/kv/range', {key: btoa('/steps/'), range_end: btoa('/steps0')});
   const revisions = new Map(kvs.map(kv => [atob(kv.key), Number(kv.mod_revision)]));
@@ -192,7 +175,9 @@ test('what an object owns is not written if that gets a conflict after the plan'
   await dialog.getByText('2 keys change.').waitFor();
   await store.put('/late/services/specs/blog/web', service('rival'));
   await dialog.getByRole('button', {name: 'Put back 2 keys'}).click();
-  await dialog.getByText('Not everything was put back.').waitFor();
+  await dialog.getByText('The undo has stopped').waitFor();
+  await dialog.getByRole('button', {name: 'Plan again'}).click();
+  await dialog.getByText('2 keys are left out').waitFor();
   assert.equal(await store.get('/late/endpointslices/shop/web'), null);
 });
 
@@ -204,4 +189,95 @@ test('a plan warns of objects that cannot be read or were being deleted', async 
   await dialog.getByText('already deleting /warned/pods/shop/a').waitFor();
   await dialog.getByLabel('can still decrypt').check();
   await dialog.getByText('Stop kube-controller-manager').waitFor();
+});
+
+test('the dialog outlives its row, and says what has not come back', async t => {
+  const {page, store, open} = await openConsole(t);
+  const keys = Array.from({length: 3000}, (_, at) => `/outlives/${String(at).padStart(4, '0')}`);
+  await store.putAll(keys, 'old');
+  await store.post('/api/v1/txn', {success: [{op: 'delete', prefix: '/outlives/'}]});
+  const dialog = await openUndo({page, open}, (await store.status()).revision, keys.at(-1));
+  await dialog.getByText('3,000 keys change.').waitFor();
+  await store.putAll(Array.from({length: 100}, (_, at) => `/beside/${at}`));
+  await page.locator('.change', {hasText: keys.at(-1)}).waitFor({state: 'detached'});
+  await store.put(keys[2385], 'theirs');
+  await dialog.getByRole('button', {name: 'Put back 3,000 keys'}).click();
+  await dialog.getByRole('alert').getByText('2,999 keys were put back.').waitFor();
+  await dialog.getByRole('listitem').getByText(keys[2385]).waitFor();
+  await closeResult(page, 'Not everything was put back');
+  const values = await store.below('/outlives/');
+  assert.deepEqual([Object.keys(values).length, values['2385']], [3000, 'theirs']);
+});
+
+/** The IDs of the jobs that a page has begun. */
+function jobsOf(page) {
+  const ids = [];
+  page.on('response', async response => {
+    if (/\/undo\?/.test(response.url()) && response.ok()) ids.push((await response.json()).data.id);
+  });
+  return ids;
+}
+
+test('a plan that is no longer shown is forgotten', async t => {
+  const {page, store, open} = await openConsole(t);
+  const ids = jobsOf(page);
+  await store.put('/forgotten/a', '1');
+  const dialog = await openUndo({page, open}, await store.put('/forgotten/a', '2'), '/forgotten/a');
+  await dialog.getByText('1 key changes.').waitFor();
+  await dialog.getByLabel('All changes since then').check();
+  await dialog.getByText('1 key changes.').waitFor();
+  await until('there are two jobs', () => ids.length === 2);
+  const known = async id => (await fetch(`${store.url}/api/v1/undo/${id}`)).ok;
+  await until('the first is forgotten', async () => !await known(ids[0]));
+  assert.ok(await known(ids[1]));
+  await dialog.getByRole('button', {name: 'Cancel'}).click();
+  await until('the second is forgotten', async () => !await known(ids[1]));
+});
+
+test('a member that does not know the job writes the same plan with the same guards', async t => {
+  const {page, store, open} = await openConsole(t);
+  await answer(page, /\/api\/v1\/undo\//, 404, {code: 'UNDO_NOT_FOUND'});
+  await store.putAll(['/balanced/a', '/balanced/b'], 'old');
+  const dialog = await openPutBack({page, store, open}, '/balanced/');
+  await dialog.getByText('2 keys change.').waitFor();
+  await store.putAll(['/balanced/b', '/balanced/c'], 'theirs');
+  await dialog.getByRole('button', {name: 'Put back 2 keys'}).click();
+  await closeResult(page, 'Not everything was put back');
+  assert.deepEqual(await store.below('/balanced/'), {a: 'old', b: 'theirs', c: 'theirs'});
+});
+
+test('an undo whose answer is lost says so, and is completed although its job is gone', async t => {
+  const {page, store, open} = await openConsole(t);
+  await store.putAll(['/unanswered/a', '/unanswered/b'], 'old');
+  const dialog = await openPutBack({page, store, open}, '/unanswered/');
+  await page.route(/\/run\?/, async route => {
+    await route.fetch();
+    await until('the keys are back', () => store.get('/unanswered/b'));
+    await fetch(route.request().url().replace(/\/run.*/, ''), {method: 'DELETE'});
+    await route.abort();
+  }, {times: 1});
+  await dialog.getByRole('button', {name: 'Put back 2 keys'}).click();
+  await dialog.getByText('The undo may be half done.').waitFor();
+  await dialog.getByRole('button', {name: 'Put back 2 keys'}).click();
+  await closeResult(page);
+  assert.deepEqual(await store.below('/unanswered/'), {a: 'old', b: 'old'});
+});
+
+test('a shortage of room needs a choice, and a job that fails says how far it has come', async t => {
+  const {page, store, open} = await openConsole(t);
+  const plan = {revision: 1, seen: 2, restored: 2, deleted: 0, items: [], leftOut: [], leftOutCount: 0, conflicts: {}, leftAlone: [],
+    held: 0, leaseEnded: 0, advice: [], shortage: {neededBytes: 3 << 20, quotaBytes: 2 << 20}};
+  await answer(page, /\/undo\?/, 200, envelope({id: 'a', state: 'planned', plan}));
+  const result = {restored: 1, deleted: 0, setbacks: [], setbackCount: 0};
+  await page.route(/\/run\?/, route => route.fulfill({json: envelope({id: 'a', state: 'failed', plan, result,
+    error: {code: route.request().postDataJSON().force ? 'NO_SPACE' : 'INTERNAL', detail: ''}})}));
+  await store.put('/short/a', 'old');
+  const dialog = await openPutBack({page, store, open}, '/short/');
+  await dialog.getByText(/would need about 3\sMiB/).waitFor();
+  assert.ok(await dialog.getByRole('button', {name: 'Put back 2 keys'}).isDisabled());
+  await dialog.getByLabel('Write anyway').check();
+  await dialog.getByRole('button', {name: 'Put back 2 keys'}).click();
+  await dialog.getByText('1 key was put back.').waitFor();
+  await dialog.getByText('The database is full.').waitFor();
+  await closeResult(page, 'The undo has stopped');
 });

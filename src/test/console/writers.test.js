@@ -1,9 +1,10 @@
 // Somebody else writes while the user decides. Nothing is replaced or deleted that the user has not seen.
 // key.test.js, keys.test.js and import.test.js have the same for the editor, new keys and imports.
 import assert from 'node:assert/strict';
-import {openConsole, test} from './harness.js';
+import {closeResult, openConsole, test} from './harness.js';
 
 const REFUSED = 'The key has changed in the meantime. Nothing was written.';
+const UNSEEN = 'Changed since you looked';
 
 /** Writes as somebody else, and waits until the page shows it behind the dialog. */
 async function writeAndWait(page, store, key) {
@@ -34,7 +35,7 @@ test('an earlier version does not replace one that is new', async t => {
   await putBack.and(page.locator(':enabled')).waitFor();
   await writeAndWait(page, store, '/writers/version');
   await putBack.click();
-  await page.getByText(REFUSED).waitFor();
+  await closeResult(page, 'Not everything was put back');
   assert.equal(await store.get('/writers/version'), 'theirs');
 });
 
@@ -74,7 +75,7 @@ test('a large prefix is deleted up to the first value that is new', async t => {
   await page.getByText('There are no keys here').waitFor();
 });
 
-test('a prefix is put back up to the first key that has changed', async t => {
+test('a key that has changed since the plan of its prefix is named, and can be planned again', async t => {
   const {page, store, open} = await openConsole(t);
   const revision = await store.put('/writers/prefix/a', 'old');
   await store.put('/writers/prefix/a', 'new');
@@ -84,8 +85,62 @@ test('a prefix is put back up to the first key that has changed', async t => {
   await putBack.waitFor();
   await store.put('/writers/prefix/a', 'theirs');
   await putBack.click();
-  await page.getByText('0 keys were put back. /writers/prefix/a has changed').waitFor();
+  await page.getByRole('alert').getByText('0 keys were put back.').waitFor();
+  await page.getByRole('list', {name: '1 key is not as planned.'}).getByText('/writers/prefix/a').waitFor();
   assert.equal(await store.get('/writers/prefix/a'), 'theirs');
+  await page.getByRole('button', {name: 'Plan again'}).click();
+  await page.locator('dialog .diff .removed', {hasText: 'theirs'}).waitFor();
+  await putBack.click();
+  await closeResult(page);
+  assert.equal(await store.get('/writers/prefix/a'), 'old');
+});
+
+test('an undo names the changes that a paused list does not show, and overwrites them only when asked', async t => {
+  const {page, store, open} = await openConsole(t);
+  await store.putAll(['/writers/paused/a', '/writers/paused/b'], 'v1');
+  const revision = await store.put('/writers/paused/a', 'v2');
+  await store.put('/writers/paused/b', 'v2');
+  await open('changes', null, `?from=${revision}`);
+  await page.getByText('2 changes').waitFor();
+  await page.getByRole('button', {name: 'Pause', exact: true}).click();
+  await page.locator('.change', {hasText: '/writers/paused/a'}).click();
+  await store.put('/writers/paused/a', 'v3');
+  const dialog = page.getByRole('dialog');
+  const unseen = dialog.getByRole('list', {name: UNSEEN}).getByText('/writers/paused/a');
+  const undo = page.getByRole('button', {name: 'Undo', exact: true});
+  await undo.click();
+  await unseen.waitFor();
+  assert.ok(await dialog.getByRole('button', {name: 'Put back'}).isDisabled());
+  await dialog.getByLabel('All changes since then').check();
+  await unseen.waitFor();
+  await dialog.getByRole('button', {name: 'Put back 2 keys'}).click();
+  await closeResult(page, 'Not everything was put back');
+  assert.deepEqual(await store.below('/writers/paused/'), {a: 'v3', b: 'v1'});
+
+  await undo.click();
+  await dialog.getByRole('button', {name: 'Plan again with the later changes'}).click();
+  await dialog.locator('.diff .removed', {hasText: 'v3'}).waitFor();
+  await dialog.getByRole('button', {name: 'Put back 1 key'}).click();
+  await closeResult(page);
+  assert.equal(await store.get('/writers/paused/a'), 'v1');
+});
+
+test('a key that is new since the list of deleted keys is not replaced', async t => {
+  const {page, store, open} = await openConsole(t);
+  await store.put('/writers/bin/a', 'old');
+  await store.del('/writers/bin/a');
+  await open('keys', '/writers/bin/');
+  await page.getByRole('button', {name: 'Show deleted'}).click();
+  const undo = page.getByRole('button', {name: 'Undo', exact: true});
+  await undo.waitFor();
+  await store.put('/writers/bin/a', 'theirs');
+  await undo.click();
+  const putBack = page.getByRole('button', {name: /^Put back( 1 key)?$/});
+  await page.getByText('1 key is left out').waitFor();
+  assert.ok(await putBack.isDisabled());
+  await page.getByLabel('Only this key').check();
+  await page.getByText(UNSEEN).waitFor();
+  assert.ok(await putBack.isDisabled());
 });
 
 test('a file does not replace a value that is new', async t => {

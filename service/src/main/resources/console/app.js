@@ -7,6 +7,7 @@ import {useStore} from './api/store.js';
 import {useTenant} from './api/tenant.js';
 import {t} from './i18n/text.js';
 import {Frame} from './parts/frame.js';
+import {OverPage} from './parts/over-page.js';
 import {applyPreferences, preferences} from './parts/preferences.js';
 import {ProblemNotice} from './parts/problem-notice.js';
 import {useResource} from './parts/state.js';
@@ -87,4 +88,4 @@ sessionStore.subscribe(() => {
 // The page's own files come at the same time as the texts.
 load(read(location.hash).page).catch(() => {});
 await applyPreferences();
-render(html`<${App} />`, document.body);
+render(html`<${App} /><${OverPage} />`, document.body);

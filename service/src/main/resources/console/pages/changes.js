@@ -65,7 +65,7 @@ function Log({range, from, since, cut}) {
     ${log.problem && html`<${ProblemNotice} problem=${log.problem}
       revisionLink=${revision => link('changes', {...range, from: revision})} />`}
     ${log.problem?.code === 'COMPACTED' && !compactedBefore && inBackup}
-    ${total > 0 && html`<${ChangeList} rows=${rows} first=${log.first} />`}
+    ${total > 0 && html`<${ChangeList} rows=${rows} first=${log.first} seen=${log.seen} />`}
     ${total === 0 && !log.problem && !log.reading && html`<${Nothing} range=${range} from=${from} filtered=${log.filtered}
       cut=${compactedBefore > 0} />`}`;
 }

@@ -14,18 +14,18 @@ import {comparable, readVersion} from '../key/versions.js';
 /** More rows appear on request: the newest are on top. */
 const ROWS = 100;
 
-/** @param {{rows: import('./change-log.js').Row[], first: number}} props the rows count from the revision `first` on */
-export function ChangeList({rows, first}) {
+/** @param {{rows: import('./change-log.js').Row[], first: number, seen: number}} props the rows have the revisions from `first` to `seen` */
+export function ChangeList({rows, first, seen}) {
   const [shown, setShown] = useState(ROWS);
   return html`<ol class="changes" aria-label=${t('page.changes')}>
-    ${rows.slice(0, shown).map(row => html`<${Change} key=${row.id} row=${row} first=${first} />`)}
+    ${rows.slice(0, shown).map(row => html`<${Change} key=${row.id} row=${row} first=${first} seen=${seen} />`)}
   </ol>
   ${rows.length > shown && html`<${Button} onClick=${() => setShown(shown + ROWS)}>
     ${t('changes.older', {count: rows.length - shown})}<//>`}`;
 }
 
 /** The last change of a key, which shows its difference when it is opened. */
-function Change({row: {last, count, deletions}, first}) {
+function Change({row: {last, count, deletions}, first, seen}) {
   const {revision, at, event} = last;
   const [open, setOpen] = useState(false);
   const made = useTime(at > 0 ? 0 : revision);
@@ -44,7 +44,7 @@ function Change({row: {last, count, deletions}, first}) {
     ${open && html`<div class="change-details">
       <${Details} key=${revision} change=${last} keyBytes=${key} />
       <p class="row"><a href=${link('key', {key})}>${t('changes.open')}</a>
-        <${Undo} keyBytes=${key} revision=${revision} deletion=${kind === 'delete'} />
+        <${Undo} keyBytes=${key} revision=${revision} deletion=${kind === 'delete'} seen=${seen} />
         ${count > 1 && html`<a href=${link('changes', {key, from: first})}>${t('changes.each')}</a>`}</p>
     </div>`}
   </li>`;

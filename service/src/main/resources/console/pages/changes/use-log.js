@@ -41,7 +41,11 @@ export function useLog(range, from, typed) {
   }, [log]);
 
   const shown = useRef(null);
-  if (!paused) shown.current = {...log.view(), first: log.first, reading: log.next > 0, ...progress.get(log)};
+  if (!paused) {
+    const view = log.view();
+    const seen = Math.max(log.next - 1, view.rows[0]?.last.revision ?? 0);
+    shown.current = {...view, first: log.first, seen, reading: log.next > 0, ...progress.get(log)};
+  }
   return {...shown.current, filtered: log !== all, paused, pause, clear: () => setAll(logFrom(all.next))};
 }
 

@@ -4,6 +4,7 @@ import {t} from '../../i18n/text.js';
 import {Button, Heading, Notice} from '../../parts/controls.js';
 import {Icon} from '../../parts/icons.js';
 import {Menu} from '../../parts/menu.js';
+import {openOverPage} from '../../parts/over-page.js';
 import {useShortcuts} from '../../parts/shortcuts.js';
 import {RevisionTime} from '../../parts/revision-time.js';
 import {link} from '../../routes.js';
@@ -19,8 +20,7 @@ import {PutBack} from './put-back.js';
 import {ViewOptions} from './view-options.js';
 
 const DIALOGS = {
-  create: NewKey, import: ImportKeys, export: ExportKeys, delete: DeletePrefix, restore: PutBack,
-  view: ViewOptions, deleted: DeletedKeys,
+  create: NewKey, import: ImportKeys, export: ExportKeys, delete: DeletePrefix, view: ViewOptions, deleted: DeletedKeys,
 };
 
 /**
@@ -32,6 +32,7 @@ export function Bar({place, onChange}) {
   useSession();
   const [open, setOpen] = useState(null);
   const opening = name => () => setOpen(name);
+  const putBack = () => openOverPage(PutBack, {place, onDone: onChange});
   const {folders, rest} = crumbsOf(place.prefix, place.delimiter);
   const above = (rest.length ? folders.at(-1) : folders.at(-2))?.prefix ?? new Uint8Array();
   useShortcuts({
@@ -52,10 +53,10 @@ export function Bar({place, onChange}) {
         <a class="button quiet" href=${link('changes', {prefix: place.prefix, since: '15m'})}>
           <${Icon} name="history" />${t('changes.last.15m')}</a>
         <${Button} kind="quiet" icon="trash" onClick=${opening('deleted')}>${t('keys.showDeleted')}<//>
-        ${mayCompare() && html`<${Button} kind="quiet" icon="undo" onClick=${opening('restore')}>${t('keys.restore')}<//>`}
+        ${mayCompare() && html`<${Button} kind="quiet" icon="undo" onClick=${putBack}>${t('keys.restore')}<//>`}
       </div>
     </div>
-    ${place.revision > 0 && html`<${Past} place=${place} onRestore=${opening('restore')} />`}
+    ${place.revision > 0 && html`<${Past} place=${place} onRestore=${putBack} />`}
     ${Opened && html`<${Opened} place=${place} onClose=${() => setOpen(null)} onDone=${onChange} />`}`;
 }
 

@@ -13,8 +13,8 @@ import {Undo} from './undo.js';
 
 /**
  * @typedef {{type: string, key?: string, key64?: string, modRevision: number, time?: string}} Change
- * @typedef {{deleted: Change[], seen: Set<string>, oldest: number, to: number, restricted: boolean}} Search `seen` has
- *   the keys whose last change is known, and `to` is the newest revision that is left to read
+ * @typedef {{deleted: Change[], seen: Set<string>, oldest: number, to: number, revision: number, restricted: boolean}} Search
+ *   `seen` has the keys whose last change up to `revision` is known, and `to` is the newest revision that is left to read
  */
 
 const STEP_REVISIONS = 2_000;
@@ -54,7 +54,7 @@ async function search(prefix, before, wanted, signal) {
     }
     to = first - 1;
   }
-  return {deleted, seen, oldest, to, restricted};
+  return {deleted, seen, oldest, to, revision: before?.revision ?? status.revision, restricted};
 }
 
 /**
@@ -65,6 +65,11 @@ async function search(prefix, before, wanted, signal) {
 export function DeletedKeys({place, onClose, onDone}) {
   const [{before, wanted}, goOn] = useState({before: /** @type {Search|undefined} */ (undefined), wanted: KEYS});
   const found = useResource(signal => search(place.prefix, before, wanted, signal), [wanted]);
+  const renew = () => {
+    goOn({before: undefined, wanted});
+    found.reload();
+    onDone?.();
+  };
   const columns = [
     {title: t('keys.key'), grow: true, cell: (/** @type {Change} */ change) => {
       const key = fromEntry(change);
@@ -73,7 +78,7 @@ export function DeletedKeys({place, onClose, onDone}) {
     {title: t('key.deletion'), numeric: true,
       cell: (/** @type {Change} */ {time, modRevision}) => (time ? html`<${Clock} at=${time} />` : number(modRevision))},
     {title: t('undo.action'), cell: (/** @type {Change} */ change) =>
-      html`<${Undo} keyBytes=${fromEntry(change)} revision=${change.modRevision} deletion onDone=${onDone} />`},
+      html`<${Undo} keyBytes=${fromEntry(change)} revision=${change.modRevision} deletion seen=${found.data.revision} onDone=${renew} />`},
   ];
   return html`<${Dialog} title=${t('keys.deletedKeys')} onClose=${onClose} wide>
     <${State} of=${found}>${(/** @type {Search} */ result) => {

@@ -20,7 +20,7 @@ export const folderOf = key => key.subarray(0, key.lastIndexOf(SLASH) + 1);
  * @param {Uint8Array} key
  * @param {number} revision
  * @param {AbortSignal} signal
- * @returns {Promise<import('./restore-steps.js').Request>}
+ * @returns {Promise<import('./job.js').Request>}
  */
 export async function wholeDeletion(key, revision, signal) {
   let deleted = (await changesBetween(new Uint8Array(), revision, revision, signal)).filter(({type}) => type === 'delete');

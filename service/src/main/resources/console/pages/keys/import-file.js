@@ -21,7 +21,8 @@ export async function readKeys(file) {
   const add = (/** @type {string} */ text, /** @type {number} */ line) => {
     const entry = readLine(text, line);
     const name = base64url(entry.key);
-    if (keys.has(name)) throw invalid(t('import.duplicate', {line, first: keys.get(name).line}));
+    const first = keys.get(name);
+    if (first) throw invalid(t('import.duplicate', {line, first: first.line}));
     keys.set(name, entry);
   };
   try {

@@ -53,12 +53,10 @@ function asRead(problem) {
  * @param {AbortSignal} signal
  */
 async function requireAccepted(entry, signal) {
-  try {
-    await post('api/v1/txn', {failure: [operation(entry)]}, {signal});
-  } catch (problem) {
+  await post('api/v1/txn', {failure: [operation(entry)]}, {signal}).catch(problem => {
     if (problem.code === 'TOO_LARGE') throw new Problem({code: 'TOO_LARGE', detail: t('import.tooLarge', {line: entry.line})});
     asRead(problem);
-  }
+  });
 }
 
 /**
@@ -94,7 +92,7 @@ export async function writeImport(keys, onProgress) {
       progress.changed.push(...changed);
       onProgress({...progress});
     } catch (problem) {
-      if (problem.code !== 'TOO_LARGE' || batch.length === 1) throw problem;
+      if (!(problem instanceof Problem && problem.code === 'TOO_LARGE' && batch.length > 1)) throw problem;
       // This member has lower limits.
       await send(batch.slice(0, batch.length >> 1));
       await send(batch.slice(batch.length >> 1));

@@ -1,4 +1,4 @@
-import {useEffect, useMemo, useReducer, useState} from '../../lib.js';
+import {useEffect, useMemo, useState} from '../../lib.js';
 
 /** The time without a key press after which a text is taken as complete. */
 export const TYPING_MILLIS = 400;
@@ -15,9 +15,9 @@ export const TYPING_MILLIS = 400;
  * @returns {{plan?: T, problem?: import('../../api/problem.js').Problem, looking?: boolean, renew: () => void}}
  */
 export function usePlan(make, inputs, pauseMillis = 0) {
-  const [turn, renew] = useReducer(count => count + 1, 0);
+  const [turn, setTurn] = useState(0);
   const question = useMemo(() => ({}), [...inputs, turn]);
-  const [found, setFound] = useState(null);
+  const [found, setFound] = useState(/** @type {{question: object, answer: object}|null} */ (null));
   useEffect(() => {
     if (!make) return undefined;
     const controller = new AbortController();
@@ -28,5 +28,5 @@ export function usePlan(make, inputs, pauseMillis = 0) {
       controller.abort();
     };
   }, [question]);
-  return {...found?.question === question ? found.answer : {looking: make !== null}, renew};
+  return {...found?.question === question ? found.answer : {looking: make !== null}, renew: () => setTurn(turn + 1)};
 }

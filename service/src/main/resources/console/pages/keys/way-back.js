@@ -1,0 +1,102 @@
+import {html, useEffect, useState} from '../../lib.js';
+import {canDelete, useSession} from '../../api/session.js';
+import {bytes, t} from '../../i18n/text.js';
+import {AsCommand} from '../../parts/command.js';
+import {Check, Notice} from '../../parts/controls.js';
+import {Confirm} from '../../parts/dialog.js';
+import {ProblemNotice} from '../../parts/problem-notice.js';
+import {Job} from './job.js';
+import {Inclusions} from './left-keys.js';
+import {actionOf, Plan} from './plan.js';
+import {Result, writtenText} from './result.js';
+import {UnseenChanges, unseenChanges} from './unseen-changes.js';
+import {usePlan} from './use-plan.js';
+
+/**
+ * @typedef {import('./job.js').Choices} Choices
+ * @typedef {import('./job.js').State} State
+ * @typedef {{job: Job, request: import('./job.js').Request, unseen: Uint8Array[]}} Planned
+ */
+
+/** @type {Choices} */
+const NOTHING_CHOSEN = {override: []};
+
+/**
+ * The state of a dialog that takes something back.
+ *
+ * @param {((signal: AbortSignal) => Promise<import('./job.js').Request>)|null} ask null while the user has not said enough
+ * @param {string} subject what `ask` depends on. Choices are for one subject
+ * @param {number} [pauseMillis]
+ */
+export function useWayBack(ask, subject, pauseMillis) {
+  const [chosen, setChosen] = useState({subject, choices: NOTHING_CHOSEN});
+  const choices = chosen.subject === subject ? chosen.choices : NOTHING_CHOSEN;
+  // Once the user has been told of later changes, a plan is for the present.
+  const [told, setTold] = useState(/** @type {string|null} */ (null));
+  const make = ask && (async (/** @type {AbortSignal} */ signal) => {
+    const request = {...await ask(signal), ...told === subject && {seen: undefined}};
+    const job = await Job.planned(request, choices, signal);
+    return {job, request, unseen: await unseenChanges(request, signal)};
+  });
+  const {plan: planned, ...found} = usePlan(make, [subject, choices], pauseMillis);
+  return {
+    ...found, planned, choices,
+    choose: (/** @type {Choices} */ next) => setChosen({subject, choices: next}),
+    toPresent: () => {
+      setTold(subject);
+      found.renew();
+    },
+  };
+}
+
+/**
+ * Every way back: shows the plan, has the member write it, and says what has come of it.
+ *
+ * @param {{title: string, way: ReturnType<typeof useWayBack>, command?: any[], onDone?: () => void, onClose: () => void,
+ *   children?: any}} props the command has the arguments of `metastore`, and the children choose what is taken back
+ */
+export function WayBack({title, way, command, onDone, onClose, children}) {
+  const session = useSession();
+  const {job, request, unseen = []} = way.planned ?? /** @type {Partial<Planned>} */ ({});
+  const plan = job?.plan;
+  const [forced, force] = useState(/** @type {Job|undefined} */ (undefined));
+  const [run, setRun] = useState(/** @type {{job: Job, state?: State, busy?: boolean, ended?: boolean}|null} */ (null));
+  const started = run !== null && run.job === job;
+  useEffect(() => {
+    if (!started) addEventListener('hashchange', onClose);
+    return () => removeEventListener('hashchange', onClose);
+  }, [started]);
+  const write = async () => {
+    if (!job) return;
+    setRun({job, busy: true});
+    try {
+      setRun({job, ended: true, state: await job.run(forced === job, state => setRun({job, state, busy: true}))});
+    } catch (problem) {
+      setRun({job});
+      throw problem;
+    } finally {
+      onDone?.();
+    }
+  };
+  if (started && run.ended) return html`<${Result} ended=${run.state} onAgain=${way.toPresent} onClose=${onClose} />`;
+  const useless = !plan || plan.restored + plan.deleted === 0 || (unseen.length > 0 && 'key' in (request?.range ?? {}));
+  return html`<${Confirm} title=${title} wide uninterruptible stay action=${actionOf(plan)}
+      danger=${Boolean(plan?.deleted) || way.choices.override.length > 0}
+      disabled=${useless || !canDelete() || (plan.shortage && forced !== job)} onConfirm=${write} onClose=${onClose}>
+    <fieldset disabled=${started && run.busy}>
+      ${children}
+      ${way.looking && html`<p class="quiet" role="status">${t('keys.restoreLook')}</p>`}
+      ${way.problem && html`<${ProblemNotice} problem=${way.problem} retry=${way.renew} />`}
+      <${UnseenChanges} keys=${unseen} onInclude=${way.toPresent} />
+      ${plan && html`<${Plan} key=${job} plan=${plan} />`}
+      <${Inclusions} plan=${plan} choices=${way.choices} onChange=${way.choose} />
+      ${plan?.shortage && html`<${Notice} tone="bad"
+          title=${t('undo.shortage', {needed: bytes(plan.shortage.neededBytes), quota: bytes(plan.shortage.quotaBytes)})} />
+        <${Check} label=${t('undo.force')} checked=${forced === job} onChange=${(/** @type {boolean} */ on) => force(on ? job : undefined)} />`}
+    </fieldset>
+    ${plan && session.reason === 'console' && html`<p class="quiet">${t('health.readOnly.console')}</p>`}
+    ${started && (run.busy ? html`<${Notice} title=${t('undo.writing')}><p>${writtenText(run.state?.result)}</p><//>`
+      : html`<${Notice} tone="bad" title=${t('undo.halfDone')}><p>${t('undo.goOn')}</p><//>`)}
+    ${(job || command) && html`<${AsCommand} commands=${{metastore: command, curl: job?.inOne(forced === job)}} />`}
+  <//>`;
+}

@@ -1,0 +1,92 @@
+// The command, REST and the console take back the same accidents beside a writer, and leave the same store.
+import assert from 'node:assert/strict';
+import {setTimeout as pause} from 'node:timers/promises';
+import {openConsole, test} from './harness.js';
+import {answerCommand} from './members.js';
+import {SCENARIOS, leased} from './scenarios.js';
+
+const WRITER_PAUSE_MILLIS = 20;
+
+const CHOICES = {
+  leasedKeys: {flag: '--leased-keys', body: {leasedKeys: true}, label: 'Also change keys that have a lease'},
+  endedLeases: {flag: '--ended-leases', body: {endedLeases: true}, label: 'Also put back keys whose lease has ended'},
+  recreated: {flag: '--override=recreated', body: {override: 'recreated'}, label: 'Replace or delete what was created again'},
+};
+
+/** Each gets a plan, calls `afterPlan`, confirms, and returns whether it has told the user that all is back. */
+const WAYS = {
+  async command({store}, {prefix, revision, choice, afterPlan}) {
+    const words = [`--endpoints=${store.url}`, '--command-timeout=60s', 'undo', '--prefix', prefix, `--rev=${revision}`, choice?.flag ?? []];
+    const {code, output} = await answerCommand(words.flat(), afterPlan);
+    assert.ok(output.includes('[y/N]') && code <= 1, output);
+    return code === 0;
+  },
+
+  async rest({store}, {prefix, revision, choice, afterPlan}) {
+    const {data: {id}} = await store.post('/api/v1/undo?wait=60s', {prefix, revision, ...choice?.body});
+    await afterPlan();
+    const {data: job} = await store.post(`/api/v1/undo/${id}/run?wait=60s`, {partial: true});
+    assert.match(job.state, /^(done|incomplete)$/, JSON.stringify(job));
+    return job.state === 'done';
+  },
+
+  async console({page, open}, {prefix, revision, choice, afterPlan}) {
+    await open('keys', prefix, `?revision=${revision}`);
+    await page.getByRole('button', {name: 'Put back to this revision'}).click();
+    const dialog = page.getByRole('dialog');
+    if (choice) await dialog.getByLabel(choice.label).check();
+    const confirm = dialog.getByRole('button', {name: /^Put back \d/});
+    await confirm.waitFor();
+    await afterPlan();
+    await confirm.click();
+    await dialog.getByRole('button', {name: 'OK', exact: true}).waitFor();
+    const title = await dialog.getByRole('heading').textContent();
+    assert.notEqual(title, 'The undo has stopped', await dialog.innerText());
+    return title !== 'Not everything was put back';
+  },
+};
+
+/** @returns {import('./scenarios.js').Folder} */
+const folderOf = (store, prefix) => ({
+  put: (name, value, lease) => store.put(prefix + name, typeof value === 'string' ? value : JSON.stringify(value), lease && `&lease=${lease}`),
+  del: name => store.del(prefix + name),
+  grant: () => store.grant(),
+  revoke: lease => store.revoke(lease),
+});
+
+/** Runs a scenario in a folder of its own, and returns what has come of it. */
+async function outcome(session, way, scenario, prefix) {
+  const {store} = session;
+  const folder = folderOf(store, prefix);
+  const made = await scenario.before(folder);
+  const {revision} = await store.status();
+  await scenario.accident(folder, made);
+  const complete = await way(session, {prefix, revision, choice: CHOICES[scenario.choice], afterPlan: async () => scenario.afterPlan?.(folder)});
+  const entries = (await store.entries(prefix)).map(({key, value, lease}) =>
+    [key.slice(prefix.length), lease ? leased(value) : value.startsWith('{') ? JSON.parse(value) : value]);
+  return {complete, store: Object.fromEntries(entries)};
+}
+
+/** Counts up in a key until the work has ended, and checks that nothing has set that back. */
+async function besideWriter(store, key, work) {
+  let ended = false;
+  const write = async () => {
+    for (let count = 1; !ended; count++) {
+      await store.put(key, String(count));
+      await pause(WRITER_PAUSE_MILLIS);
+      assert.equal(await store.get(key), String(count));
+    }
+  };
+  const [result] = await Promise.all([work.finally(() => { ended = true; }), write()]);
+  return result;
+}
+
+for (const [number, scenario] of SCENARIOS.entries()) {
+  test(`${scenario.name}, by the command, REST and the console`, async t => {
+    const session = await openConsole(t);
+    const runs = Object.entries(WAYS).map(async ([name, way]) => [name, await outcome(session, way, scenario, `/ways/${number}/${name}/`)]);
+    const outcomes = await besideWriter(session.store, `/ways/${number}/counter`, Promise.all(runs));
+    const expected = {complete: !scenario.incomplete, store: scenario.store};
+    assert.deepEqual(Object.fromEntries(outcomes), {command: expected, rest: expected, console: expected});
+  });
+}
