@@ -24,6 +24,8 @@ class Row:
     rocksdb: str = ""
     # Whether the manual's table leaves it out.
     detail: bool = False
+    # A goal for one of our commands beside etcd.
+    etcd: str = ""
 
 
 def number(value: float) -> str:

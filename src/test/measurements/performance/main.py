@@ -9,6 +9,7 @@ With --tenants: many tenants on one member, beside as many etcd processes, and b
 With --pools: a move of a tenant, and two clusters beside one. It needs HAProxy.
 With --recovery: the agent and the follower beside many tenants, their restore, and their promotion.
 With --growth: lists of that many keys and of ten times as many, with Range and RangeStream. It takes a few minutes.
+With --undo: the time of an undo of that many keys and of ten times as many, and its estimate of the room. It takes ten minutes.
 With --indexes: one member of MetaStore with an index of that many pods.
 The exit code is 1 if a request has failed, except in the rolling restart, which counts them. A missed goal does not change it.
 """
@@ -37,6 +38,7 @@ import recovery
 import size
 import speed
 import tenants
+import undo
 from cluster import Cluster, Setup, Timing, output
 from members import Failure
 from report import Report
@@ -57,7 +59,7 @@ def parser() -> argparse.ArgumentParser:
                                  ("parts with --size", size.PARTS), ("with --size and --more", size.MORE),
                                  ("parts with --tenants", tenants.PARTS), ("parts with --pools", pools.PARTS),
                                  ("parts with --recovery", recovery.PARTS), ("parts with --indexes", indexes.PARTS),
-                                 ("parts with --growth", growth.PARTS)])
+                                 ("parts with --growth", growth.PARTS), ("parts with --undo", undo.PARTS)])
     made = argparse.ArgumentParser("performance.sh", description=__doc__, epilog=parts,
                                    formatter_class=argparse.RawDescriptionHelpFormatter)
     add = made.add_argument
@@ -75,6 +77,7 @@ def parser() -> argparse.ArgumentParser:
     add("--recovery", type=positive, nargs="?", const=recovery.Scale.tenants, metavar="TENANTS", help="tenants of 1 MB (1000)")
     add("--history", action="store_true", help="measure what the history of pods takes")
     add("--growth", type=positive, nargs="?", const=growth.KEYS, metavar="KEYS", help="keys of the short list (10000)")
+    add("--undo", type=positive, nargs="?", const=undo.KEYS, metavar="KEYS", help="keys of the small undo (100000)")
     add("--size", type=byte_count, help="bytes of all values, such as 4GB")
     add("--value", type=byte_count, default="4KiB", metavar="SIZE", help="with --size: bytes of a value (4KiB); from 10000 on, the load has pods")
     add("--budget", type=byte_count, default="1GiB", metavar="SIZE", help="with --size: --rocksdb-memory-bytes (1GiB)")
@@ -111,7 +114,7 @@ def byte_count(text: str) -> int:
 def choose(options: argparse.Namespace) -> tuple[ModuleType, list[str], set[str]]:
     """The table, the products and the parts to measure."""
     words = set(options.only.split(",")) - {""}
-    chosen = [table for table in (size, ordinary, tenants, pools, recovery, history, growth, indexes, speed) if getattr(options, table.__name__)]
+    chosen = [table for table in (size, ordinary, tenants, pools, recovery, history, growth, undo, indexes, speed) if getattr(options, table.__name__)]
     if len(chosen) > 1:
         parser().error("each run measures one table; give only one of --size, --history, --small and the like")
     table = chosen[0] if chosen else speed if options.more else disks if words & set(disks.PARTS) else production
@@ -160,6 +163,7 @@ def smoke(setup: Setup, report: Report) -> None:
                   pools.Scale(1, 1, 1, 2, 1))
     recovery.measure(setup, report, ["memory"], recovery.Scale(10, 2))
     growth.measure(setup, report, ["memory"], set(growth.PARTS), 200)
+    undo.measure(setup, report, ["etcd"], set(undo.PARTS), 2000)
     # A new member must need a snapshot, although the log is short.
     store = size.Store(50_000, 256, budget=2**29, heap=2**29, rounds=1, watchers=200, leases=100, pods=400, lease_seconds=5,
                        flags=("--snapshot-count", "400"))
@@ -203,6 +207,9 @@ def measure(setup: Setup, report: Report, options: argparse.Namespace) -> None:
     if options.growth:
         growth.measure(setup, report, products, parts, options.growth)
         return
+    if options.undo:
+        undo.measure(setup, report, products, parts, options.undo)
+        return
     for number in range(options.rounds):
         first = number % len(products)
         report.say(f"round {number + 1} of {options.rounds}")
@@ -228,7 +235,7 @@ def main() -> None:
         timing = dataclasses.replace(timing, warm_up=options.warm_up)
     name = "smoke" if options.smoke else f"size-{options.size / 1e9:g}GB" if options.size else table.__name__
     rows = [*production.rows(production_scale(options)), *history.ROWS, *disks.ROWS, *speed.ROWS, *ordinary.ROWS, *size.ROWS,
-            *tenants.ROWS, *pools.ROWS, *recovery.ROWS, *growth.ROWS, *indexes.rows(options.indexes or indexes.SMOKE.pods)]
+            *tenants.ROWS, *pools.ROWS, *recovery.ROWS, *growth.ROWS, *undo.ROWS, *indexes.rows(options.indexes or indexes.SMOKE.pods)]
     report = Report(options.out / f"{name}-{time.strftime('%Y%m%d-%H%M%S')}", rows)
     with tempfile.TemporaryDirectory(prefix="metastore-performance.") as scratch:
         setup = Setup(options.server.resolve(), options.etcd, options.load, Path(scratch), timing)
