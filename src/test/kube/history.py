@@ -54,7 +54,8 @@ def wait(what: str, condition: Callable[[], object]) -> None:
 def controllers() -> Iterator[None]:
     command = [
         "kube-controller-manager", "--kubeconfig", os.environ["KUBECONFIG"], "--secure-port=0", "--leader-elect=false",
-        "--kube-api-qps=200", "--controllers=namespace,garbagecollector,deployment,replicaset,serviceaccount",
+        "--kube-api-qps=200", "--pvclaimbinder-sync-period=3s",
+        "--controllers=namespace,garbagecollector,deployment,replicaset,serviceaccount,persistentvolume-binder,pv-protection,pvc-protection",
     ]
     with (DIRECTORY / "controllers.log").open("a") as log, subprocess.Popen(command, stdout=log, stderr=log) as process:
         try:
@@ -65,7 +66,8 @@ def controllers() -> Iterator[None]:
 
 def create_objects() -> None:
     definition = Path(__file__).with_name("widgets.yaml").read_text()
-    kubectl("create -f -", definition.replace("kind: Widget", "kind: Widget, shortNames: [wd]"))
+    columns = "storage: true\n      additionalPrinterColumns: [{name: Size, type: integer, jsonPath: .spec.size}]"
+    kubectl("create -f -", definition.replace("storage: true", columns).replace("kind: Widget", "kind: Widget, shortNames: [wd]"))
     for words in [
         "namespace shop", "deployment web --image=web:1 --replicas=0", "secret generic card --from-literal=pin=tulip",
         "service clusterip web --tcp=80", "job once --image=once", "role reader --verb=get --resource=pods", "ingress web --rule=/=web:80",
@@ -136,6 +138,36 @@ def kubectl_takes_the_yaml(changed: int) -> None:
     assert kubectl("get deploy/web -o jsonpath={..image},{.spec.replicas}") == "web:2,3"
 
 
+def delete_and_apply(*names: str) -> None:
+    kubectl("delete " + " ".join(names))
+    for name in reversed(names):
+        kubectl("apply -f -", metastore(f"history {name} -n shop -o yaml").stdout)
+
+
+def an_applied_claim_gets_its_volume() -> None:
+    """The volume's reference to its claim has the UID of the deleted one."""
+    both = {"accessModes": ["ReadWriteOnce"], "storageClassName": "disks"}
+    volume = {"kind": "PersistentVolume", "spec": both | {"capacity": {"storage": "1Gi"}, "hostPath": {"path": "/disk"}}}
+    claim = {"kind": "PersistentVolumeClaim", "spec": both | {"resources": {"requests": {"storage": "1Gi"}}}}
+
+    def are_bound() -> bool:
+        return kubectl("get pv/disk pvc/disk -o jsonpath={..phase}") == "Bound Bound"
+
+    with controllers():
+        kubectl("create -f -", "\n".join(json.dumps({"apiVersion": "v1", "metadata": {"name": "disk"}} | one) for one in (volume, claim)))
+        wait("the claim is bound", are_bound)
+        delete_and_apply("pvc/disk", "pv/disk")
+        wait("the applied claim is bound", are_bound)
+
+
+def an_applied_definition_is_the_same() -> None:
+    """It is stored in a version that is not served."""
+    name = "crd/widgets.acceptance.metastore.io"
+    before = kubectl(f"get {name} -o jsonpath={{.spec}}")
+    delete_and_apply(name)
+    assert kubectl(f"get {name} -o jsonpath={{.spec}}") == before, before
+
+
 def workload() -> list[str]:
     return kubectl("get deploy,rs,pods --no-headers -o custom-columns=:.metadata.uid,:.metadata.ownerReferences").splitlines()
 
@@ -188,11 +220,13 @@ def main() -> None:
     every_name_of_kubectl_is_known()
     changed = changes_have_their_managers()
     kubectl_takes_the_yaml(changed)
+    an_applied_claim_gets_its_volume()
     undo_follows_its_own_advice("foreground", compact=False)
     undo_follows_its_own_advice("background", compact=True)
     assert changes_have_their_managers() == changed
     assert "image: web:1" in metastore(f"history deploy/web -n shop --before {changed} -o yaml").stdout
     a_definition_comes_back_with_its_objects()
+    an_applied_definition_is_the_same()
     assert metastore("history deploy/web -n shop -o brief").stdout.count("restored") == 2
 
 

@@ -62,6 +62,9 @@ END
         -p '{"status": {"allocation": {"devices": {"results": [{"request": "gpu", "driver": "a.io", "pool": "one", "device": "gpu0"}]}}}}'
 }
 
+# node NAME   always with the same addresses for pods
+node() { kubectl create -f - <<<"{\"apiVersion\": \"v1\", \"kind\": \"Node\", \"metadata\": {\"name\": \"$1\"}, \"spec\": {\"podCIDR\": \"10.244.0.0/24\"}}"; }
+
 # gadgets STORED_VERSION [OTHER_VERSION]   defines that custom resource
 gadgets() {
     local rest='served: true, schema: {openAPIV3Schema: {type: object}}' other=
@@ -114,6 +117,13 @@ undo_ends 0 'counts a restored node port as free' /acme --namespace ports
 echo "No device is given to a second claim."
 device shop2
 undo_ends 1 'shop2/gpu has its device a.io/one/gpu0' /acme --namespace devices
+
+echo "No range of addresses is given to a second node."
+node old
+kubectl delete node old
+node new
+undo_ends 1 '^! /acme/minions/old (address: .*10.244.0.0/24' node/old --etcd-prefix /acme
+[[ $(kubectl get nodes -o name) == node/new ]] || store_fail "two nodes have the same addresses"
 
 echo "A custom resource stays out while its definition lacks its version."
 gadgets v1 v1alpha1
