@@ -11,6 +11,7 @@ spec:
     - name: v1
       served: true
       storage: true
+      subresources: {status: {}}
       schema:
         openAPIV3Schema:
           type: object
@@ -20,3 +21,8 @@ spec:
               properties:
                 size: {type: integer}
                 text: {type: string}
+            status:
+              type: object
+              properties:
+                observedGeneration: {type: integer}
+                sizes: {type: array, items: {type: integer}}

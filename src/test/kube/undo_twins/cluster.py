@@ -19,6 +19,8 @@ VERSIONS = {
     "StatefulSet": "apps/v1",
     "ControllerRevision": "apps/v1",
     "Job": "batch/v1",
+    "CronJob": "batch/v1",
+    "Lease": "coordination.k8s.io/v1",
     "EndpointSlice": "discovery.k8s.io/v1",
     "Widget": "acceptance.metastore.io/v1",
 }
@@ -41,14 +43,16 @@ def path(kind, namespace=None):
 
 def reference(owner):
     metadata = owner["metadata"]
-    return {"apiVersion": VERSIONS[owner["kind"]], "kind": owner["kind"], "name": metadata["name"], "uid": metadata["uid"]}
+    named = {"apiVersion": VERSIONS[owner["kind"]], "kind": owner["kind"], "name": metadata["name"], "uid": metadata["uid"]}
+    # Operators let a deletion in the foreground wait for what they have made.
+    return named | ({"blockOwnerDeletion": True} if owner["kind"] == "Widget" else {})
 
 
 def everything(api):
-    """All objects, by namespace."""
+    """All objects, by namespace. Those of kube-system are left out, because its leases never rest."""
     found = collections.defaultdict(list)
     for kind in VERSIONS:
-        for item in api.get(path(kind))["items"]:
+        for item in api.get(path(kind), fieldSelector="metadata.namespace!=kube-system")["items"]:
             found[item["metadata"]["namespace"]].append(item | {"kind": kind})
     return found
 
@@ -59,23 +63,33 @@ class Namespace:
         self.name = name
         self.path = f"/api/v1/namespaces/{name}"
 
-    def create(self, kind, name, owners=(), accept=(201,), **fields):
-        metadata = {"name": name, "ownerReferences": [reference(owner) for owner in owners]}
+    def create(self, kind, name, owners=(), accept=(201,), finalizers=(), **fields):
+        metadata = {"name": name, "finalizers": finalizers, "ownerReferences": [reference(owner) for owner in owners]}
         body = {"apiVersion": VERSIONS[kind], "kind": kind, "metadata": metadata, **fields}
         return self.api.call("POST", path(kind, self.name), body).expect(*accept)
+
+    def get(self, kind, name):
+        return self.api.get(f"{path(kind, self.name)}/{name}")
+
+    def all(self, kind):
+        return self.api.get(path(kind, self.name))["items"]
 
     def delete(self, kind, name, policy="Background"):
         self.api.call("DELETE", f"{path(kind, self.name)}/{name}", propagationPolicy=policy).expect(200, 202)
 
     def change(self, kind, name, field, **values):
         target = f"{path(kind, self.name)}/{name}" + ("/status" if field == "status" else "")
+        changed = None
 
         def attempt():
+            nonlocal changed
             item = self.api.get(target)
             item[field] |= values
-            return self.api.call("PUT", target, item).expect(200, 409)["kind"] == kind
+            changed = self.api.call("PUT", target, item).expect(200, 409)
+            return changed["kind"] == kind
 
         until(f"{target} is changed", attempt)
+        return changed
 
     def waiting_pod(self, app):
         pods = self.api.get(path("Pod", self.name), labelSelector=f"app={app}", fieldSelector="status.phase=Pending")
@@ -97,7 +111,7 @@ class Namespace:
 
 
 def run_operator(api):
-    """Gives each widget a claim and a random password at once if it lacks them. It adopts nothing."""
+    """Gives each widget a claim and a random password at once if it lacks them, and carries out its size. It adopts nothing."""
     version = api.get(path("Widget"))["metadata"]["resourceVersion"]
     while True:
         for event, widget in api.watch(path("Widget"), PATIENCE_SECONDS, resourceVersion=version):
@@ -109,6 +123,16 @@ def run_operator(api):
                 owned = {"name": metadata["name"], "owners": [widget], "accept": (201, 403, 404, 409)}
                 space.create("Secret", stringData={"password": str(uuid.uuid4())}, **owned)
                 space.create("PersistentVolumeClaim", spec=space.claim_spec(), **owned)
+                observe(space, widget)
+
+
+def observe(space, widget):
+    """As most operators do, it takes the generation for the sign of a new spec. The status lists the sizes that were in effect."""
+    metadata, status, size = widget["metadata"], widget.get("status", {}), widget.get("spec", {}).get("size", 0)
+    if metadata["generation"] > status.get("observedGeneration", 0):
+        sizes = status.get("sizes", [])
+        status = {"observedGeneration": metadata["generation"], "sizes": sizes if sizes[-1:] == [size] else [*sizes, size]}
+        space.api.call("PUT", f"{path('Widget', space.name)}/{metadata['name']}/status", widget | {"status": status}).expect(200, 404, 409)
 
 
 class ControllerManager:

@@ -3,6 +3,8 @@
 import collections
 import json
 
+STATUS_FIELDS = ("phase", "replicas", "active", "succeeded", "failed", "lastScheduleTime", "sizes")
+
 
 def owners(item):
     return item["metadata"].get("ownerReferences", [])
@@ -30,7 +32,7 @@ def is_done(item, owned):
     phases = [pod["status"]["phase"] for pod in owned if pod["kind"] == "Pod"]
     match item["kind"]:
         case "Deployment":
-            return status.get("observedGeneration") == item["metadata"]["generation"] and status.get("replicas") == spec["replicas"]
+            return status.get("observedGeneration") == item["metadata"]["generation"] and status.get("replicas", 0) == spec["replicas"]
         case "ReplicaSet" | "StatefulSet":
             return len(phases) == status.get("replicas") == spec["replicas"]
         case "Job":
@@ -40,14 +42,24 @@ def is_done(item, owned):
         case "Service":
             return len(owned) == 1
         case "Widget":
-            return len(owned) == 2
+            return len(owned) == 2 and status.get("observedGeneration") == item["metadata"]["generation"]
     return True
 
 
 def replaced(before, items):
     """The objects that no longer have their UID. Kubernetes computes endpoint slices anew."""
     uids = {item["metadata"]["uid"] for item in items}
-    return [f"{label(old)} is not back" for old in before if old["metadata"]["uid"] not in uids and old["kind"] != "EndpointSlice"]
+    return {label(old) for old in before if old["metadata"]["uid"] not in uids and old["kind"] != "EndpointSlice"}
+
+
+def fallen_generations(harmed, items):
+    """Compares the objects that have lived through an undo with what they were just before it."""
+    earlier = {old["metadata"]["uid"]: old for old in harmed if "generation" in old["metadata"]}
+    for item in items:
+        if old := earlier.get(item["metadata"]["uid"]):
+            was, now = old["metadata"]["generation"], item["metadata"]["generation"]
+            if now < was or (now == was and old.get("spec") != item.get("spec")):
+                yield f"the generation of {label(item)} has gone from {was} to {now}"
 
 
 def portrait(before, items):
@@ -60,7 +72,7 @@ def portrait(before, items):
             "owners": sorted(json.dumps(owner | {"uid": ""}, sort_keys=True) for owner in owners(item)),
             "finalizers": metadata.get("finalizers"),
             "labels": sorted(metadata.get("labels", {})),
-            "status": {name: status[name] for name in ("phase", "replicas", "active", "succeeded", "failed") if name in status},
+            "status": {name: status[name] for name in STATUS_FIELDS if name in status},
         }
         if "generateName" not in metadata:
             old = earlier.get(metadata["uid"])

@@ -1,4 +1,4 @@
-"""Keeps pairs of equal namespaces. In one of each pair, it deletes something, takes that back, and does what the command prints.
+"""Keeps pairs of equal namespaces. In one of each pair, it deletes or changes something, takes that back, and does what the command prints.
 Then both get the same changes, and must end equal. All pairs take each step together, so they share the waits and the restart.
 """
 
@@ -14,20 +14,24 @@ import time
 import judge
 from client import Api, Failure, in_parallel
 from cluster import ControllerManager, Namespace, everything, path, run_operator, until
-from ways import BY_NAME, Ways
+from living import LIVING
+from ways import JOB, REST, Ways, available
 from workloads import WORKLOADS, finish_pod
 
 # The commands mostly wait.
 COMMANDS_AT_ONCE = 4
+KINDS = WORKLOADS | LIVING
 
 
 class Pair:
     def __init__(self, api, number, kind, chance, ways):
         self.harmed, self.twin = self.both = [Namespace(api, f"{role}-{number}") for role in ("harmed", "twin")]
-        self.workload = WORKLOADS[kind]
-        self.policy = chance.choice(["Background", "Background", "Foreground"])
-        self.way = chance.choice(ways)
-        self.kill_seconds = round(chance.uniform(0, 6), 1) if self.way != "REST" and chance.random() < 0.25 else None
+        self.workload = KINDS[kind]
+        self.policy = chance.choice(self.workload.policies or ["changed"])
+        self.way = chance.choice([way for way in self.workload.ways if way in ways])
+        # A mistake sets it if the way back leads to a later revision than for all others.
+        self.revision = None
+        self.kill_seconds = round(chance.uniform(0, 6), 1) if self.way not in (REST, JOB) and chance.random() < 0.25 else None
         changes = self.workload.changes
         self.changes = [(change, chance.randint(1, 3)) for change in chance.sample(changes, min(2, len(changes)))]
         self.title = f"{self.harmed.name}: {kind}, {self.policy}, {self.way}"
@@ -40,18 +44,17 @@ class Pair:
             space.api.create("/api/v1/namespaces", {"metadata": {"name": space.name}})
             self.workload.create(space)
 
-    def delete(self):
-        for kind, name in self.workload.victims:
-            self.harmed.delete(kind, name, self.policy)
-        if not self.workload.victims:
-            self.harmed.api.call("DELETE", self.harmed.path).expect(200)
-            until("the namespace is gone", lambda: self.harmed.api.call("GET", self.harmed.path).status == 404)
-
     def take_back(self, ways):
         try:
             self.printed = ways.take_back(self)
         except Failure as failure:
             self.faults.append(str(failure))
+
+    def check_return(self, before, harmed, now):
+        lost, given_up = (judge.replaced(before[space.name], now[space.name]) for space in self.both)
+        self.faults += [f"{label} is not back" for label in sorted(lost - given_up)]
+        self.faults += judge.fallen_generations(harmed[self.harmed.name], now[self.harmed.name])
+        self.faults += self.workload.inspect(self.harmed)
 
     def change(self):
         if self.changes and not self.faults:
@@ -87,10 +90,10 @@ def settled(api, pairs):
 
 
 def follow_printed_steps(pairs, manager):
-    # A pair must not profit from a restart that only another one was told of.
+    # A pair must not profit from a restart that only another one was told of. Only what was deleted needs one.
     commands = {command for pair in pairs for command in pair.printed}
     for pair in pairs:
-        if not pair.faults and set(pair.printed) != commands:
+        if not pair.faults and pair.workload.policies and set(pair.printed) != commands:
             pair.faults.append(f"it has not printed {commands}")
     for command in commands:
         holders = {manager.holder()}
@@ -109,8 +112,8 @@ def play(api, pairs, manager, options):
     before = settled(api, pairs)
     ways = Ways(options)
 
-    in_parallel(Pair.delete, pairs)
-    settled(api, pairs)
+    in_parallel(lambda pair: pair.workload.mistake(pair), pairs)
+    harmed = settled(api, [pair for pair in pairs if not pair.workload.held])
     if options.backup:
         ways.leave_only_the_backup()
     in_parallel(lambda pair: pair.take_back(ways), pairs, COMMANDS_AT_ONCE)
@@ -118,7 +121,7 @@ def play(api, pairs, manager, options):
 
     now = settled(api, pairs)
     for pair in pairs:
-        pair.faults += judge.replaced(before[pair.harmed.name], now[pair.harmed.name])
+        pair.check_return(before, harmed, now)
     while any(pair.changes and not pair.faults for pair in pairs):
         in_parallel(Pair.change, pairs, 4)
         now = settled(api, pairs)
@@ -138,8 +141,8 @@ def main():
 
     api = Api(options.server, options.directory / "pki")
     chance = random.Random(options.seed)
-    kinds = chance.sample(list(WORKLOADS), len(WORKLOADS))
-    ways = ["undo", "undo --only-deleted", BY_NAME] + ([] if options.backup else ["import", "REST"])
+    kinds = chance.sample(list(KINDS), len(KINDS))
+    ways = available(options)
     pairs = [Pair(api, number, kinds[number % len(kinds)], chance, ways) for number in range(options.deletions)]
 
     # The check of encryption needs a present secret.
@@ -155,7 +158,7 @@ def main():
     for pair in pairs:
         print("FAILED" if pair.faults else "ok", pair.title, *(f"\n    {fault}" for fault in pair.faults))
     good = sum(not pair.faults for pair in pairs)
-    print(f"{good} of {len(pairs)} deletions were taken back and have stayed, in {time.monotonic() - began:.0f} s")
+    print(f"{good} of {len(pairs)} mistakes were taken back and have stayed, in {time.monotonic() - began:.0f} s")
     sys.exit(good != len(pairs))
 
 

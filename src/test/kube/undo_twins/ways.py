@@ -1,4 +1,4 @@
-"""The ways in which a user takes a deletion back."""
+"""The ways in which a user takes a mistake back."""
 
 import json
 import os
@@ -11,7 +11,10 @@ import urllib.request
 from client import Failure
 from cluster import PATIENCE_SECONDS, until
 
-BY_NAME = "undo KIND/NAME"
+UNDO, ONLY_DELETED, BY_NAME = "undo", "undo --only-deleted", "undo KIND/NAME"
+IMPORT, OVERWRITE, REST, JOB = "import", "import --overwrite", "/api/v1/restore", "/api/v1/undo"
+# The user knows which of the encrypted objects the operator has made.
+OWNED_SECRET = "queue"
 DIRECT = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
 
@@ -28,14 +31,25 @@ def current_revision():
     return int(post("/v3/kv/range", {"key": "AA=="})["header"]["revision"])
 
 
+def available(options):
+    """Only the command reads a backup, and release 0.7.0 has no jobs."""
+    if options.backup:
+        return [UNDO, ONLY_DELETED, BY_NAME]
+    has_jobs = JOB in DIRECT.open(os.environ["ETCDCTL_ENDPOINTS"] + "/q/openapi", timeout=PATIENCE_SECONDS).read().decode()
+    return [UNDO, ONLY_DELETED, BY_NAME, IMPORT, OVERWRITE, REST] + ([JOB] if has_jobs else [])
+
+
 class Ways:
     """Goes back to the moment at which it was created."""
 
     def __init__(self, options):
         self.options = options
         self.revision = current_revision()
-        export = subprocess.check_output([options.launcher, "export", "/registry/"], text=True)
-        self.lines = {json.loads(line)["key"]: line for line in export.splitlines()}
+        self.lines = self.export(self.revision)
+
+    def export(self, revision):
+        export = subprocess.check_output([self.options.launcher, "export", "/registry/", f"--rev={revision}"], text=True)
+        return {json.loads(line)["key"]: line for line in export.splitlines()}
 
     def leave_only_the_backup(self):
         revision, now = current_revision(), time.time()
@@ -50,26 +64,30 @@ class Ways:
 
     def take_back(self, pair):
         """Returns the commands that the user is told to run afterwards."""
-        name = pair.harmed.name
+        name, revision = pair.harmed.name, pair.revision or self.revision
         keys = [key for key in self.lines if name in key.split("/") and "/events/" not in key]
-        if pair.way == "REST":
-            return self.restore(keys)
-        if pair.way == "import":
-            return self.run(pair, ["import"], "\n".join(self.lines[key] for key in keys))
+        body = {"prefix": "/registry/", "revision": revision, "only": [{"key": key} for key in keys]}
+        if pair.way == REST:
+            return self.restore(body, keys)
+        if pair.way == JOB:
+            return run_job(body)
+        if pair.way in (IMPORT, OVERWRITE):
+            lines = self.export(revision) if pair.revision else self.lines
+            return self.run(pair, pair.way.split(), "\n".join(lines[key] for key in keys))
         flags = ["--namespace", name, "--yes"] + ([f"--backup={self.options.directory}/backup"] if self.options.backup else [])
         if pair.way == BY_NAME:
             victims = pair.workload.victims or [("Namespace", name)]
+            flags += [] if pair.workload.policies else [f"--rev={revision}"]
             return [printed for victim in victims for printed in self.run(pair, ["undo", "/".join(victim), *flags])]
-        return self.run(pair, pair.way.split() + flags + ([f"--rev={self.revision}"] if pair.workload.victims else []))
+        return self.run(pair, pair.way.split() + flags + ([f"--rev={revision}"] if pair.workload.victims else []))
 
-    def restore(self, keys):
+    def restore(self, body, keys):
         """Repeats the request, as the manual says, if the service of another pair has come back meanwhile."""
-        body = {"prefix": "/registry/", "revision": self.revision, "only": [{"key": key} for key in keys]}
         rivals = {key for key in self.lines if "/services/specs/harmed-" in key and key not in keys}
         while True:
-            data = post("/api/v1/restore", body)["data"]
+            data = post(REST, body)["data"]
             if "conflict" not in data:
-                return [advice["command"] for advice in data.get("advice", []) if "command" in advice]
+                return advised(data)
             if data["conflict"] not in rivals:
                 raise Failure(f"a conflict at {data['conflict']}")
             rivals.remove(data["conflict"])
@@ -77,15 +95,34 @@ class Ways:
     def run(self, pair, arguments, export=""):
         name = pair.harmed.name
         command = [self.options.launcher, *arguments, f"--work-dir={self.options.directory}/{name}"]
-        if pair.kill_seconds is not None:
-            kill_after_plan(command, export, pair.kill_seconds)
-        result = complete(command, export)
+        result = attempt(command, export, pair.kill_seconds)
+        if questions := re.findall(r"(?m)^\? (\S+) \(", result.stdout):
+            command += [f"--{'with' if key.endswith('/' + OWNED_SECRET) else 'without'}={key}" for key in questions]
+            result = attempt(command, export, pair.kill_seconds)
         if advice := re.search(r"To finish an interrupted undo, add: (.*)", result.stderr):
             result = complete(command + advice[1].split(), export)
         (self.options.directory / f"{name}.log").write_text(result.stdout + result.stderr)
         if result.returncode != 0:
             raise Failure(f"exit code {result.returncode}: {result.stderr.strip()}")
         return re.findall(r"kubectl .*", result.stderr.splitlines()[-1])
+
+
+def advised(plan):
+    return [advice["command"] for advice in plan.get("advice", []) if "command" in advice]
+
+
+def run_job(body):
+    job = post(JOB + "?wait=60s", body)["data"]
+    job = post(f"{JOB}/{job['id']}/run?wait=60s", {})["data"]
+    if job["state"] != "done":
+        raise Failure(f"the job is {job['state']}: {job.get('error') or job.get('result')}")
+    return advised(job["plan"])
+
+
+def attempt(command, export, kill_seconds):
+    if kill_seconds is not None:
+        kill_after_plan(command, export, kill_seconds)
+    return complete(command, export)
 
 
 def complete(command, export):

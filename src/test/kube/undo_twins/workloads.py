@@ -3,6 +3,17 @@
 import dataclasses
 from collections.abc import Callable
 
+from cluster import until
+from ways import BY_NAME, IMPORT, JOB, ONLY_DELETED, REST, UNDO
+
+
+def delete_victims(pair):
+    for kind, name in pair.workload.victims:
+        pair.harmed.delete(kind, name, pair.policy)
+    if not pair.workload.victims:
+        pair.harmed.api.call("DELETE", pair.harmed.path).expect(200)
+        until("the namespace is gone", lambda: pair.harmed.api.call("GET", pair.harmed.path).status == 404)
+
 
 @dataclasses.dataclass(frozen=True)
 class Workload:
@@ -11,6 +22,16 @@ class Workload:
     victims: list
     # Each takes a namespace and a number from 1 to 3. They run in any order.
     changes: list
+    # Takes the pair.
+    mistake: Callable = delete_victims
+    # Those that are meant for this mistake.
+    ways: tuple = (UNDO, ONLY_DELETED, BY_NAME, IMPORT, REST, JOB)
+    # The policies of the deletion. Without any, the victims are changed.
+    policies: tuple = ("Background", "Background", "Foreground")
+    # Whether the deletion is still waiting for a finalizer when it is taken back.
+    held: bool = False
+    # Takes a namespace, and returns the faults that its objects do not show.
+    inspect: Callable = lambda _: []
 
 
 def template(app, **spec):
@@ -47,9 +68,9 @@ def shared_claim(space):
     space.create("PersistentVolumeClaim", "shared", owners, spec=space.claim_spec())
 
 
-def widget(space):
+def widget(space, finalizers=()):
     space.add_volumes(2)
-    space.create("Widget", "queue", spec={"size": 0})
+    space.create("Widget", "queue", spec={"size": 0}, finalizers=finalizers)
 
 
 def all_of_them(space):
