@@ -69,10 +69,11 @@ public final class Plan {
             return;
         }
         // Rather too much: copies of the key, RocksDB's of small values, and the gaps in etcd's
-        // pages.
+        // pages, of which two rows of 2.1 kB take two. performance.sh --undo compares it with each
+        // store.
         long value = old.getValue().size();
         long each =
-                230 + 3L * old.getKey().size() + value + Math.max(Math.min(value, 1024), value / 4);
+                230 + 3L * old.getKey().size() + value + Math.max(Math.min(value, 2048), value / 4);
         // Adding its owner references writes an object a second time.
         bytes += step.handling().laterOwners().isEmpty() ? each : 2 * each;
         if ((marked == null || old.getCreateRevision() < marked.getCreateRevision())
