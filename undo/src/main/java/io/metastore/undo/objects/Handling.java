@@ -62,7 +62,7 @@ public record Handling(
         return laterOwners.stream().map(Owner::uid).toList();
     }
 
-    boolean isLiving() {
+    public boolean isLiving() {
         return !lost && !uid.isEmpty();
     }
 

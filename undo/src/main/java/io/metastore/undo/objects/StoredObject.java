@@ -273,6 +273,10 @@ public final class StoredObject {
         return derived;
     }
 
+    public boolean isPod() {
+        return kind.equals("v1/Pod");
+    }
+
     /** Whether it has this UID and is not being deleted, so that others can depend on it. */
     public boolean livesAs(String ownerUid) {
         return isReadable() && uid.equals(ownerUid) && !beingDeleted;

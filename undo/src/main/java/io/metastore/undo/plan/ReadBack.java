@@ -3,6 +3,7 @@ package io.metastore.undo.plan;
 import com.google.common.collect.Iterators;
 import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.undo.objects.Handling;
 import io.metastore.undo.objects.StoredObject;
 import io.metastore.undo.store.Difference;
 import io.metastore.undo.store.Fault;
@@ -11,6 +12,8 @@ import io.metastore.undo.store.StoreKeys;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Reads the keys of a plan again after they were written, because a controller may have deleted
@@ -63,6 +66,12 @@ record ReadBack(Store store, Scope scope, Plan.Writes plan) {
 
     private List<Step> compare(Iterator<KeyValue> present) {
         List<Step> lost = new ArrayList<>();
+        Set<String> changed =
+                plan.steps().stream()
+                        .map(Step::handling)
+                        .filter(Handling::isLiving)
+                        .map(Handling::uid)
+                        .collect(Collectors.toSet());
         KeyValue now = Iterators.getNext(present, null);
         for (Step step : plan.steps()) {
             KeyValue written = plan.file().read(step.place()).before().orElse(null);
@@ -73,7 +82,7 @@ record ReadBack(Store store, Scope scope, Plan.Writes plan) {
                 now = Iterators.getNext(present, null);
             }
             StoredObject object = step.object();
-            if (object != null && object.isDerived()) {
+            if (object != null && (object.isDerived() || isReplaceable(object, changed))) {
                 continue;
             }
             if (now == null
@@ -83,5 +92,13 @@ record ReadBack(Store store, Scope scope, Plan.Writes plan) {
             }
         }
         return lost;
+    }
+
+    /**
+     * A controller may see a pod before the change of its owner, such as more replicas. It then
+     * deletes the pod and makes another one, and nothing is lost by that.
+     */
+    private static boolean isReplaceable(StoredObject object, Set<String> changedUids) {
+        return object.isPod() && object.owners().stream().anyMatch(changedUids::contains);
     }
 }

@@ -203,6 +203,21 @@ final class MomentTest {
     }
 
     @Test
+    void a_pod_that_its_changed_owner_replaces_is_no_loss_but_a_claim_is() {
+        addSet();
+        long revision = store.put(POD, store.text(POD).replaceFirst("[{]", "{'kind':'Pod',"));
+        store.put(SET, Samples.withSpec("db", "'replicas':0"));
+        store.delete(POD, CLAIM);
+        store.atPause(() -> store.delete(POD, CLAIM));
+
+        plan(revision).carryOut(progress);
+
+        assertThat(progress.setbacks())
+                .extracting(Progress.Setback::key)
+                .containsExactly(bytes(CLAIM));
+    }
+
+    @Test
     void a_claim_never_has_only_an_owner_that_stays_deleted() {
         addSet();
         long revision =
