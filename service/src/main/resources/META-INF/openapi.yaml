@@ -461,6 +461,24 @@ paths:
       responses:
         "200": { $ref: "#/components/responses/Enveloped" }
         default: { $ref: "#/components/responses/Problem" }
+  /api/v1/actions:
+    get:
+      operationId: listActions
+      summary: What commands have done below a prefix, the newest first.
+      parameters:
+        - { name: prefix, in: query, schema: { type: string }, example: app/ }
+        - { $ref: "#/components/parameters/Prefix64" }
+        - { name: limit, in: query, schema: { type: integer, minimum: 1, maximum: 1000, default: 20 } }
+        - { name: from, in: query, description: Only actions that begin at this revision or later., schema: { type: integer, minimum: 0 } }
+        - { name: to, in: query, description: Only actions that begin at this revision or earlier., schema: { type: integer, minimum: 0 } }
+        - { name: since, in: query, description: A time in place of from., schema: { type: string } }
+        - { $ref: "#/components/parameters/At" }
+        - { $ref: "#/components/parameters/Key" }
+        - { $ref: "#/components/parameters/Key64" }
+        - { name: revision, in: query, description: "With key, only the action that has this change.", schema: { type: integer, minimum: 0 } }
+      responses:
+        "200": { $ref: "#/components/responses/Enveloped" }
+        default: { $ref: "#/components/responses/Problem" }
   /api/v1/undo:
     post:
       operationId: planUndo
@@ -487,6 +505,10 @@ paths:
                 seen: { type: integer, minimum: 0, description: Keys that were changed after this revision are not written. }
                 deletedBy: { type: integer, minimum: 0, description: Only the keys that existed at revision and were missing at this later one. }
                 only: { $ref: "#/components/schemas/KeyList" }
+                action: { type: integer, minimum: 2, description: "In place of revision, the name of an action. Only prefix may say where it is." }
+                last: { type: integer, minimum: 0, description: The last revision that the action must have. }
+                with: { $ref: "#/components/schemas/KeyList" }
+                without: { $ref: "#/components/schemas/KeyList" }
                 override: { type: string, pattern: "^((recreated|volume|address|encryption|owner|version|controllers|status|changed)(,|$))*$" }
                 leasedKeys: { type: boolean, description: "Also changes keys that have a lease now, and existing Leases of Kubernetes." }
                 endedLeases: { type: boolean, description: Also brings back keys whose lease has ended. They then never expire. }

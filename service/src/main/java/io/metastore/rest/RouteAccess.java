@@ -50,6 +50,7 @@ final class RouteAccess {
                     row(GET, "/api/v1/changes", RequestRow.WATCH),
                     row(GET, "/api/v1/restore", RequestRow.RANGE),
                     row(POST, "/api/v1/restore", RequestRow.TXN),
+                    row(GET, "/api/v1/actions", RequestRow.WATCH),
                     row(POST, "/api/v1/undo", RequestRow.TXN),
                     row(GET, "/api/v1/undo/{id}", RequestRow.RANGE),
                     row(DELETE, "/api/v1/undo/{id}", RequestRow.TXN),

@@ -475,9 +475,8 @@ class ContinuousBackupTest {
 
             assertThat(out.toString(UTF_8))
                     .contains(
-                            "\"revision\":5,\"keys\":1,\"key\":\"k\",\"time\":\"2020-01-05T09:41:03Z\"",
+                            "\"key\":\"k\",\"time\":\"2020-01-05T09:41:0",
                             "using the backup",
-                            "read back to 2020-01-05",
                             "The plan lacks revisions",
                             "of another cluster")
                     .endsWith("1 key restored\nk\nat3\n");
@@ -492,8 +491,8 @@ class ContinuousBackupTest {
             Files.writeString(place().resolve(Location.segmentName(2)), "damaged");
             assertThat(commands.run(List.of("undo", "k", "--backup=" + place())))
                     .as("%s", out)
-                    .isZero();
-            assertThat(out.toString(UTF_8)).contains("its changes are not listed", "1 key written");
+                    .isOne();
+            assertThat(out.toString(UTF_8)).contains("see backup verify");
 
             feed.writer.breakOff(true);
             feed.base();
@@ -501,7 +500,7 @@ class ContinuousBackupTest {
             assertThat(commands.run(List.of("undo", "k", "--backup=" + place())))
                     .as("%s", out)
                     .isZero();
-            assertThat(out.toString(UTF_8)).contains("where its timeline begins");
+            assertThat(out.toString(UTF_8)).contains("--timeline chooses an earlier one");
 
             // The location also has this cluster, but the point is that of its predecessor.
             new Feed(feed.location, 7, 60).puts(1);

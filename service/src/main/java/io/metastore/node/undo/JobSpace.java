@@ -13,7 +13,7 @@ import java.util.concurrent.CancellationException;
 final class JobSpace implements Workspace, AutoCloseable {
 
     /** The pages that a job reads, its transaction and the buffer of its file. */
-    private static final long BASE_BYTES = 512 << 10;
+    static final long BASE_BYTES = 512 << 10;
 
     private final UndoLimits limits;
     private long heapBytes;

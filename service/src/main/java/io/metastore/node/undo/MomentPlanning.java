@@ -94,7 +94,13 @@ public record MomentPlanning(
                 };
         Plan plan = moment.plan(new StoreKeys(store, compared), wishes, keysMax);
         return new Planned(
-                plan, revision, compared, restricted.get(), forbidden.get(), moment.next());
+                plan,
+                revision,
+                compared,
+                restricted.get(),
+                forbidden.get(),
+                moment.next(),
+                Around.NOTHING);
     }
 
     private Scope scopeIn(Scope ranges) {

@@ -33,7 +33,8 @@ public record PlanSummary(
         Map<Plan.LeftAlone.Reason, Long> leases,
         List<Advice> advice,
         Optional<ByteString> marked,
-        Optional<Plan.Shortage> shortage) {
+        Optional<Plan.Shortage> shortage,
+        Planning.Around around) {
 
     /** The length of its lists. */
     public static final int SHOWN_MAX = 100;
@@ -70,6 +71,7 @@ public record PlanSummary(
                                         Plan.LeftAlone::reason, Collectors.counting())),
                 plan.advice(),
                 plan.marked().map(KeyValue::getKey),
-                plan.shortage());
+                plan.shortage(),
+                planned.around());
     }
 }

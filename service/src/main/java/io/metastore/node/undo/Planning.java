@@ -3,9 +3,13 @@ package io.metastore.node.undo;
 import com.google.protobuf.ByteString;
 import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.node.access.Caller;
+import io.metastore.undo.actions.Action;
+import io.metastore.undo.actions.Removal;
+import io.metastore.undo.plan.Answers;
 import io.metastore.undo.plan.Permits;
 import io.metastore.undo.plan.Plan;
 import io.metastore.undo.plan.Planner;
+import java.util.List;
 import java.util.Optional;
 
 /** Makes the plan of a job, on its thread. */
@@ -30,7 +34,18 @@ public interface Planning {
             long seen,
             boolean restricted,
             boolean forbidden,
-            Optional<ByteString> next) {}
+            Optional<ByteString> next,
+            Around around) {}
+
+    /**
+     * What a plan for an action leaves to its caller.
+     *
+     * @param questions those without an answer
+     * @param beside what else happened in its seconds
+     */
+    record Around(List<Answers.Question> questions, List<Removal> removals, List<Action> beside) {
+        static final Around NOTHING = new Around(List.of(), List.of(), List.of());
+    }
 
     static boolean mayWrite(Caller caller, ByteString key) {
         return caller.refusal(check -> check.put(PutRequest.newBuilder().setKey(key).build()))

@@ -163,6 +163,10 @@ public final class UndoJob {
         if (planned.forbidden()) {
             throw EtcdError.PERMISSION_DENIED.exception();
         }
+        if (!planned.around().questions().isEmpty()) {
+            throw new UndoRefusedException(
+                    "nothing was changed, because the plan has questions; make it again, and name each of their keys in \"with\" or \"without\"");
+        }
         Plan.LeftOut first = Iterables.getFirst(planned.plan().leftOut(), null);
         if (first != null && !consent.partial) {
             throw new UndoRefusedException(

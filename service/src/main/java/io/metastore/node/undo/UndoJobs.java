@@ -5,6 +5,7 @@ import io.metastore.api.EtcdError;
 import io.metastore.node.access.Caller;
 import io.metastore.node.limits.UndoLimits;
 import io.metastore.node.runtime.TaskScheduler;
+import io.metastore.undo.actions.ActionSearch;
 import io.metastore.undo.objects.Advice;
 import io.metastore.undo.plan.Change;
 import io.metastore.undo.plan.Permits;
@@ -25,6 +26,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,19 +100,26 @@ public final class UndoJobs {
         return job;
     }
 
-    /** The caller's own plans that wait give way, the oldest first. */
+    /**
+     * Plans that only wait give way, the oldest first: the caller's own early, and those of others
+     * when nothing else is left.
+     */
     private synchronized JobSpace newSpace(Caller caller) {
+        discardWaiting(job -> job.belongsTo(caller), limits.memory().limit() / 2);
+        discardWaiting(job -> true, 2 * JobSpace.BASE_BYTES);
+        return new JobSpace(limits);
+    }
+
+    private void discardWaiting(Predicate<UndoJob> which, long freeBytes) {
         for (Iterator<Kept> waiting = jobs.values().iterator();
                 waiting.hasNext()
-                        && (limits.jobs().free() < 1
-                                || limits.memory().free() < limits.memory().limit() / 2); ) {
+                        && (limits.jobs().free() < 1 || limits.memory().free() < freeBytes); ) {
             UndoJob job = waiting.next().job;
-            if (job.belongsTo(caller) && job.state() == UndoJob.State.PLANNED) {
+            if (which.test(job) && job.state() == UndoJob.State.PLANNED) {
                 job.discard();
                 waiting.remove();
             }
         }
-        return new JobSpace(limits);
     }
 
     private MemberStore storeOf(Caller caller) {
@@ -170,6 +180,15 @@ public final class UndoJobs {
                             progress.setbacks(),
                             planned.next());
                 });
+    }
+
+    /** Reads actions within the limits of a job. */
+    public <T> CompletionStage<T> search(
+            ByteString prefix, Caller caller, Function<ActionSearch, T> search) {
+        return work(
+                Permits.NONE,
+                caller,
+                (setting, own) -> search.apply(ActionPlanning.searchOf(prefix, setting)));
     }
 
     /** Runs work within the limits of a job, and completes on the caller's executor. */

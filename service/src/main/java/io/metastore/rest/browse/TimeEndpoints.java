@@ -26,6 +26,7 @@ public final class TimeEndpoints {
 
     private static final String AT = "at";
     private static final String SINCE = "since";
+    private static final String ACTIONS = "/api/v1/actions";
 
     private final TimeService times;
 
@@ -37,11 +38,12 @@ public final class TimeEndpoints {
     public void addTo(List<Route> routes) {
         Route time = Route.get("/api/v1/time", this::get, "revision", "zone", "serializable");
         routes.add(offer(time, SINCE, "revision"));
-        routes.replaceAll(route -> offer(route, AT, "revision"));
+        routes.replaceAll(
+                route -> route.template().equals(ACTIONS) ? route : offer(route, AT, "revision"));
         routes.replaceAll(route -> offer(route, SINCE, "startRevision"));
         routes.replaceAll(
                 route ->
-                        route.template().equals("/api/v1/changes")
+                        List.of("/api/v1/changes", ACTIONS).contains(route.template())
                                 ? offer(offer(route, SINCE, "from"), AT, "to")
                                 : route);
     }

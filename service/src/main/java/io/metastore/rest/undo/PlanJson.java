@@ -4,8 +4,12 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.google.common.base.CaseFormat;
 import io.metastore.node.undo.PlanSummary;
 import io.metastore.rest.json.BytesFormat;
+import io.metastore.text.Times;
+import io.metastore.undo.actions.Action;
+import io.metastore.undo.actions.Removal;
 import io.metastore.undo.objects.Advice;
 import io.metastore.undo.objects.StoredObject;
+import io.metastore.undo.plan.Answers;
 import io.metastore.undo.plan.Change;
 import io.metastore.undo.plan.Plan;
 import io.metastore.undo.plan.Progress;
@@ -90,6 +94,35 @@ final class PlanJson {
         json.writeStringField("reason", setback.reason());
     }
 
+    static void action(JsonGenerator json, Action action) throws IOException {
+        json.writeNumberField("action", action.name());
+        json.writeNumberField("last", action.last().revision());
+        if (action.first().second() != 0) {
+            json.writeStringField("time", Times.inUtc(action.first().second()));
+        }
+        json.writeStringField("what", action.what());
+        if (!action.manager().isEmpty()) {
+            json.writeStringField("manager", action.manager());
+        }
+        json.writeNumberField("deleted", action.count().deleted());
+        json.writeNumberField("changed", action.count().changed());
+        json.writeNumberField("created", action.count().created());
+        BytesFormat.TEXT.write(json, "key", action.key());
+        BytesFormat.TEXT.write(json, "prefix", action.folder());
+        texts(json, "namespaces", action.namespaces());
+    }
+
+    private static void question(JsonGenerator json, Answers.Question question) throws IOException {
+        BytesFormat.TEXT.write(json, "key", question.key());
+        json.writeStringField("reason", question.reason());
+    }
+
+    private static void removal(JsonGenerator json, Removal removal) throws IOException {
+        BytesFormat.TEXT.write(json, "key", removal.object().key());
+        json.writeStringField("command", removal.command());
+        json.writeStringField("destroys", removal.destroys());
+    }
+
     static void count(JsonGenerator json, RestoreCount count) throws IOException {
         json.writeNumberField("restored", count.restored());
         json.writeNumberField("deleted", count.deleted());
@@ -121,6 +154,9 @@ final class PlanJson {
             json.writeNumberField(nameOf(reason), plan.leases().getOrDefault(reason, 0L));
         }
         list(json, "advice", plan.advice(), PlanJson::advice);
+        list(json, "questions", plan.around().questions(), PlanJson::question);
+        list(json, "removals", plan.around().removals(), PlanJson::removal);
+        list(json, "beside", plan.around().beside(), PlanJson::action);
         flag(json, "restricted", plan.restricted());
         if (plan.marked().isPresent()) {
             BytesFormat.TEXT.write(json, "beingDeleted", plan.marked().get());

@@ -45,6 +45,17 @@ public record UndoEndpoints(UndoJobs jobs) {
                                 "endedLeases")
                         .taking(Range.PARAMETERS),
                 Route.post("/api/v1/restore", UndoProblems.of(restore::post)),
+                Route.get(
+                        "/api/v1/actions",
+                        UndoProblems.of(new ActionsEndpoint(jobs)::get),
+                        "prefix",
+                        "prefix64",
+                        "limit",
+                        "from",
+                        "to",
+                        "key",
+                        "key64",
+                        "revision"),
                 Route.post("/api/v1/undo", UndoProblems.of(this::create), WAIT),
                 Route.get(
                         "/api/v1/undo/{id}",
@@ -74,11 +85,13 @@ public record UndoEndpoints(UndoJobs jobs) {
                                         "the console of this member is read-only");
                             }
                             Planning planning =
-                                    input.moment(
-                                            Range.required(body::bytes),
-                                            permits,
-                                            !runs || consent.partial(),
-                                            Integer.MAX_VALUE);
+                                    body.has("action")
+                                            ? input.action(permits)
+                                            : input.moment(
+                                                    Range.required(body::bytes),
+                                                    permits,
+                                                    !runs || consent.partial(),
+                                                    Integer.MAX_VALUE);
                             body.end();
                             return reply(
                                     call,

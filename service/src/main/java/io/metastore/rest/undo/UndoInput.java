@@ -3,13 +3,16 @@ package io.metastore.rest.undo;
 import com.google.protobuf.ByteString;
 import io.metastore.input.JsonInput;
 import io.metastore.input.Range;
+import io.metastore.node.undo.ActionPlanning;
 import io.metastore.node.undo.MomentPlanning;
 import io.metastore.node.undo.UndoJob;
 import io.metastore.rest.exchange.Parameters;
 import io.metastore.rest.problem.ProblemCode;
 import io.metastore.undo.objects.Conflict;
+import io.metastore.undo.plan.Answers;
 import io.metastore.undo.plan.Permits;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -71,6 +74,26 @@ record UndoInput(
                 permits,
                 lenient,
                 keysMax);
+    }
+
+    ActionPlanning action(Permits permits) {
+        long name = numbers.applyAsLong("action");
+        if (name < 2) {
+            throw ProblemCode.INVALID_ARGUMENT.exception(
+                    "\"action\" must be a name from /api/v1/actions");
+        }
+        var answers = new Answers(named("with"), named("without"), null);
+        return new ActionPlanning(
+                bytes.apply("prefix"),
+                name,
+                numbers.applyAsLong("last"),
+                numbers.applyAsLong("seen"),
+                answers,
+                permits);
+    }
+
+    private Set<ByteString> named(String list) {
+        return Set.copyOf(Objects.requireNonNullElse(keys.apply(list), List.of()));
     }
 
     /**

@@ -9,6 +9,7 @@ import io.metastore.rest.exchange.Reply;
 import io.metastore.rest.problem.Problem;
 import io.metastore.rest.problem.ProblemCode;
 import io.metastore.rest.routing.Endpoint;
+import io.metastore.undo.actions.ActionRefusedException;
 import io.metastore.undo.plan.UndoException;
 
 /** The problem for each failure of an undo. */
@@ -35,6 +36,13 @@ final class UndoProblems {
         if (cause instanceof UndoRefusedException refused) {
             return Problem.of(
                     refused.isForRoom() ? ProblemCode.NO_SPACE : ProblemCode.FAILED_PRECONDITION,
+                    detail);
+        }
+        if (cause instanceof ActionRefusedException refused) {
+            return Problem.of(
+                    refused.kind() == ActionRefusedException.Kind.COMPACTED
+                            ? ProblemCode.COMPACTED
+                            : ProblemCode.FAILED_PRECONDITION,
                     detail);
         }
         if (!(cause instanceof UndoException early)) {

@@ -152,8 +152,7 @@ final class ObjectsTest {
         assertThat(ok("history role/a\u001b;b -n shop"))
                 .contains("by m\\n", "[2J")
                 .doesNotContain("\u001b");
-        ok("undo /registry/");
-        assertThat(script.err()).contains("undo 'role/a\\u001b;b' -n shop");
+        assertThat(ok("undo /registry/")).contains("role/a\\u001b;b").doesNotContain("\u001b");
     }
 
     @Test
@@ -170,7 +169,7 @@ final class ObjectsTest {
     }
 
     @Test
-    void the_list_has_one_row_for_an_owner_or_a_namespace_and_the_narrowest_advice_first() {
+    void the_list_has_one_row_for_an_owner_or_a_namespace() {
         put(WEB, marked(object("web")));
         put(SET, marked(ownedBy("set", "Deployment", "web")));
         delete(POD, SET, WEB);
@@ -181,17 +180,12 @@ final class ObjectsTest {
         }
         delete("namespaces/blog");
 
-        assertThat(ok("undo /registry/").lines().filter(line -> line.contains("deleted")))
-                .satisfiesExactly(
-                        row ->
-                                assertThat(row)
-                                        .matches(
-                                                " +12 .* 13 keys deleted +/registry/namespaces/blog"),
-                        row -> assertThat(row).matches(" +7 .* 3 keys deleted +/registry/" + WEB));
-        assertThat(script.err())
-                .containsSubsequence(
-                        "undo deployment/web -n shop", "--namespace blog", "--before 12");
-        assertThat(ok("undo /registry/ --limit 1")).contains("13 keys deleted");
+        assertThat(ok("history -A -n blog"))
+                .containsPattern(" +12 .* namespace/blog: 13 objects in blog deleted");
+        assertThat(script.err()).contains("undo --action 12..");
+        assertThat(ok("undo deployment -n shop -wjson"))
+                .contains("\"action\":7,", "\"object\":\"deployment/web\"");
+        assertThat(ok("undo deployment -n shop --before 7 --dry-run").lines()).hasSize(3);
     }
 
     @Test

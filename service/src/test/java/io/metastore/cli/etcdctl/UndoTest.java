@@ -83,18 +83,40 @@ final class UndoTest {
                                                         .replaceAll(" +", " ")
                                                         .strip()))
                 .containsExactly(
-                        "REVISION TIME CHANGE FIRST KEY",
-                        "4 T 2 keys deleted /config/a",
-                        "5 T 1 key written /config/c",
-                        "3 T 1 key written /config/b",
-                        "2 T 1 key written /config/a");
-        assertThat(script.err()).contains("add: --before 4");
+                        "ACTION TIME WHAT",
+                        "4 T /config/: 2 keys deleted",
+                        "2 T /config/: 3 keys created");
+        assertThat(script.err()).contains("undo /config/ --action 4..4", "add: --before 4");
         assertThat(run("undo /config/ --before 4")).isOne();
         assertThat(script.err()).startsWith("This deletes 1 key").contains("add --yes");
         assertThat(ok("ls --prefix /config/")).isEqualTo("c\n");
         assertThat(ok("undo /config/ --prefix --before 4 --yes"))
-                .isEqualTo("+ /config/a\n+ /config/b\n- /config/c\n");
+                .contains("+ /config/a\n+ /config/b\n", "- /config/c\n");
+        assertThat(script.err())
+                .contains("Action 4 ", "To take this back, run: undo /config/ --revisions 6\n");
         assertThat(ok("ls /config/")).isEqualTo("a\nb\n");
+        ok("undo /config/ --revisions 6 -y");
+        assertThat(ok("ls /config/")).isEqualTo("c\n");
+    }
+
+    @Test
+    @Tag("real-time")
+    void only_one_of_several_deletions_comes_back_unless_all_are_asked_for() {
+        ok("put /other/a 1");
+        ok("del --prefix /config/");
+        ok("del /other/a");
+
+        assertThat(run("undo / --before 5 --only-deleted -y")).isOne();
+        assertThat(script.err())
+                .contains(
+                        "nothing was changed",
+                        "undo /config/ --action 5..5",
+                        "undo /other/ --action 6..6",
+                        "--until now");
+        assertThat(ok("undo / --before 5 --only-deleted --until now --dry-run").lines()).hasSize(3);
+        assertThat(ok("undo / --before 5 --until 5 --dry-run").lines()).hasSize(2);
+        assertThat(run("undo --action 5 --without /config/x -y")).isNotZero();
+        assertThat(ok("undo --action 5 --without /config/b -y")).isEqualTo("+ /config/a\n");
     }
 
     @Test
@@ -137,8 +159,9 @@ final class UndoTest {
         ok("undo /config/ --before 6 -y");
 
         assertThat(script.err())
-                .isEqualTo(
-                        "\"/config/ended\" is left out, because its lease has ended; --ended-leases brings it back\n3 keys restored\n");
+                .startsWith(
+                        "\"/config/ended\" is left out, because its lease has ended; --ended-leases brings it back\n")
+                .endsWith("3 keys restored\n");
         assertThat(ok("undo /config/ --before 6 -y --ended-leases")).isEqualTo("+ /config/ended\n");
         assertThat(run("lease revoke " + ended + " " + kept)).isOne();
         assertThat(ok("ls /config/")).isEqualTo("a\nb\nended\n");
@@ -325,8 +348,8 @@ final class UndoTest {
 
         assertThat(script.err()).contains("began at revision 13");
         assertThat(ok("get /registry/namespaces/shop --print-value-only")).isEqualTo("{}\n");
-        assertThat(ok("undo /registry/ -wjson"))
-                .contains("\"revision\":21,\"keys\":4,\"key\":\"/registry/secrets/shop/card\"");
+        assertThat(ok("get /registry/ --prefix --keys-only --min-mod-rev 21 --max-mod-rev 21"))
+                .contains("namespaces/shop", "card");
         assertThat(ok("undo --namespace shop -y")).isEmpty();
     }
 
@@ -465,12 +488,9 @@ final class UndoTest {
     }
 
     @Test
-    void the_hint_and_the_plan_lead_to_the_beginning_of_a_deletion() {
+    void the_plan_leads_to_the_beginning_of_a_deletion() {
         deleteNamespace();
-
-        ok("undo /registry/");
-        assertThat(script.err()).contains("add: --before 13", "undo /registry/ --namespace shop");
-        ok("undo /registry/ --before 20 --only-deleted --dry-run");
+        ok("undo /registry/ --before 20 --only-deleted --until now --dry-run");
         assertThat(script.err())
                 .contains("already deleting \"/registry/namespaces/shop\"", "use --before 13");
     }
@@ -517,9 +537,9 @@ final class UndoTest {
         ok("del --prefix /config/many/");
         ok("put /config/b new");
 
-        ok("undo /config/ --before 154 --only-deleted -y");
+        ok("undo /config/ --before 154 --only-deleted --until now -y");
 
-        assertThat(script.err()).isEqualTo("151 keys restored\n");
+        assertThat(script.err()).endsWith("\n151 keys restored\n");
         assertThat(ok("get /config/b --print-value-only")).isEqualTo("new\n");
     }
 
@@ -528,7 +548,7 @@ final class UndoTest {
         ok("del /config/a");
         ok("del /config/b");
 
-        assertThat(ok("undo /config/")).containsPattern("(?m)^ +4 .* 2 keys deleted +/config/a$");
+        assertThat(ok("undo /config/")).containsPattern("(?m)^ +4 .* /config/: 2 keys deleted$");
         assertThat(script.err()).contains("add: --before 4");
     }
 

@@ -29,6 +29,7 @@ final class CallTwinsTest {
                     entry("GET /api/v1/find", "searches for text"),
                     entry("GET /api/v1/restore", "shows what restoring would change"),
                     entry("POST /api/v1/restore", "puts keys back to an earlier revision"),
+                    entry("GET /api/v1/actions", "lists what commands have done"),
                     entry("POST /api/v1/undo", "plans an undo, which a command does itself"),
                     entry("GET /api/v1/undo/{id}", "follows an undo"),
                     entry("DELETE /api/v1/undo/{id}", "forgets an undo"),

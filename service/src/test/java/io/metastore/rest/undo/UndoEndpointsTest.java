@@ -54,6 +54,10 @@ final class UndoEndpointsTest {
                         .orElseThrow());
     }
 
+    private static void delete(String prefix) throws Exception {
+        ok("", "POST", "txn", "{'success':[{'op':'delete','prefix':'%s'}]}".formatted(prefix));
+    }
+
     private static JsonNode plan(String user, String prefix, long revision, String more)
             throws Exception {
         return ok(
@@ -71,7 +75,7 @@ final class UndoEndpointsTest {
     void a_job_writes_what_it_has_shown_and_names_what_it_has_not() throws Exception {
         put("job/a", "old");
         long revision = put("job/b", "old");
-        REST.send("DELETE", "/kv?prefix=job/", "");
+        delete("job/");
         put("job/c", "new");
         put("job/lock?ttl=600", "mine");
 
@@ -122,6 +126,39 @@ final class UndoEndpointsTest {
     }
 
     @Test
+    @Tag("real-time")
+    void an_action_is_listed_and_taken_back_by_its_name() throws Exception {
+        put("act/x/a", "old");
+        put("act/y/a", "old");
+        delete("act/x/");
+        long written = put("act/sibling", "new");
+        delete("act/y/");
+
+        JsonNode action = ok("", "GET", "actions?prefix=act/y/&limit=1", "").at("/items/0");
+
+        assertThat(action.get("what").asText()).isEqualTo("act/: 2 keys deleted");
+        assertThat(
+                        ok("", "GET", "actions?key=act/y/a&revision=" + (written + 1), "")
+                                .at("/items/0/action"))
+                .isEqualTo(action.get("action"));
+        assertThat(
+                        ok("", "POST", "undo?wait=30s", "{'action':%d}".formatted(written + 1))
+                                .at("/error/detail")
+                                .asText())
+                .contains("a part of action");
+        JsonNode job =
+                ok(
+                        "",
+                        "POST",
+                        "undo?wait=30s",
+                        "{'action':%s,'last':%s,'run':true}"
+                                .formatted(action.get("action"), action.get("last")));
+        assertThat(job.get("state").asText()).isEqualTo("done");
+        assertThat(job.at("/plan/items").findValuesAsText("key"))
+                .containsExactly("act/x/a", "act/y/a");
+    }
+
+    @Test
     void plans_that_wait_give_way_to_newer_ones() throws Exception {
         long revision = put("many/a", "old");
         JsonNode first = plan("", "many/", revision, "");
@@ -167,7 +204,7 @@ final class UndoEndpointsTest {
     void a_job_belongs_to_its_caller_and_has_the_present_rights() throws Exception {
         put("own/a", "old");
         long revision = put("owo", "old");
-        REST.send("DELETE", "/kv?prefix=ow", "");
+        delete("ow");
         for (String name : List.of("root", "ann")) {
             ok("root", "POST", "users", "{'name':'%s','password':'secret'}".formatted(name));
             ok("root", "POST", "roles", "{'name':'%s'}".formatted(name));

@@ -29,16 +29,29 @@ public record Authorship(String manager, long second) {
      * @param writtenSecond a time that is not after the write; 0 if none is known
      */
     public static Optional<Authorship> of(JsonNode before, JsonNode after, long writtenSecond) {
-        List<Stamp> old = stamps(before);
-        List<Stamp> fresh = stamps(after).stream().filter(stamp -> !old.contains(stamp)).toList();
-        long second = latest(fresh);
-        boolean putBack =
-                generation(after) < generation(before)
-                        || (second != 0
-                                && second < Math.max(latest(old), writtenSecond - AGE_SECONDS_MAX));
-        return putBack || fresh.stream().map(Stamp::manager).distinct().count() != 1
+        List<Stamp> fresh = freshStamps(before, after);
+        return isPutBack(before, after, writtenSecond)
+                        || fresh.stream().map(Stamp::manager).distinct().count() != 1
                 ? Optional.empty()
-                : Optional.of(new Authorship(fresh.get(0).manager, second));
+                : Optional.of(new Authorship(fresh.get(0).manager, latest(fresh)));
+    }
+
+    /**
+     * Whether a version is an earlier one that was written without the API server. The arguments
+     * are those of {@link #of}.
+     */
+    public static boolean isPutBack(JsonNode before, JsonNode after, long writtenSecond) {
+        long second = latest(freshStamps(before, after));
+        return generation(after) < generation(before)
+                || (second != 0
+                        && second
+                                < Math.max(
+                                        latest(stamps(before)), writtenSecond - AGE_SECONDS_MAX));
+    }
+
+    private static List<Stamp> freshStamps(JsonNode before, JsonNode after) {
+        List<Stamp> old = stamps(before);
+        return stamps(after).stream().filter(stamp -> !old.contains(stamp)).toList();
     }
 
     private static long generation(JsonNode object) {

@@ -65,11 +65,6 @@ public record ObjectContent(Legibility legibility, ObjectNode json) {
         return json.at("/metadata/uid").asText();
     }
 
-    /** The UIDs in its owner references. */
-    public List<String> owners() {
-        return json.at("/metadata/ownerReferences").findValuesAsText("uid");
-    }
-
     /** A copy without the fields that only repeat that something else has changed. */
     public ObjectNode withoutNoise() {
         ObjectNode copy = json.deepCopy();

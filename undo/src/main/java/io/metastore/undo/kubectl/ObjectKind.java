@@ -71,6 +71,11 @@ public record ObjectKind(List<String> names, String group, String folder, boolea
         return names.get(0);
     }
 
+    /** Whether no controller can make such an object anew without losing what it stands for. */
+    public boolean holdsData() {
+        return folder.equals("persistentvolumeclaims") || folder.equals("persistentvolumes");
+    }
+
     public boolean isNamespace() {
         return folder.equals("namespaces");
     }

@@ -1,11 +1,7 @@
 package io.metastore.undo.plan;
 
-import com.google.common.collect.DiscreteDomain;
-import com.google.common.collect.ImmutableRangeSet;
-import com.google.common.collect.Range;
-import com.google.common.collect.RangeSet;
-import com.google.common.collect.TreeRangeSet;
 import com.google.protobuf.ByteString;
+import io.metastore.undo.store.Revisions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +44,7 @@ public final class Progress {
 
     final Listener listener;
     private final Map<ByteString, Setback> setbacks = new LinkedHashMap<>();
-    private final RangeSet<Long> revisions = TreeRangeSet.create();
+    private final Revisions revisions = new Revisions();
     private volatile RestoreCount done = RestoreCount.NONE;
 
     public Progress(Listener listener) {
@@ -76,12 +72,14 @@ public final class Progress {
     }
 
     /** The revisions that the undo has made, as far as the store has confirmed them. */
-    public synchronized RangeSet<Long> revisions() {
-        return ImmutableRangeSet.copyOf(revisions);
+    public synchronized Revisions revisions() {
+        var copy = new Revisions();
+        copy.addAll(revisions);
+        return copy;
     }
 
     synchronized void wrote(long revision) {
-        revisions.add(Range.singleton(revision).canonical(DiscreteDomain.longs()));
+        revisions.add(revision);
     }
 
     synchronized void count(long restored, long deleted) {

@@ -34,7 +34,8 @@ public interface Store {
     TxnResponse txn(TxnRequest request);
 
     /**
-     * Passes on the changes of some revisions in order. No revision is split.
+     * Passes on the changes of some revisions in order. Those of a large revision may come in
+     * several parts.
      *
      * @param withPrevious whether each has the version that it has replaced
      * @return 0, or the compact revision if the next changes have been compacted

@@ -63,14 +63,19 @@ public final class VersionReader {
      * that etcd lacks.
      */
     public void read(@Nullable Backup backup, boolean dated) {
+        readBackup(backup, dated);
+        if (withCluster) {
+            readCluster(Math.min(span.to(), currentRevision()));
+        }
+    }
+
+    /** The first part of {@link #read}. */
+    void readBackup(@Nullable Backup backup, boolean dated) {
         readable = store.oldestRevision(keys.range());
         clusterHasTimes = store.secondsOf(List.of(readable)).isPresent();
         boolean lacking = readable > Math.max(1, span.after()) || (dated && !clusterHasTimes);
         if (backup != null && (lacking || backup.isTimelineChosen())) {
             backup.readVersions(this);
-        }
-        if (withCluster) {
-            readCluster(Math.min(span.to(), currentRevision()));
         }
     }
 

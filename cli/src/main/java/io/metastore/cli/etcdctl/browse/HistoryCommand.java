@@ -10,6 +10,8 @@ import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
 import io.metastore.cli.etcdctl.kv.WatchStream;
 import io.metastore.cli.etcdctl.objects.ObjectHistory;
+import io.metastore.cli.etcdctl.undo.ActionFlags;
+import io.metastore.cli.etcdctl.undo.ActionList;
 import io.metastore.cli.etcdctl.versions.BackupVersions;
 import io.metastore.cli.etcdctl.versions.ForcedStart;
 import io.metastore.cli.etcdctl.versions.Versions;
@@ -54,7 +56,7 @@ public final class HistoryCommand {
                 "Lists the versions of a key, or the changes of Kubernetes' objects, the oldest first.";
         return Command.of("history", "<key|kind/name>", summary, call -> run(call, backups))
                 .explained(
-                        "It goes back to the last compaction, or with --backup to the beginning of the backup.\nObjects have the names of kubectl. With -n alone, it lists a namespace without its events and leases.")
+                        "It goes back to the last compaction, or with --backup to the beginning of the backup.\nObjects have the names of kubectl. With -n alone, it lists a namespace without its events and leases.\nWith -A, -l or --manager, it lists actions, the newest first: what each command did, for undo --action.")
                 .with(
                         Flag.text(
                                 TimeFlags.SINCE,
@@ -69,12 +71,14 @@ public final class HistoryCommand {
                         Flag.integer("rev", 0, "Only the changes up to this revision."),
                         TimeFlags.BEFORE)
                 .with(ObjectHistory.FLAGS)
+                .with(ActionFlags.FLAGS)
                 .with(BackupFlags.FOR_COMPACTED, BackupFlags.TIMELINE, BackupFlags.WORK_DIR)
                 .with(BackupFlags.LOCATION)
                 .examples(
                         "history greeting",
                         "history greeting --since 1h",
                         "get greeting --rev 7",
+                        "history -A --since 1h",
                         "history deployment/web -n shop",
                         "history -n shop --since 1h -o brief",
                         "history deployment/web -n shop --before 1042 -o yaml | kubectl apply -f -");
@@ -82,13 +86,16 @@ public final class HistoryCommand {
 
     private static int run(Invocation call, Supplier<? extends BackupVersions> backups) {
         BackupVersions backup = call.arguments().text("backup").isEmpty() ? null : backups.get();
+        if (ActionFlags.areGiven(call)) {
+            return new ActionList(call, backup).print(/* deletionsFirst= */ false);
+        }
         return new ObjectHistory(call, backup).run().orElseGet(() -> listKey(call, backup));
     }
 
     private static int listKey(Invocation call, @Nullable BackupVersions backup) {
         List<String> words = call.words(count -> count == 1, "history needs one key");
         HistoryCommand history = new HistoryCommand(call, Numbers.bytes(words.get(0)));
-        if (backup != null) {
+        if (backup != null || call.arguments().isGiven(Versions.UNTIL.name())) {
             return history.listWith(backup);
         }
         long from = history.beforeFirst() + 1;
@@ -98,7 +105,7 @@ public final class HistoryCommand {
         return ExitCode.OK;
     }
 
-    private int listWith(BackupVersions backup) {
+    private int listWith(@Nullable BackupVersions backup) {
         VersionSpan span = Versions.spanOfFlags(call, backup);
         var reader =
                 Versions.read(

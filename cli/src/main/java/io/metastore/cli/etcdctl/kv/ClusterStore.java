@@ -46,7 +46,8 @@ public record ClusterStore(Invocation call) implements Store {
                 new KeyRange(range.key(), range.end())
                         .watch()
                         .setStartRevision(from)
-                        .setPrevKv(withPrevious);
+                        .setPrevKv(withPrevious)
+                        .setFragment(true);
         return WatchStream.readPast(call.client(), watcher.build(), to, events);
     }
 

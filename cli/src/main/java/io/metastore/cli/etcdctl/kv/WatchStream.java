@@ -2,7 +2,8 @@ package io.metastore.cli.etcdctl.kv;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.stub.StreamObserver;
+import io.grpc.stub.ClientCallStreamObserver;
+import io.grpc.stub.ClientResponseObserver;
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.api.etcdserverpb.WatchGrpc;
 import io.metastore.api.etcdserverpb.WatchProgressRequest;
@@ -24,13 +25,18 @@ import java.util.function.Supplier;
 public final class WatchStream implements AutoCloseable {
     private static final long PROGRESS_MILLIS = 200;
 
+    /** So many responses may wait for a slow reader. */
+    private static final int RESPONSES_AHEAD = 8;
+
     /** Responses, and the failure at the end. */
     private final BlockingQueue<Object> received = new LinkedBlockingQueue<>();
 
-    private final StreamObserver<WatchRequest> requests;
+    private final ClientCallStreamObserver<WatchRequest> requests;
 
     public WatchStream(Client client, WatchCreateRequest watcher) {
-        requests = client.stubWithLeader(WatchGrpc::newStub).watch(new Receiver());
+        requests =
+                (ClientCallStreamObserver<WatchRequest>)
+                        client.stubWithLeader(WatchGrpc::newStub).watch(new Receiver());
         requests.onNext(WatchRequest.newBuilder().setCreateRequest(watcher).build());
     }
 
@@ -42,7 +48,8 @@ public final class WatchStream implements AutoCloseable {
     public static long completeUpTo(WatchResponse response) {
         int events = response.getEventsCount();
         if (events > 0) {
-            return response.getEvents(events - 1).getKv().getModRevision();
+            return response.getEvents(events - 1).getKv().getModRevision()
+                    - (response.getFragment() ? 1 : 0);
         }
         return response.getCreated() || response.getCanceled()
                 ? 0
@@ -146,6 +153,7 @@ public final class WatchStream implements AutoCloseable {
                 return Optional.empty();
             }
             if (next instanceof WatchResponse response) {
+                requests.request(1);
                 return Optional.of(response);
             }
             throw next instanceof StatusRuntimeException failure ? failure : ended();
@@ -168,7 +176,12 @@ public final class WatchStream implements AutoCloseable {
         requests.onError(Status.CANCELLED.asRuntimeException());
     }
 
-    private final class Receiver implements StreamObserver<WatchResponse> {
+    private final class Receiver implements ClientResponseObserver<WatchRequest, WatchResponse> {
+        @Override
+        public void beforeStart(ClientCallStreamObserver<WatchRequest> call) {
+            call.disableAutoRequestWithInitial(RESPONSES_AHEAD);
+        }
+
         @Override
         public void onNext(WatchResponse response) {
             received.add(response);

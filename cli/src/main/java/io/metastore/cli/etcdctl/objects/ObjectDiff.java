@@ -13,7 +13,7 @@ import java.util.Map;
  * The lines of YAML in which two versions of an object differ, with their neighbours and the fields
  * that they are in.
  */
-final class ObjectDiff {
+public final class ObjectDiff {
     private static final int NEIGHBOURS = 2;
 
     /** Tools keep copies of a Secret in its annotations. */
@@ -23,7 +23,7 @@ final class ObjectDiff {
     private ObjectDiff() {}
 
     /** Each line begins with a plus, a minus or a space. Three dots separate distant changes. */
-    static List<String> of(ObjectContent before, ObjectContent after, boolean showSecrets) {
+    public static List<String> of(ObjectContent before, ObjectContent after, boolean showSecrets) {
         ObjectNode old = before.withoutNoise();
         ObjectNode changed = after.withoutNoise();
         if (!showSecrets && (before.isSecret() || after.isSecret())) {

@@ -148,7 +148,7 @@ final class KeyImport {
         checked.leftAlone().forEach(one -> countHeld(one.key()));
         var printer = new PlanPrinter(call, checked);
         if (dry) {
-            printer.showChanges();
+            printer.showChanges(key -> "");
         } else if (!overwrite) {
             checked.changes().stream()
                     .filter(change -> change.type() == Change.Type.CHANGED)

@@ -1,6 +1,5 @@
 package io.metastore.cli.etcdctl.undo;
 
-import com.google.protobuf.ByteString;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.Point;
 import io.metastore.cli.etcdctl.versions.BackupVersions;
@@ -12,8 +11,6 @@ import java.util.function.ToIntFunction;
  * member.
  */
 public interface Backups extends BackupVersions {
-    /** Adds the changes up to a revision, the newest first, until the list is full. */
-    void readLatest(Invocation call, ByteString prefix, long upTo, LatestChanges list);
 
     /** Lets a command use the keys of a point, and returns its exit code. */
     int withKeys(Invocation call, Point point, ToIntFunction<Past> use);

@@ -10,6 +10,7 @@ import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.ClusterStore;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
+import io.metastore.cli.etcdctl.versions.BackupVersions;
 import io.metastore.cli.etcdctl.versions.ForcedStart;
 import io.metastore.cli.etcdctl.versions.Versions;
 import io.metastore.cli.output.GoQuote;
@@ -30,8 +31,6 @@ import org.jspecify.annotations.Nullable;
 
 /** What a cluster still knows about the past of a prefix, and its backup about the time before. */
 final class History {
-    /** The first stretch that is read. Each further one is four times as long. */
-    private static final long FIRST_REVISIONS = 5_000;
 
     /** Most deletions are undone soon, so this much of the backup is searched before all of it. */
     private static final long RECENT_SECONDS = 3600;
@@ -40,10 +39,10 @@ final class History {
     private final Store store;
     private final ByteString prefix;
     private final Range range;
-    private final @Nullable Backups backups;
+    private final @Nullable BackupVersions backups;
     private boolean ofOtherLineage;
 
-    History(Invocation call, ByteString prefix, @Nullable Backups backups) {
+    History(Invocation call, ByteString prefix, @Nullable BackupVersions backups) {
         this.call = call;
         this.store = new ClusterStore(call);
         this.prefix = prefix;
@@ -84,7 +83,7 @@ final class History {
     }
 
     private Optional<Deletions.Deletion> lastDeletion(
-            ByteString key, VersionSpan span, @Nullable Backups source) {
+            ByteString key, VersionSpan span, @Nullable BackupVersions source) {
         var deletions = new Deletions();
         ofOtherLineage =
                 !Versions.read(
@@ -95,7 +94,7 @@ final class History {
                                 /* dated= */ false,
                                 deletions::add)
                         .includesCluster();
-        return deletions.last(key).filter(deletion -> deletion.intactUntil() > 0);
+        return deletions.last().filter(deletion -> deletion.intactUntil() > 0);
     }
 
     /**
@@ -166,38 +165,6 @@ final class History {
             }
             throw e;
         }
-    }
-
-    /**
-     * Reads backwards until the list is full.
-     *
-     * @return the compact revision if it has got there, or else 0
-     */
-    long readLatest(LatestChanges list) {
-        long compacted = 0;
-        long to = store.probe(range.key(), 0);
-        for (long length = FIRST_REVISIONS; to > Math.max(1, compacted) && !list.isFull(); ) {
-            long from = Math.max(Math.max(1, compacted) + 1, to - length + 1);
-            // The revision before a change must be readable, too.
-            long found =
-                    read(
-                            from - 1,
-                            to,
-                            event -> {
-                                if (event.getKv().getModRevision() >= from) {
-                                    list.add(event, 0);
-                                }
-                            });
-            if (found > 0) {
-                compacted = found;
-            } else {
-                list.date(revisions -> TimeFlags.secondsOf(call, revisions).orElse(List.of()));
-
-                to = from - 1;
-                length *= 4;
-            }
-        }
-        return list.isFull() ? 0 : compacted;
     }
 
     private long read(long from, long to, Consumer<Event> events) {

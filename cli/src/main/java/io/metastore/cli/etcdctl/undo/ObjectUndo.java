@@ -142,6 +142,7 @@ final class ObjectUndo {
                                         isChosen(change)
                                                 ? Moment.Wish.WRITE
                                                 : Moment.onlyDeleted(change),
+                                plan -> key -> "",
                                 count -> true));
     }
 
@@ -156,7 +157,8 @@ final class ObjectUndo {
             return;
         }
         List<Answers.Question> questions = ownership.questions(history.at(0));
-        Answers answers = Questions.settle(call, questions, ownership::isEncrypted);
+        Questions.requireKnown(call, ownership::isEncrypted);
+        Answers answers = Questions.settle(call, questions);
         questions.stream()
                 .map(Answers.Question::key)
                 .filter(key -> answers.about(key).orElseThrow())

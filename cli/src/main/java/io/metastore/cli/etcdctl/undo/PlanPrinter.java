@@ -3,17 +3,24 @@ package io.metastore.cli.etcdctl.undo;
 import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
 import io.metastore.cli.command.Invocation;
+import io.metastore.cli.etcdctl.objects.ObjectDiff;
 import io.metastore.cli.output.GoQuote;
 import io.metastore.cli.output.LineAnswer;
+import io.metastore.text.ControlCharacters;
+import io.metastore.undo.actions.Removal;
+import io.metastore.undo.kubectl.ObjectContent;
 import io.metastore.undo.objects.Advice;
 import io.metastore.undo.objects.Conflict;
 import io.metastore.undo.plan.Change;
 import io.metastore.undo.plan.Plan;
 import io.metastore.undo.plan.RestoreCount;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Shows a plan, and says which flags change it. */
 public record PlanPrinter(Invocation call, Plan plan) {
@@ -21,8 +28,12 @@ public record PlanPrinter(Invocation call, Plan plan) {
     /** So many keys whose leases have ended are named. */
     private static final int NAMED_MAX = 10;
 
-    /** Prints a line for each key that is written. */
-    public void showChanges() {
+    /**
+     * Prints a line for each key that is written.
+     *
+     * @param headings keys with the same one are listed together, below it
+     */
+    public void showChanges(Function<ByteString, String> headings) {
         if (plan.count().deleted() > 0) {
             call.terminal()
                     .alert(
@@ -30,10 +41,79 @@ public record PlanPrinter(Invocation call, Plan plan) {
                                     .formatted(RestoreCount.keys(plan.count().deleted())));
         }
         List<Change> changes = plan.changes();
+        Map<String, List<Integer>> groups = new TreeMap<>();
         for (int i = 0; i < changes.size(); i++) {
-            Change change = changes.get(i);
-            print(call, line(change.key(), change.type()));
+            String heading = headings.apply(changes.get(i).key());
+            if (heading.isEmpty()) {
+                show(changes.get(i), i);
+            } else {
+                groups.computeIfAbsent(heading, unused -> new ArrayList<>()).add(i);
+            }
         }
+        groups.forEach(
+                (heading, indexes) -> {
+                    call.note(heading);
+                    indexes.forEach(i -> show(changes.get(i), i));
+                });
+    }
+
+    /** Scripts read the keys, so the difference of an object goes to standard error. */
+    private void show(Change change, int index) {
+        print(call, line(change.key(), change.type()));
+        plan.ofLivingObject(index)
+                .filter(pair -> call.output().isSimple())
+                .ifPresent(
+                        pair -> {
+                            ObjectContent now =
+                                    ObjectContent.of(pair.after().orElseThrow().getValue());
+                            ObjectContent then =
+                                    ObjectContent.of(pair.before().orElseThrow().getValue());
+                            if (!now.json().isEmpty() && !then.json().isEmpty()) {
+                                ObjectDiff.of(now, then, /* showSecrets= */ false)
+                                        .forEach(
+                                                text ->
+                                                        call.note(
+                                                                "    "
+                                                                        + ControlCharacters.escaped(
+                                                                                text)));
+                            }
+                        });
+    }
+
+    /** Names what an action has created and only Kubernetes may delete. */
+    void showRemovals(List<Removal> removals) {
+        for (Removal removal : removals) {
+            if (call.output().isJson()) {
+                call.print(
+                        new LineAnswer(
+                                "",
+                                ByteString.EMPTY,
+                                Map.of(
+                                        "type",
+                                        "removal",
+                                        "key",
+                                        removal.object().key(),
+                                        "command",
+                                        removal.command(),
+                                        "destroys",
+                                        removal.destroys())));
+            }
+            call.note(
+                    ControlCharacters.escaped(
+                            "%s stays, because only Kubernetes can clean up after it. To delete it %s."
+                                    .formatted(removal.object().text(), removal.destroys())));
+        }
+    }
+
+    void remindOfRemovals(List<Removal> removals) {
+        if (!removals.isEmpty()) {
+            call.terminal().alert("To remove the rest of what was created, run:");
+        }
+        removals.forEach(
+                removal ->
+                        call.note(
+                                ControlCharacters.escaped(
+                                        removal.command() + "  # " + removal.destroys())));
     }
 
     public static LineAnswer line(ByteString key, Change.Type type) {

@@ -1,5 +1,6 @@
 package io.metastore.cli.etcdctl.undo;
 
+import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.command.RpcErrors;
@@ -10,6 +11,9 @@ import io.metastore.cli.flags.Flag;
 import io.metastore.cli.output.GoQuote;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.text.ByteSize;
+import io.metastore.text.ControlCharacters;
+import io.metastore.text.ShellWord;
+import io.metastore.undo.actions.Removal;
 import io.metastore.undo.objects.Conflict;
 import io.metastore.undo.plan.Moment;
 import io.metastore.undo.plan.Permits;
@@ -23,6 +27,7 @@ import io.metastore.undo.plan.Scope;
 import io.metastore.undo.plan.UndoException;
 import io.metastore.undo.store.Difference;
 import io.metastore.undo.store.Past;
+import io.metastore.undo.store.Revisions;
 import io.metastore.undo.store.Workspace;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +58,7 @@ public final class PlanRun implements Progress.Listener {
                             "Also change or delete keys that have a lease now, and existing Leases of Kubernetes. Two programs may then hold one lock."),
                     Flag.bool(
                             "force",
-                            "Begin although the quota seems too small, or the namespace is still being deleted."),
+                            "Begin although the quota seems too small, the namespace is still being deleted, or Helm has not finished."),
                     OVERRIDE,
                     BackupFlags.WORK_DIR);
 
@@ -62,6 +67,16 @@ public final class PlanRun implements Progress.Listener {
 %s
 Some keys are not back yet. Do not compact: the history may have their only copy.
 If the quota is full, raise it and run metastore alarm disarm.""";
+
+    /** A longer list of revisions is given as its span. */
+    private static final int REVISIONS_LENGTH_MAX = 2_000;
+
+    /**
+     * What is said around a plan.
+     *
+     * @param headings of the group of each key; empty for none
+     */
+    record Frame(History history, List<Removal> removals, Function<ByteString, String> headings) {}
 
     private final Invocation call;
     private final Planner.Setting setting;
@@ -147,6 +162,7 @@ If the quota is full, raise it and run metastore alarm disarm.""";
             Scope scope,
             History history,
             Function<Difference, Moment.Wish> wishes,
+            Function<Plan, Function<ByteString, String>> headings,
             Predicate<RestoreCount> asks) {
         var moment = new Moment(setting, scope, past, key -> true);
         Plan plan = moment.plan(history.current(), wishes, Integer.MAX_VALUE);
@@ -155,7 +171,7 @@ If the quota is full, raise it and run metastore alarm disarm.""";
                     "no key begins with %s, neither now nor then; a prefix is no pattern, and a leading / counts"
                             .formatted(GoQuote.of(history.prefix())));
         }
-        return finish(plan, history, asks);
+        return finish(plan, new Frame(history, List.of(), headings.apply(plan)), asks);
     }
 
     /**
@@ -163,17 +179,18 @@ If the quota is full, raise it and run metastore alarm disarm.""";
      *
      * @param asks whether such a plan needs the user's consent
      */
-    int finish(Plan plan, History history, Predicate<RestoreCount> asks) {
+    int finish(Plan plan, Frame frame, Predicate<RestoreCount> asks) {
         boolean dry = call.arguments().isOn("dry-run");
         Optional<String> shortage = shortage(plan);
         if (!dry && shortage.isPresent()) {
             throw new CommandFailure(shortage.get());
         }
         var printer = new PlanPrinter(call, plan);
-        printer.showChanges();
+        printer.showChanges(frame.headings);
         printer.showLeftAlone();
         printer.showWarnings();
-        plan.marked().map(history::explainMark).ifPresent(call.terminal()::alert);
+        plan.marked().map(frame.history::explainMark).ifPresent(call.terminal()::alert);
+        printer.showRemovals(frame.removals);
         shortage.ifPresent(call.terminal()::alert);
         boolean writes = !dry && !plan.count().equals(RestoreCount.NONE);
         if (writes && !call.arguments().isOn("yes") && asks.test(plan.count())) {
@@ -184,17 +201,35 @@ If the quota is full, raise it and run metastore alarm disarm.""";
                 carryOut(plan);
             }
         } finally {
+            noteWayBack(frame.history.prefix());
             int leftOut = plan.leftOut().size();
             call.note(
                     (writes ? progress.done() : plan.count()).summary(dry)
                             + (leftOut == 0
                                     ? ""
                                     : ", %s left out".formatted(RestoreCount.keys(leftOut))));
+            printer.remindOfRemovals(frame.removals);
             printer.remindOfRestart();
         }
         return dry || (plan.leftOut().isEmpty() && progress.isFaultless())
                 ? ExitCode.OK
                 : ExitCode.FAILURE;
+    }
+
+    private void noteWayBack(ByteString prefix) {
+        Revisions made = progress.revisions();
+        if (!made.isEmpty()) {
+            String which =
+                    made.toString().length() <= REVISIONS_LENGTH_MAX
+                            ? "--revisions " + made
+                            : "--before %d --until %d".formatted(made.first(), made.last());
+            call.note(
+                    "To take this back, run: undo %s %s"
+                            .formatted(
+                                    ControlCharacters.escaped(
+                                            ShellWord.quote(prefix.toStringUtf8())),
+                                    which));
+        }
     }
 
     public void carryOut(Plan plan) {

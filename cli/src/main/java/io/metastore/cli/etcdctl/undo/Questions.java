@@ -59,24 +59,26 @@ final class Questions {
                 .collect(Collectors.toSet());
     }
 
+    /** A misspelt key must not pass for one that is left out. */
+    static void requireKnown(Invocation call, Predicate<ByteString> known) {
+        Answers given = given(call);
+        for (ByteString key : Iterables.concat(given.with(), given.without())) {
+            if (!known.test(key)) {
+                throw CommandFailure.arguments(
+                        "%s is not among the keys of this undo; give --with and --without a key as the plan shows it"
+                                .formatted(GoQuote.of(key)));
+            }
+        }
+    }
+
     /**
      * Answers to all questions, from the flags or from a person. A dry run goes on without the keys
      * that have none.
      *
-     * @param known whether a key that the flags name has anything to do with this undo
      * @throws CommandFailure with the questions that stay open, and the flags for each choice
      */
-    static Answers settle(
-            Invocation call, List<Answers.Question> questions, Predicate<ByteString> known) {
+    static Answers settle(Invocation call, List<Answers.Question> questions) {
         Answers given = given(call);
-        for (ByteString key : Iterables.concat(given.with(), given.without())) {
-            if (!known.test(key)) {
-                call.terminal()
-                        .alert(
-                                "%s is not among the keys that this undo could change; give a key as the plan shows it."
-                                        .formatted(GoQuote.of(key)));
-            }
-        }
         List<Answers.Question> open = given.open(questions);
         boolean dry = call.arguments().isOn("dry-run");
         if (open.isEmpty()) {

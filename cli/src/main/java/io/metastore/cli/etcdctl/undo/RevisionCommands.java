@@ -97,6 +97,7 @@ public final class RevisionCommands {
                                 Scope.ofPrefix(prefix),
                                 history,
                                 change -> Moment.Wish.WRITE,
+                                plan -> key -> "",
                                 count -> count.deleted() > 0));
     }
 }

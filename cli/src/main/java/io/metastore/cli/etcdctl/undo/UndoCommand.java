@@ -9,23 +9,28 @@ import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.Point;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
 import io.metastore.cli.etcdctl.objects.ObjectArguments;
+import io.metastore.cli.etcdctl.versions.Versions;
+import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.output.GoQuote;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.kubernetes.KubernetesValues;
 import io.metastore.text.ShellWord;
+import io.metastore.undo.kubectl.ObjectKind;
 import io.metastore.undo.kubectl.ObjectName;
 import io.metastore.undo.objects.Conflict;
 import io.metastore.undo.objects.StoredObject;
 import io.metastore.undo.plan.Moment;
 import io.metastore.undo.plan.Namespace;
+import io.metastore.undo.plan.Plan;
 import io.metastore.undo.plan.Scope;
 import io.metastore.undo.store.Past;
 import io.metastore.undo.versions.Deletions;
+import io.metastore.undo.versions.VersionSpan;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,10 +40,13 @@ public final class UndoCommand {
 
     private static final String DETAILS =
 """
-Without a time or a revision, it lists the latest changes, deletions first, and changes nothing.
-With one, it shows what would bring all keys below the prefix back to that moment, and asks:
+Without a time or an action, it lists the latest actions, deletions first, and changes nothing.
+            An action is what one command did. --action takes it back, and leaves all else as it is.
+            With --until, -l or --manager, it takes back the changes that match, from --before on.
+            With only a time, it shows what would bring all keys below the prefix back to that moment, and asks:
 + comes back, ~ gets its old value, - is deleted because it did not exist then.
 ! is left out, because it would harm Kubernetes. The plan says why, and the exit code is 1.
+            ? is a key of which the data cannot tell whether it belongs to the undo. Answer with --with or --without.
 Keys get their leases back if these still exist. A key that has a lease now stays as it is. So does one that somebody changes meanwhile.
 Objects of Kubernetes stay only if you do what the last line says. If it is interrupted, run it again.
 --namespace needs no time: it goes back to just before Kubernetes began to delete that namespace.
@@ -51,9 +59,12 @@ Neither does a deleted object, such as deployment/web. It comes back with what i
     private final @Nullable Namespace namespace;
     private final @Nullable ObjectUndo object;
 
-    private UndoCommand(Invocation call, Supplier<Backups> backups) {
+    /** The changes after the moment that the user has named. */
+    private VersionSpan since = VersionSpan.ALL;
+
+    private UndoCommand(Invocation call, @Nullable Backups backups) {
         this.call = call;
-        this.backups = call.arguments().text("backup").isEmpty() ? null : backups.get();
+        this.backups = backups;
         var names = new ObjectArguments(call, this.backups);
 
         ObjectName named = names.unlessKey().orElse(null);
@@ -81,12 +92,17 @@ Neither does a deleted object, such as deployment/web. It comes back with what i
     }
 
     public static Command command(Supplier<Backups> backups) {
-        String summary = "Lists the latest changes below a prefix, or takes them back.";
+        String summary = "Lists the latest actions below a prefix, or takes changes back.";
         return Command.of(
                         NAME,
                         "<prefix|kind/name>",
                         summary,
-                        call -> new UndoCommand(call, backups).run())
+                        call ->
+                                run(
+                                        call,
+                                        call.arguments().text("backup").isEmpty()
+                                                ? null
+                                                : backups.get()))
                 .explained(DETAILS)
                 .with(
                         TimeFlags.BEFORE,
@@ -101,32 +117,72 @@ Neither does a deleted object, such as deployment/web. It comes back with what i
                                 .or('n'),
                         ObjectArguments.ETCD_PREFIX,
                         Flag.bool("yes", "Do not ask. Needed without a terminal.").or('y'),
-                        Flag.integer("limit", 10, "How many deletions and writes are listed."),
+                        Flag.text(TimeFlags.SINCE, "List all actions from this time on."),
                         Flag.PREFIX,
                         BackupFlags.FOR_COMPACTED,
                         Flag.bool(
                                 "other-cluster",
                                 "Use the backup although it is not of this cluster or tenant."),
                         BackupFlags.TIMELINE)
+                .with(ActionUndo.FLAGS)
+                .with(ActionFlags.FLAGS)
                 .with(PlanRun.FLAGS)
                 .with(Questions.FLAGS)
                 .with(BackupFlags.LOCATION)
                 .examples(
                         "undo /config/",
+                        "undo -A",
+                        "undo --action 412",
                         "undo /config/ --before 14:02:11",
                         "undo /config/ --before 1042 --only-deleted",
+                        "undo --before 14:02 --until 14:05 -l app=shop",
                         "undo --namespace shop",
                         "undo deployment/web -n shop",
                         "undo /config/ --before 'yesterday 14:02' --backup s3://backups/prod");
     }
 
+    private static int run(Invocation call, @Nullable Backups backups) {
+        Arguments given = call.arguments();
+        boolean ofKind =
+                given.isGiven("namespace")
+                        && given.words().size() == 1
+                        && ObjectKind.builtIn(given.words().get(0)).isPresent();
+        boolean chosen =
+                ActionFlags.areGiven(call)
+                        || ofKind
+                        || Versions.until(call).isPresent()
+                        || given.isGiven(TimeFlags.SINCE);
+        boolean timed = !TimeFlags.points(call).isEmpty();
+        if (given.isGiven(TimeFlags.SINCE) && (timed || ActionUndo.isNamed(call))) {
+            throw CommandFailure.arguments(
+                    "--since is for the list; to take changes back, give --before");
+        }
+        if (ActionUndo.isNamed(call) || (chosen && timed)) {
+            return new ActionUndo(call, backups).run();
+        }
+        return chosen ? list(call, backups) : new UndoCommand(call, backups).run();
+    }
+
+    private static int list(Invocation call, @Nullable Backups backups) {
+        if (call.arguments().isOn("yes")) {
+            throw CommandFailure.arguments(
+                    "--yes needs --action, or --before with a time or a revision");
+        }
+        return new ActionList(call, backups).print(/* deletionsFirst= */ true);
+    }
+
     private int run() {
+        if (object == null) {
+            Questions.requireKnown(call, key -> false);
+        }
         List<Point> points = TimeFlags.points(call);
         if (points.isEmpty() && object != null) {
             return undoDeletion(object.beforeDeletion());
         }
         if (points.isEmpty()) {
-            return namespace == null ? list() : undoDeletion(beforeDeletion(namespace));
+            return namespace == null
+                    ? list(call, backups)
+                    : undoDeletion(beforeDeletion(namespace));
         }
         Point point = points.get(0);
         if (points.size() > 1 || (point.second() == null && point.revision() <= 0)) {
@@ -180,6 +236,12 @@ Neither does a deleted object, such as deployment/web. It comes back with what i
 
     private int undo(Point point) {
         long revision = inHistory(point);
+        Instant second = point.second();
+        since =
+                revision == 0 && second != null
+                        ? new VersionSpan(0, second.getEpochSecond() + 1, Long.MAX_VALUE)
+                        : new VersionSpan(
+                                revision == 0 ? point.revision() : revision, 0, Long.MAX_VALUE);
         if (revision == 0 && backups != null) {
             return backups.withKeys(call, point, this::undo);
         }
@@ -226,7 +288,19 @@ Neither does a deleted object, such as deployment/web. It comes back with what i
                                 scope,
                                 history,
                                 change -> all ? Moment.Wish.WRITE : Moment.onlyDeleted(change),
+                                plan -> headingsOf(plan, scope),
                                 count -> true));
+    }
+
+    private Function<ByteString, String> headingsOf(Plan plan, Scope scope) {
+        if (TimeFlags.points(call).isEmpty()) {
+            return key -> "";
+        }
+        boolean single =
+                call.arguments().isOn("only-deleted")
+                        && !call.arguments().isGiven(Versions.UNTIL.name());
+        return ActionsSince.headings(
+                call, ActionFlags.search(call, prefix, backups), since, plan, scope, single);
     }
 
     private boolean isBack(ByteString key, Past past) {
@@ -278,30 +352,5 @@ Neither does a deleted object, such as deployment/web. It comes back with what i
         }
         call.note("using the backup, because " + reason);
         return 0;
-    }
-
-    private int list() {
-        long limit = call.arguments().number("limit");
-        if (limit < 1 || limit > LatestChanges.LIMIT_MAX) {
-            throw CommandFailure.arguments(
-                    "--limit must be between 1 and " + LatestChanges.LIMIT_MAX);
-        }
-        if (call.arguments().isOn("yes")) {
-            throw CommandFailure.arguments("--yes needs --before with a time or a revision");
-        }
-        call.output().requireOneOf("simple", "json");
-        var list =
-                new LatestChanges(
-                        (int) limit, DeletionGroups.below(call, prefix, backups).orElse(null));
-        long compacted = history.readLatest(list);
-        if (backups != null) {
-            backups.readLatest(call, prefix, compacted, list);
-        } else if (compacted > 0) {
-            call.note(
-                    "The changes up to revision %d are compacted. %s"
-                            .formatted(compacted, history.backupAdvice()));
-        }
-        list.print(call, compacted == 0 || backups != null);
-        return ExitCode.OK;
     }
 }

@@ -9,19 +9,25 @@ import io.metastore.cli.etcdctl.kv.Point;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
+import io.metastore.cli.flags.Flag;
 import io.metastore.cli.output.LineAnswer;
 import io.metastore.undo.versions.KeyChange;
 import io.metastore.undo.versions.KeyChoice;
 import io.metastore.undo.versions.VersionReader;
 import io.metastore.undo.versions.VersionSpan;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the versions of keys as the flags of a command ask for. */
 public final class Versions {
+
+    public static final Flag UNTIL =
+            Flag.text("until", "Only the changes up to this time or revision, or \"now\".");
 
     private Versions() {}
 
@@ -61,9 +67,8 @@ public final class Versions {
     /** Reads {@code --since}, and one of {@code --at}, {@code --before} and {@code --rev}. */
     public static VersionSpan spanOfFlags(Invocation call, @Nullable BackupVersions backup) {
         long to = VersionSpan.ALL.to();
-        for (Point point : TimeFlags.points(call)) {
-            Instant second = point.second();
-            long revision = second == null ? point.revision() : revisionAt(call, second, backup);
+        for (Point point : ends(call)) {
+            long revision = revisionOf(call, point, backup);
             to = revision > 0 ? revision : VersionSpan.ALL.to();
         }
         if (!call.arguments().isGiven(TimeFlags.SINCE)) {
@@ -75,6 +80,34 @@ public final class Versions {
         return found.getObstacle().isEmpty() && !call.arguments().isGiven("timeline")
                 ? new VersionSpan(found.getRevision(), 0, to)
                 : new VersionSpan(0, before.getEpochSecond() + 1, to);
+    }
+
+    private static List<Point> ends(Invocation call) {
+        List<Point> points = TimeFlags.points(call);
+        if (!points.isEmpty() && call.arguments().isGiven(UNTIL.name())) {
+            throw CommandFailure.arguments("--until excludes --at, --before and --rev");
+        }
+        return points.isEmpty() ? until(call).stream().toList() : points;
+    }
+
+    /** The point of {@link #UNTIL}; empty for the present. */
+    public static Optional<Point> until(Invocation call) {
+        String text =
+                call.arguments().isGiven(UNTIL.name())
+                        ? call.arguments().text(UNTIL.name()).strip()
+                        : "now";
+        if (text.equals("now")) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                text.matches("\\d{1,18}")
+                        ? Point.of(Long.parseLong(text))
+                        : new Point(0, TimeFlags.time(call, UNTIL.name(), false)));
+    }
+
+    public static long revisionOf(Invocation call, Point point, @Nullable BackupVersions backup) {
+        Instant second = point.second();
+        return second == null ? point.revision() : revisionAt(call, second, backup);
     }
 
     private static long revisionAt(

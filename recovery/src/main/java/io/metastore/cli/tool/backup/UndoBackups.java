@@ -1,7 +1,5 @@
 package io.metastore.cli.tool.backup;
 
-import com.google.common.collect.Lists;
-import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.admin.AdminGrpc;
@@ -9,40 +7,29 @@ import io.metastore.api.admin.HistoryRequest;
 import io.metastore.api.admin.StandbyStatusRequest;
 import io.metastore.api.etcdserverpb.ClusterGrpc;
 import io.metastore.api.etcdserverpb.MemberListRequest;
-import io.metastore.api.mvccpb.Event;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.Point;
 import io.metastore.cli.etcdctl.undo.Backups;
-import io.metastore.cli.etcdctl.undo.LatestChanges;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.snapshot.LocationOptions;
 import io.metastore.cli.tool.snapshot.WorkOption;
 import io.metastore.continuous.Catalog;
-import io.metastore.continuous.LocationException;
-import io.metastore.continuous.PointSearch;
 import io.metastore.continuous.Replay;
 import io.metastore.continuous.RestorePoint;
-import io.metastore.continuous.Segment;
 import io.metastore.continuous.WorkDirectory;
 import io.metastore.copy.feed.Continuity;
-import io.metastore.feed.Changes;
 import io.metastore.feed.Position;
 import io.metastore.feed.SegmentHeader;
-import io.metastore.text.Times;
 import io.metastore.undo.store.Past;
 import io.metastore.undo.versions.VersionReader;
 import java.io.IOException;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 
 /** The continuous backup of {@code undo} and {@code history}. */
 public final class UndoBackups implements Backups {
-    /** With the default limit and interval, about three hours. */
-    private static final int SEGMENTS_PER_ROW = 200;
 
     private boolean noted;
 
@@ -58,84 +45,6 @@ public final class UndoBackups implements Backups {
         } catch (ToolUsageException e) {
             throw new CommandFailure(String.valueOf(e.getMessage()));
         }
-    }
-
-    @Override
-    public void readLatest(Invocation call, ByteString prefix, long upTo, LatestChanges list) {
-        Predicate<Event> wanted =
-                event ->
-                        event.getKv().getModRevision() <= upTo
-                                && event.getKv().getKey().startsWith(prefix);
-        var unused = use(call, catalog -> upTo > 0 && read(call, catalog, upTo, wanted, list));
-    }
-
-    private static boolean read(
-            Invocation call,
-            Catalog catalog,
-            long upTo,
-            Predicate<Event> wanted,
-            LatestChanges list)
-            throws IOException {
-        Terminal terminal = call.terminal();
-        long left = SEGMENTS_PER_ROW * call.arguments().number("limit");
-        SegmentHeader newest =
-                new PointSearch(catalog, call.arguments().number("timeline")).newest().chapter();
-        warnIfForeign(call, newest);
-        long end = newest.getPosition().getRevision();
-        if (end < upTo) {
-            terminal.note(
-                    "The backup ends at revision %d, so the changes from there to %d are not listed."
-                            .formatted(end, upTo));
-        }
-        long second = 0;
-        String reason = "where it begins";
-        for (long number = newest.getNumber();
-                number >= catalog.oldest() && left > 0 && !list.isFull();
-                number--) {
-            Segment segment;
-            try {
-                segment = catalog.location().segment(number);
-            } catch (LocationException.Damage e) {
-                terminal.note(e.getMessage() + "; its changes are not listed");
-                continue;
-            }
-            if (segment.header().getTimeline() != newest.getTimeline()) {
-                reason = "where its timeline begins; --timeline chooses an earlier one";
-                break;
-            }
-            second = add(segment, second, wanted, list);
-            // What the history has shown does not count.
-            left -= segment.header().getPosition().getRevision() <= upTo ? 1 : 0;
-        }
-        if (!list.isFull() && second > 0) {
-            String oldest = Times.show(Instant.ofEpochSecond(second), ZoneId.systemDefault());
-            String why = left == 0 ? "and a higher --limit reads further" : reason;
-            terminal.note("The backup was read back to %s, %s.".formatted(oldest, why));
-        }
-        return true;
-    }
-
-    /**
-     * A change has the second of the mark after it.
-     *
-     * @param next the second of the first mark after the segment
-     * @return that of its own first mark
-     */
-    private static long add(Segment segment, long next, Predicate<Event> wanted, LatestChanges list)
-            throws IOException {
-        long second = next;
-        for (Changes step : Lists.reverse(segment.changes())) {
-            if (step.getTimeMillis() > 0) {
-                // A mark on the very second belongs to the one before, which includes it.
-                second = (step.getTimeMillis() - 1) / 1000;
-            }
-            for (Event event : step.getEventsList()) {
-                if (wanted.test(event)) {
-                    list.add(event, second);
-                }
-            }
-        }
-        return second;
     }
 
     @Override

@@ -1,0 +1,185 @@
+package io.metastore.cli.etcdctl.undo;
+
+import com.google.protobuf.ByteString;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.etcdctl.kv.ClusterStore;
+import io.metastore.cli.etcdctl.objects.ObjectArguments;
+import io.metastore.cli.etcdctl.versions.BackupVersions;
+import io.metastore.cli.etcdctl.versions.Versions;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.flags.Numbers;
+import io.metastore.cli.tool.BackupFlags;
+import io.metastore.query.Query;
+import io.metastore.query.QueryException;
+import io.metastore.text.ControlCharacters;
+import io.metastore.text.ShellWord;
+import io.metastore.undo.actions.Action;
+import io.metastore.undo.actions.ActionSearch;
+import io.metastore.undo.actions.Filter;
+import io.metastore.undo.kubectl.ObjectName;
+import io.metastore.undo.store.Workspace;
+import io.metastore.undo.versions.ChangeLog;
+import io.metastore.undo.versions.KeyChange;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The flags and arguments by which people choose among changes. They are the same for {@code undo}
+ * and {@code history}.
+ */
+public final class ActionFlags {
+
+    public static final List<Flag> FLAGS =
+            List.of(
+                    Flag.bool("all-namespaces", "The actions on all objects of Kubernetes.")
+                            .or('A'),
+                    Flag.text(
+                                    "selector",
+                                    "Only changes of objects with these labels, as in app=shop.")
+                            .or('l'),
+                    Flag.text(
+                            "manager",
+                            "Only changes that this manager has written, as in kubectl-client-side-apply."),
+                    Flag.bool(
+                            "housekeeping",
+                            "Also Kubernetes' own work, objects that have an owner, and keys with a lease."),
+                    Versions.UNTIL,
+                    Flag.integer("limit", 10, "How many actions are listed."));
+
+    final ByteString prefix;
+    final Filter filter;
+
+    private ActionFlags(ByteString prefix, Filter filter) {
+        this.prefix = prefix;
+        this.filter = filter;
+    }
+
+    /** Whether the flags choose in a way that only actions can serve. */
+    public static boolean areGiven(Invocation call) {
+        Arguments given = call.arguments();
+        return Stream.of("all-namespaces", "selector", "manager", "housekeeping")
+                        .anyMatch(given::isGiven)
+                || given.texts("namespace").size() > 1
+                || (given.words().size() > 1
+                        && given.words().stream().allMatch(word -> word.contains("/")));
+    }
+
+    static ActionFlags of(Invocation call, @Nullable BackupVersions backup) {
+        Arguments given = call.arguments();
+        var names = new ObjectArguments(call, backup);
+        List<String> namespaces = given.isGiven("namespace") ? given.texts("namespace") : List.of();
+        boolean ofObjects =
+                !namespaces.isEmpty()
+                        || Stream.of("all-namespaces", "selector", "manager")
+                                .anyMatch(given::isGiven)
+                        || given.words().size() > 1
+                        || names.unlessKey().isPresent();
+        List<String> words =
+                given.words().stream().filter(word -> ofObjects && !word.startsWith("/")).toList();
+        if (ofObjects && given.words().size() - words.size() > 1) {
+            throw CommandFailure.arguments(
+                    "give one prefix, or several objects as in: deployment/web service/web -n shop");
+        }
+        ByteString prefix =
+                ofObjects
+                        ? Numbers.bytes(
+                                given.words().stream()
+                                        .filter(word -> word.startsWith("/"))
+                                        .findFirst()
+                                        .orElse(names.prefix()))
+                        : given.prefix("give a prefix, as in /config/, or for Kubernetes -A");
+        String apiPrefix =
+                prefix.toStringUtf8().startsWith(names.prefix())
+                        ? names.prefix()
+                        : prefix.toStringUtf8().replaceFirst("/?$", "/");
+        Filter filter =
+                new Filter(
+                        change -> change.key().startsWith(prefix),
+                        given.text("manager"),
+                        given.isOn("housekeeping"));
+        List<ObjectName> objects = words.stream().map(names::require).toList();
+        if (!objects.isEmpty() || !namespaces.isEmpty()) {
+            filter =
+                    filter.and(
+                            change ->
+                                    ObjectName.ofKey(apiPrefix, change.key())
+                                            .filter(
+                                                    object ->
+                                                            isIn(
+                                                                            object,
+                                                                            namespaces,
+                                                                            !objects.isEmpty())
+                                                                    && isAmong(object, objects))
+                                            .isPresent());
+        }
+        return new ActionFlags(
+                prefix,
+                given.isGiven("selector") ? filter.and(labelled(given.text("selector"))) : filter);
+    }
+
+    /** With {@code named}, an object counts that is in no namespace. */
+    private static boolean isIn(ObjectName object, List<String> namespaces, boolean named) {
+        return namespaces.isEmpty()
+                || (named && object.namespace().isEmpty())
+                || namespaces.contains(
+                        object.kind().isNamespace() ? object.name() : object.namespace());
+    }
+
+    private static boolean isAmong(ObjectName object, List<ObjectName> named) {
+        return named.isEmpty()
+                || named.stream()
+                        .anyMatch(
+                                one ->
+                                        one.kind().folder().equals(object.kind().folder())
+                                                && (one.name().isEmpty()
+                                                        || one.name().equals(object.name())));
+    }
+
+    private static Predicate<KeyChange> labelled(String selector) {
+        Query query;
+        try {
+            query = Query.parse(selector, "", "");
+        } catch (QueryException e) {
+            throw CommandFailure.arguments(String.valueOf(e.getMessage()));
+        }
+        return change ->
+                Stream.of(change.before(), change.after())
+                        .anyMatch(
+                                version ->
+                                        version != null
+                                                && query.apply(version.getValue()).verdict()
+                                                        == Query.Verdict.MATCHES);
+    }
+
+    static ActionSearch search(
+            Invocation call, ByteString prefix, @Nullable BackupVersions backup) {
+        var log = new ChangeLog(new ClusterStore(call), Versions.bound(call, backup));
+        return new ActionSearch(
+                log,
+                prefix,
+                new ObjectArguments(call, backup).prefix(),
+                Workspace.in(BackupFlags.workDirectory(call.arguments())));
+    }
+
+    /** The command that takes back exactly this action. */
+    static String commandFor(Invocation call, Action action, ActionSearch search) {
+        return ControlCharacters.escaped(
+                "undo%s --action %s%s%s"
+                        .formatted(
+                                placeOf(action.folder(), search),
+                                action.pin(),
+                                action.housekeeping() ? " --housekeeping" : "",
+                                BackupFlags.toRepeat(call.arguments())));
+    }
+
+    /** The argument that says where an action is. Those of the usual API server need none. */
+    static String placeOf(ByteString folder, ActionSearch search) {
+        String text = folder.toStringUtf8();
+        boolean usual = text.equals(ObjectName.USUAL_PREFIX) && search.apiPrefix().isPresent();
+        return usual || text.isEmpty() || !folder.isValidUtf8() ? "" : " " + ShellWord.quote(text);
+    }
+}

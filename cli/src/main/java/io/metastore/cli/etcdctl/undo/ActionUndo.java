@@ -1,0 +1,279 @@
+package io.metastore.cli.etcdctl.undo;
+
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import com.google.protobuf.ByteString;
+import io.grpc.StatusRuntimeException;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.etcdctl.kv.ClusterStore;
+import io.metastore.cli.etcdctl.kv.Point;
+import io.metastore.cli.etcdctl.kv.TimeFlags;
+import io.metastore.cli.etcdctl.objects.ObjectArguments;
+import io.metastore.cli.etcdctl.versions.Versions;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.flags.Numbers;
+import io.metastore.text.ControlCharacters;
+import io.metastore.undo.actions.Action;
+import io.metastore.undo.actions.ActionRefusedException;
+import io.metastore.undo.actions.ActionSearch;
+import io.metastore.undo.actions.Choice;
+import io.metastore.undo.actions.Filter;
+import io.metastore.undo.actions.Reversal;
+import io.metastore.undo.plan.Answers;
+import io.metastore.undo.plan.Plan;
+import io.metastore.undo.store.Past;
+import io.metastore.undo.store.Revisions;
+import io.metastore.undo.versions.VersionSpan;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes back some changes and leaves the rest: actions, revisions, or what the flags choose. Used
+ * once.
+ */
+final class ActionUndo {
+
+    static final List<Flag> FLAGS =
+            List.of(
+                    Flag.text(
+                            "action",
+                            "Take back this action of the list, and nothing else. With 412..450, it must end at that revision."),
+                    Flag.text("revisions", "Take back just these revisions, as in 412..450,453."));
+
+    /** So many other actions of the same seconds are named. */
+    private static final int BESIDE_MAX = 10;
+
+    private final Invocation call;
+    private final @Nullable Backups backups;
+
+    ActionUndo(Invocation call, @Nullable Backups backups) {
+        this.call = call;
+        this.backups = backups;
+    }
+
+    /** Whether the flags name what is taken back. */
+    static boolean isNamed(Invocation call) {
+        return FLAGS.stream().map(Flag::name).anyMatch(call.arguments()::isGiven);
+    }
+
+    int run() {
+        try {
+            if (!isNamed(call)) {
+                return ofFlags();
+            }
+            Optional<String> other =
+                    Stream.of(
+                                    "before",
+                                    "at",
+                                    "rev",
+                                    "until",
+                                    "only-deleted",
+                                    "selector",
+                                    "manager",
+                                    "namespace")
+                            .filter(call.arguments()::isGiven)
+                            .findFirst();
+            if (other.isPresent()
+                    || FLAGS.stream().map(Flag::name).allMatch(call.arguments()::isGiven)) {
+                throw CommandFailure.arguments(
+                        "--action and --revisions each say all that is taken back, and exclude --%s. To leave a key out, add --without KEY"
+                                .formatted(other.orElse("revisions")));
+            }
+            return call.arguments().isGiven("action") ? ofActions() : ofRevisions();
+        } catch (ActionRefusedException e) {
+            throw new CommandFailure(
+                    "nothing was changed, because "
+                            + e.getMessage()
+                            + ". "
+                            + switch (e.kind()) {
+                                case UNKNOWN ->
+                                        "Choose one from the list of: undo PREFIX, or for Kubernetes: history -A";
+                                case GROWING ->
+                                        "Wait until it has ended, and look at the list again. --before with --until takes back a span of your choice";
+                                case COMPACTED ->
+                                        new History(call, ByteString.EMPTY, backups).backupAdvice();
+                            });
+        }
+    }
+
+    private int ofActions() {
+        Map<Long, Long> pins = new HashMap<>();
+        for (String text : String.join(",", call.arguments().texts("action")).split(",", -1)) {
+            Revisions pin = parse("action", text);
+            pins.put(pin.first(), text.contains("..") ? pin.last() : 0);
+        }
+        long first = Collections.min(pins.keySet());
+        ByteString prefix = prefixAround(pins.keySet());
+        ActionSearch search = ActionFlags.search(call, prefix, backups);
+        ActionSearch.Listing found = search.named(pins, call.arguments().isOn("housekeeping"));
+        for (Action action : Lists.reverse(found.wanted())) {
+            call.note("Action " + ActionList.line(action).strip());
+            if (action.unfinished() && !call.arguments().isOn("force")) {
+                throw new CommandFailure(
+                        "nothing was changed, because Helm has not finished this action. Wait until it has. If Helm no longer runs, add --force");
+            }
+            if (search.mayBeCut(action, found.coverage())) {
+                call.terminal()
+                        .alert(
+                                "It follows closely on compacted changes, and may have begun among them. "
+                                        + new History(call, prefix, backups).backupAdvice());
+            }
+        }
+        List<Answers.Question> questions = Choice.questionsOf(found.wanted());
+        noteBeside(found.beside());
+        Answers answers = Questions.settle(call, questions);
+        return takeBack(
+                search.reversalOf(Choice.of(found.wanted(), answers), first),
+                prefix,
+                answers,
+                questions);
+    }
+
+    private void noteBeside(List<Action> beside) {
+        if (!beside.isEmpty()) {
+            call.note(
+                    "These happened in the same seconds, and stay. To take one back too, add its flag:");
+        }
+        for (Action other : Iterables.limit(beside, BESIDE_MAX)) {
+            call.note(
+                    "  --action %s  (%s)"
+                            .formatted(other.pin(), ControlCharacters.escaped(other.what())));
+        }
+        if (beside.size() > BESIDE_MAX) {
+            call.note("  and %d more".formatted(beside.size() - BESIDE_MAX));
+        }
+    }
+
+    private int ofRevisions() {
+        Revisions revisions =
+                parse("revisions", String.join(",", call.arguments().texts("revisions")));
+        ByteString prefix = prefixAround(List.of(revisions.first(), revisions.last()));
+        ActionSearch search = ActionFlags.search(call, prefix, backups);
+        return takeBack(
+                search.reversalOf(
+                        new Choice(revisions, key -> key.startsWith(prefix)), revisions.first()),
+                prefix,
+                Questions.given(call),
+                List.of());
+    }
+
+    private int ofFlags() {
+        List<Point> points = TimeFlags.points(call);
+        if (points.size() != 1) {
+            throw CommandFailure.arguments("undo needs one time, or one revision above 0");
+        }
+        ActionFlags flags = ActionFlags.of(call, backups);
+        long first = Versions.revisionOf(call, points.get(0), backups) + 1;
+        long last =
+                Versions.until(call)
+                        .map(point -> Versions.revisionOf(call, point, backups))
+                        .orElse(Long.MAX_VALUE);
+        if (first < 2 || last < first) {
+            throw CommandFailure.arguments(
+                    "the changes must begin after revision 1, and --until must not be before them");
+        }
+        ActionSearch search = ActionFlags.search(call, flags.prefix, backups);
+        boolean onlyDeleted = call.arguments().isOn("only-deleted");
+        Filter filter = onlyDeleted ? flags.filter.and(Filter::deletes) : flags.filter;
+        if (onlyDeleted && !call.arguments().isGiven(Versions.UNTIL.name())) {
+            ActionsSince.requireOne(
+                    call,
+                    search,
+                    search.since(filter, new VersionSpan(first - 1, 0, last), change -> {})
+                            .wanted());
+        }
+        Choice choice = search.between(filter, first, last);
+        if (choice.revisions().isEmpty()) {
+            throw new CommandFailure(
+                    "nothing was changed, because no change in that time matches; the same flags for history list what does");
+        }
+        return takeBack(
+                search.reversalOf(choice, first), flags.prefix, Questions.given(call), List.of());
+    }
+
+    private static Revisions parse(String flag, String text) {
+        try {
+            return Revisions.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw CommandFailure.arguments("--%s: %s".formatted(flag, e.getMessage()));
+        }
+    }
+
+    /** The prefix that the user has given, or else the folder of some revisions. */
+    private ByteString prefixAround(Collection<Long> revisions) {
+        if (!call.arguments().prefix().isEmpty()) {
+            return call.arguments().prefix();
+        }
+        var store = new ClusterStore(call);
+        var names = new ObjectArguments(call, backups);
+        try {
+            Set<ByteString> folders =
+                    revisions.stream()
+                            .map(revision -> ActionSearch.folderOf(store, revision))
+                            .collect(Collectors.toSet());
+            return folders.size() == 1 ? folders.iterator().next() : ByteString.EMPTY;
+        } catch (StatusRuntimeException | CommandFailure e) {
+            if (names.hasApiServer(names.prefix())) {
+                return Numbers.bytes(names.prefix());
+            }
+            throw new CommandFailure(
+                    "cannot read all keys to find that revision; give its prefix too, as in: undo /config/ --action 412",
+                    e);
+        }
+    }
+
+    private int takeBack(
+            Reversal reversal,
+            ByteString prefix,
+            Answers answers,
+            List<Answers.Question> questions) {
+        Questions.requireKnown(
+                call,
+                key ->
+                        reversal.keys().contains(key)
+                                || questions.stream().anyMatch(one -> one.key().equals(key)));
+        var history = new History(call, prefix, backups);
+        ToIntFunction<Past> use =
+                past ->
+                        PlanRun.with(
+                                call,
+                                run -> {
+                                    Plan plan =
+                                            reversal.plan(
+                                                    run.setting(),
+                                                    past,
+                                                    history.current(),
+                                                    answers.without());
+                                    return run.finish(
+                                            plan,
+                                            new PlanRun.Frame(
+                                                    history, reversal.removals(), key -> ""),
+                                            count -> true);
+                                });
+        long revision = reversal.revisionBefore();
+        String obstacle =
+                reversal.isOfOtherLineage()
+                        ? "the cluster does not continue it"
+                        : history.obstacle(revision);
+        if (obstacle.isEmpty()) {
+            return use.applyAsInt(history.at(revision));
+        }
+        if (backups == null) {
+            throw new CommandFailure(
+                    "nothing was changed, because %s. %s"
+                            .formatted(obstacle, history.backupAdvice()));
+        }
+        call.note("using the backup, because " + obstacle);
+        return backups.withKeys(call, Point.of(revision), use);
+    }
+}

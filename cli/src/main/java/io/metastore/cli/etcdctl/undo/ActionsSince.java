@@ -1,0 +1,116 @@
+package io.metastore.cli.etcdctl.undo;
+
+import com.google.common.collect.Lists;
+import com.google.protobuf.ByteString;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.text.ControlCharacters;
+import io.metastore.undo.actions.Action;
+import io.metastore.undo.actions.ActionSearch;
+import io.metastore.undo.actions.Filter;
+import io.metastore.undo.plan.Plan;
+import io.metastore.undo.plan.Scope;
+import io.metastore.undo.store.Revisions;
+import io.metastore.undo.versions.VersionSpan;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The actions that the way back to a moment takes back, wholly or in part. */
+final class ActionsSince {
+
+    /** Nobody reads a longer plan, so it is not worth the memory to group it. */
+    private static final int GROUPED_KEYS_MAX = 10_000;
+
+    private static final int NAMED_MAX = 20;
+
+    private ActionsSince() {}
+
+    /**
+     * Returns a heading for each key of a plan, or empty ones if it has a single action.
+     *
+     * @param single whether to refuse a plan that brings back the deletions of several
+     */
+    static Function<ByteString, String> headings(
+            Invocation call,
+            ActionSearch search,
+            VersionSpan span,
+            Plan plan,
+            Scope scope,
+            boolean single) {
+        boolean grouped = plan.changes().size() <= GROUPED_KEYS_MAX;
+        if (plan.changes().size() < 2 || (!grouped && !single)) {
+            return key -> "";
+        }
+        Map<ByteString, Revisions> byKey = new HashMap<>();
+        if (grouped) {
+            plan.changes().forEach(change -> byKey.put(change.key(), new Revisions()));
+        }
+        var deleting = new Revisions();
+        List<Action> all =
+                search.since(
+                                Filter.below(ByteString.EMPTY, false),
+                                span,
+                                change -> {
+                                    if (!span.beginsAfter(change)
+                                            && (grouped
+                                                    ? byKey.containsKey(change.key())
+                                                    : scope.contains(change.key()))) {
+                                        byKey.getOrDefault(change.key(), new Revisions())
+                                                .add(change.revision());
+                                        if (Filter.deletes(change)) {
+                                            deleting.add(change.revision());
+                                        }
+                                    }
+                                })
+                        .all();
+        if (single) {
+            requireOne(
+                    call,
+                    search,
+                    all.stream()
+                            .filter(
+                                    action ->
+                                            action.count().deleted() > 0
+                                                    && action.revisions().overlaps(deleting))
+                            .toList());
+        }
+        Map<ByteString, String> headings = new HashMap<>();
+        byKey.forEach(
+                (key, revisions) ->
+                        headings.put(
+                                key,
+                                all.stream()
+                                        .filter(action -> revisions.overlaps(action.revisions()))
+                                        .findFirst()
+                                        .map(action -> "Action " + ActionList.line(action).strip())
+                                        .orElse("Housekeeping, and what is in no action")));
+        return Set.copyOf(headings.values()).size() > 1
+                ? key -> headings.getOrDefault(key, "")
+                : key -> "";
+    }
+
+    /** Whoever takes back an accident must not bring back what was deleted on purpose since. */
+    static void requireOne(Invocation call, ActionSearch search, List<Action> deleting) {
+        if (deleting.size() > 1) {
+            String commands =
+                    Lists.reverse(deleting).stream()
+                            .limit(NAMED_MAX)
+                            .map(
+                                    action ->
+                                            "  %s  # %s%n"
+                                                    .formatted(
+                                                            ActionFlags.commandFor(
+                                                                    call, action, search),
+                                                            ControlCharacters.escaped(
+                                                                    action.what())))
+                            .collect(Collectors.joining());
+            throw new CommandFailure(
+                    "nothing was changed, because %d actions have deleted these keys, and some may have been meant. To take back one of them, run:%n%sTo bring back the keys of all, add: --until now"
+                            .formatted(deleting.size(), commands));
+        }
+    }
+}

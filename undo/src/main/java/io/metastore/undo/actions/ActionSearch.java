@@ -1,0 +1,414 @@
+package io.metastore.undo.actions;
+
+import com.google.protobuf.ByteString;
+import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.input.Range;
+import io.metastore.undo.objects.KeyLayout;
+import io.metastore.undo.store.Fault;
+import io.metastore.undo.store.Revisions;
+import io.metastore.undo.store.Store;
+import io.metastore.undo.store.Workspace;
+import io.metastore.undo.versions.ChangeLog;
+import io.metastore.undo.versions.KeyChange;
+import io.metastore.undo.versions.VersionSpan;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the actions around a prefix. It always reads a whole topmost folder, or all keys of an API
+ * server, and begins early, so that no choice of the user changes what an action is.
+ */
+public final class ActionSearch {
+
+    /** The first stretch that a list reads. Each further one is four times as long. */
+    private static final long FIRST_REVISIONS = 5_000;
+
+    /** A list reads so many seconds of a backup, and then all of it. */
+    private static final long[] BACKUP_SECONDS = {3600, 86_400};
+
+    /** How long before an action its causes are looked for. */
+    private static final When.Pause LEAD = When.Pause.OF_CONTROLLERS;
+
+    /**
+     * Some actions, the newest first.
+     *
+     * @param all also those that the filter does not want
+     * @param whole whether the search has begun with the oldest change that it was asked for and
+     *     can read
+     */
+    public record Listing(
+            List<Action> wanted, List<Action> all, ChangeLog.Coverage coverage, boolean whole) {
+
+        /** What else happened in the seconds of the wanted ones, in their folders. */
+        public List<Action> beside() {
+            return all.stream()
+                    .filter(other -> !other.housekeeping() && !wanted.contains(other))
+                    .filter(other -> wanted.stream().anyMatch(one -> one.isBeside(other)))
+                    .toList();
+        }
+    }
+
+    private final ChangeLog log;
+    private final Store store;
+    private final Workspace workspace;
+    private final @Nullable String apiPrefix;
+    private final Range range;
+
+    /**
+     * @param usualApiPrefix where an API server is looked for, apart from the folders of the prefix
+     */
+    public ActionSearch(
+            ChangeLog log, ByteString prefix, String usualApiPrefix, Workspace workspace) {
+        this.log = log;
+        this.store = log.store();
+        this.workspace = workspace;
+        String path = prefix.toStringUtf8() + "/";
+        apiPrefix =
+                Stream.concat(
+                                Stream.of(usualApiPrefix)
+                                        .filter(usual -> usual.startsWith(prefix.toStringUtf8())),
+                                IntStream.range(0, path.length())
+                                        .filter(
+                                                at ->
+                                                        path.startsWith("/")
+                                                                && path.charAt(at) == '/')
+                                        .mapToObj(at -> path.substring(0, at + 1)))
+                        .filter(
+                                folder ->
+                                        isReadable(
+                                                Range.ofKey(
+                                                        ByteString.copyFromUtf8(
+                                                                folder
+                                                                        + KeyLayout
+                                                                                .SYSTEM_NAMESPACE)),
+                                                Iterator::hasNext))
+                        .findFirst()
+                        .orElse(null);
+        ByteString top = KeyRuns.topFolder(prefix);
+        Range wide =
+                Range.ofPrefix(
+                        apiPrefix != null && path.startsWith(apiPrefix)
+                                ? ByteString.copyFromUtf8(apiPrefix)
+                                : top);
+        range =
+                isReadable(
+                                wide,
+                                keys -> {
+                                    var unused = keys.hasNext();
+                                    return true;
+                                })
+                        ? wide
+                        : Range.ofPrefix(prefix);
+    }
+
+    /** The folder that has the changes of a revision, for a user who has named none. */
+    public static ByteString folderOf(Store store, long revision) {
+        Set<ByteString> folders = new HashSet<>();
+        if (revision <= store.probe(Range.ALL.key(), 0)) {
+            var unused =
+                    store.changes(
+                            Range.ALL,
+                            revision,
+                            revision,
+                            false,
+                            events ->
+                                    events.forEach(
+                                            event ->
+                                                    folders.add(
+                                                            KeyRuns.topFolder(
+                                                                    event.getKv().getKey()))));
+        }
+        return folders.size() == 1 ? folders.iterator().next() : ByteString.EMPTY;
+    }
+
+    private boolean isReadable(Range keys, Predicate<Iterator<KeyValue>> test) {
+        try {
+            return test.test(store.keys(keys, 0, false));
+        } catch (RuntimeException e) {
+            Fault.DENIED.expect(e);
+            return false;
+        }
+    }
+
+    public Optional<String> apiPrefix() {
+        return Optional.ofNullable(apiPrefix);
+    }
+
+    /**
+     * The latest actions of a span. Unless it has a beginning, this reads backwards until there are
+     * enough.
+     */
+    public Listing latest(Filter filter, VersionSpan span, Predicate<List<Action>> enough) {
+        if (span.after() > 0 || span.sinceSecond() > 0) {
+            return since(filter, span, change -> {});
+        }
+        long oldest = store.oldestRevision(range);
+        long end = Math.min(span.to(), store.probe(range.key(), 0));
+        boolean needsBackup =
+                log.backup() != null
+                        && (log.backup().isTimelineChosen()
+                                || store.secondsOf(List.of(end)).isEmpty());
+        for (long length = FIRST_REVISIONS; !needsBackup && end - length > oldest; length *= 4) {
+            Listing found =
+                    since(filter, new VersionSpan(end - length, 0, span.to()), change -> {});
+            if (enough.test(found.wanted)) {
+                return new Listing(found.wanted, found.all, found.coverage, false);
+            }
+        }
+        for (long seconds : log.backup() == null ? new long[0] : BACKUP_SECONDS) {
+            Listing found =
+                    since(
+                            filter,
+                            new VersionSpan(0, store.now().getEpochSecond() - seconds, span.to()),
+                            change -> {});
+            if (enough.test(found.wanted)) {
+                return new Listing(found.wanted, found.all, found.coverage, false);
+            }
+        }
+        return since(filter, span, change -> {});
+    }
+
+    /**
+     * The actions that begin within a span.
+     *
+     * @param observer also gets all changes that are read
+     */
+    public Listing since(Filter filter, VersionSpan span, Consumer<KeyChange> observer) {
+        var finder = new ActionFinder(apiPrefix, filter, workspace);
+        ChangeLog.Coverage coverage = read(span, observer.andThen(finder::add));
+        ActionFinder.Found found = finder.finish();
+        Predicate<Action> within =
+                action ->
+                        action.name() > span.after()
+                                && action.name() <= span.to()
+                                && (action.first().second() == 0
+                                        || action.first().second() >= span.sinceSecond());
+        return new Listing(
+                found.wanted().stream()
+                        .filter(within)
+                        .filter(action -> !coverage.lacks(action.name()))
+                        .toList(),
+                found.all(),
+                coverage,
+                true);
+    }
+
+    /** The action that has a change; none for housekeeping. */
+    public Listing around(long revision, ByteString key) {
+        for (long back = 1; ; back *= 16) {
+            long after = Math.max(0, revision - back);
+            Listing found =
+                    since(
+                            Filter.below(ByteString.EMPTY, false),
+                            new VersionSpan(after, 0, revision),
+                            change -> {});
+            List<Action> having =
+                    found.all.stream()
+                            .filter(
+                                    action ->
+                                            action.revisions().contains(revision)
+                                                    && action.hasFolderOf(key))
+                            .toList();
+            // One that begins before the span may have begun still earlier.
+            if (after == 0 || having.stream().allMatch(action -> action.name() > after)) {
+                return new Listing(having, found.all, found.coverage, true);
+            }
+        }
+    }
+
+    /** An action goes on beyond the span, so this reads up to the present. */
+    private ChangeLog.Coverage read(VersionSpan span, Consumer<KeyChange> changes) {
+        var early =
+                new VersionSpan(
+                        leadOf(span.after()),
+                        Math.max(0, span.sinceSecond() - LEAD.seconds()),
+                        Long.MAX_VALUE);
+        return log.read(range, early, apiPrefix != null, changes);
+    }
+
+    private long leadOf(long revision) {
+        long oldest = store.oldestRevision(range);
+        long back = LEAD.revisions();
+        while (revision - back > oldest && revision <= store.probe(range.key(), 0)) {
+            List<Long> seconds =
+                    store.secondsOf(List.of(revision - back, revision)).orElse(List.of(0L, 0L));
+            if (seconds.get(0) == 0 || seconds.get(1) - seconds.get(0) > LEAD.seconds()) {
+                break;
+            }
+            back *= 4;
+        }
+        return Math.max(0, revision - back);
+    }
+
+    /**
+     * The actions with some names, after a wait if one has only just happened.
+     *
+     * @param pins the name of each, and 0 or the last revision that it must have
+     * @throws ActionRefusedException if there is none of a name, or it is not what the user has
+     *     seen
+     */
+    public Listing named(Map<Long, Long> pins, boolean housekeeping) {
+        var filter = new Filter(change -> true, "", housekeeping);
+        var span = new VersionSpan(Collections.min(pins.keySet()) - 1, 0, Long.MAX_VALUE);
+        Listing found = pinned(since(filter, span, change -> {}), pins);
+        Listing first = found;
+        long waitMillis =
+                found.wanted.stream()
+                        .mapToLong(action -> unsettledMillis(action, first.coverage))
+                        .max()
+                        .orElse(0);
+        if (waitMillis > 0) {
+            store.pause(waitMillis);
+            Map<Long, Long> seen =
+                    found.wanted.stream()
+                            .collect(
+                                    Collectors.toMap(
+                                            Action::name,
+                                            action -> action.last().revision(),
+                                            Math::max));
+            found = pinned(since(filter, span, change -> {}), seen);
+        }
+        return found;
+    }
+
+    /**
+     * Whether an action follows so closely on unknown changes that it may have begun among them.
+     */
+    public boolean mayBeCut(Action action, ChangeLog.Coverage coverage) {
+        return coverage.gaps().stream()
+                .filter(gap -> gap.upTo() < action.name())
+                .anyMatch(
+                        gap -> {
+                            long second =
+                                    coverage.foreign()
+                                            ? 0
+                                            : store.secondsOf(List.of(gap.upTo()))
+                                                    .orElse(List.of(0L))
+                                                    .get(0);
+                            return pauseOf(action)
+                                    .joins(new When(gap.upTo(), second), action.first());
+                        });
+    }
+
+    private When.Pause pauseOf(Action action) {
+        return action.folder().toStringUtf8().equals(apiPrefix)
+                ? When.Pause.OF_OBJECTS
+                : When.Pause.OF_KEYS;
+    }
+
+    /** How long another change could still join an action. */
+    public long unsettledMillis(Action action, ChangeLog.Coverage coverage) {
+        When.Pause pause = pauseOf(action);
+        if (coverage.foreign()
+                || !pause.joins(
+                        action.last(),
+                        new When(coverage.reached(), store.now().getEpochSecond()))) {
+            return 0;
+        }
+        // The store's clock may be ahead.
+        long all = 1000 * (pause.seconds() + 1);
+        return action.last().second() == 0
+                ? all
+                : Math.min(all, 1000 * action.last().second() + all - store.now().toEpochMilli());
+    }
+
+    private static Listing pinned(Listing found, Map<Long, Long> pins) {
+        pins.forEach(
+                (name, last) -> {
+                    List<Action> named =
+                            found.wanted.stream().filter(action -> action.name() == name).toList();
+                    if (found.coverage.lacks(name)) {
+                        throw new ActionRefusedException(
+                                ActionRefusedException.Kind.COMPACTED,
+                                "the keys from before action %d have been compacted"
+                                        .formatted(name));
+                    }
+                    if (named.isEmpty()) {
+                        String part =
+                                found.all.stream()
+                                        .filter(action -> action.revisions().contains(name))
+                                        .findFirst()
+                                        .map(action -> "; it is a part of action " + action.pin())
+                                        .orElse("");
+                        throw new ActionRefusedException(
+                                ActionRefusedException.Kind.UNKNOWN,
+                                "no action begins at revision %d%s".formatted(name, part));
+                    }
+                    long now =
+                            named.stream()
+                                    .mapToLong(action -> action.last().revision())
+                                    .max()
+                                    .orElseThrow();
+                    if (last != 0 && now != last) {
+                        throw new ActionRefusedException(
+                                ActionRefusedException.Kind.GROWING,
+                                "action %d has grown, or still grows: it now ends at revision %d and not at %d"
+                                        .formatted(name, now, last));
+                    }
+                });
+        return new Listing(
+                found.wanted.stream().filter(action -> pins.containsKey(action.name())).toList(),
+                found.all,
+                found.coverage,
+                true);
+    }
+
+    /** The changes between two revisions that a filter wants, with what followed from them. */
+    public Choice between(Filter filter, long first, long last) {
+        var finder = new ActionFinder(apiPrefix, filter, workspace);
+        var revisions = new Revisions();
+        Set<ByteString> plain = new HashSet<>();
+        var unused =
+                read(
+                        new VersionSpan(first - 1, 0, last),
+                        change -> {
+                            finder.add(change);
+                            if (!isOfApiServer(change.key())
+                                    && change.revision() >= first
+                                    && change.revision() <= last
+                                    && filter.manager().isEmpty()
+                                    && filter.changes().test(change)) {
+                                workspace.takeHeap(100L + change.key().size());
+                                revisions.add(change.revision());
+                                plain.add(change.key());
+                            }
+                        });
+        var unusedActions = finder.finish();
+        revisions.addAll(finder.ofWantedDeeds(first, last));
+        return new Choice(revisions, key -> isOfApiServer(key) || plain.contains(key));
+    }
+
+    private boolean isOfApiServer(ByteString key) {
+        return apiPrefix != null && key.toStringUtf8().startsWith(apiPrefix);
+    }
+
+    /**
+     * Reads what a choice has done, and what has become of its keys since.
+     *
+     * @param first stands in for its first revision if it has none
+     */
+    public Reversal reversalOf(Choice choice, long first) {
+        long before = (choice.revisions().isEmpty() ? first : choice.revisions().first()) - 1;
+        var reversal = new Reversal(choice, before, apiPrefix, workspace);
+        if (!choice.revisions().isEmpty()) {
+            reversal.covers(
+                    log.read(
+                            range,
+                            new VersionSpan(before, 0, Long.MAX_VALUE),
+                            false,
+                            reversal::add));
+        }
+        return reversal;
+    }
+}

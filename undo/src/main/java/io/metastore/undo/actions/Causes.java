@@ -1,0 +1,331 @@
+package io.metastore.undo.actions;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.ByteString;
+import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.kubernetes.KubernetesValues;
+import io.metastore.undo.actions.Deed.Verb;
+import io.metastore.undo.kubectl.Authorship;
+import io.metastore.undo.kubectl.ObjectContent;
+import io.metastore.undo.kubectl.ObjectKind;
+import io.metastore.undo.kubectl.ObjectName;
+import io.metastore.undo.objects.LivingObjects;
+import io.metastore.undo.objects.StoredObject;
+import io.metastore.undo.store.Workspace;
+import io.metastore.undo.versions.KeyChange;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Divides the changes of objects into the deeds of clients, what followed from each, and
+ * Kubernetes' housekeeping. It keeps no values. Used once.
+ */
+final class Causes {
+
+    /** Stands for the manager of a write that has put an earlier version back. */
+    static final String UNDO = "undo";
+
+    private static final Set<String> KUBERNETES =
+            Set.of("kube-controller-manager", "kube-scheduler", "kube-apiserver", "kubelet", "k3s");
+
+    /** An API server keeps these in step with services. */
+    private static final Set<String> ALLOCATIONS = Set.of("ranges", "ipaddresses");
+
+    /** They say nothing about which objects belong together. */
+    private static final Set<String> COMMON_LABELS =
+            Set.of("app.kubernetes.io/managed-by", "heritage", "owner", "status");
+
+    private static final long DEED_BYTES = 2_000;
+    private static final long CONSEQUENCE_BYTES = 400;
+
+    /** Those of Helm's commands are in {@link #helm}. */
+    final List<Deed> deeds = new ArrayList<>();
+
+    final HelmRuns helm = new HelmRuns();
+
+    private final Filter filter;
+    private final Workspace workspace;
+
+    /** The deed that has last touched each object. */
+    private final Map<String, Deed> byUid = new HashMap<>();
+
+    private final Set<String> deletedUids = new HashSet<>();
+
+    /** By key, the deed that has deleted an object that has not returned. */
+    private final Map<ByteString, Deed> deleting = new HashMap<>();
+
+    /** By the UID of an owner, deletions of its dependents that have no cause yet. */
+    private final Map<String, List<Deed>> beforeOwner = new HashMap<>();
+
+    /**
+     * The last deed. An API server writes one object in a revision, but other programs write more.
+     */
+    private @Nullable Deed latest;
+
+    Causes(Filter filter, Workspace workspace) {
+        this.filter = filter;
+        this.workspace = workspace;
+    }
+
+    /** With {@code inBulk}, its revision has several objects. */
+    void add(ObjectName object, KeyChange change, boolean inBulk) {
+        KeyValue before = change.before();
+        KeyValue after = change.after();
+        Verb verb =
+                Filter.deletes(change)
+                        ? Verb.DELETED
+                        : Objects.requireNonNull(after).getCreateRevision() == change.revision()
+                                ? Verb.CREATED
+                                : Verb.CHANGED;
+        if (object.kind().isRoutine()
+                || ALLOCATIONS.contains(object.kind().folder())
+                || (verb == Verb.CHANGED && before == null)) {
+            addHousekeeping(object, verb, change);
+            return;
+        }
+        boolean wasMarked = before != null && StoredObject.isMarked(before);
+        if (wasMarked && verb == Verb.DELETED) {
+            Optional.ofNullable(deleting.get(change.key()))
+                    .ifPresent(deed -> deed.root().revisions.add(change.revision()));
+            return;
+        }
+        StoredObject facts =
+                StoredObject.of(
+                        verb == Verb.CREATED || before == null
+                                ? Objects.requireNonNullElse(after, KeyValue.getDefaultInstance())
+                                : before);
+        String uid = facts == null ? "" : facts.uid();
+        boolean returns = verb != Verb.DELETED && (deletedUids.remove(uid) || inBulk);
+        Deed deed =
+                latest != null && inBulk && latest.last.revision() == change.revision()
+                        ? latest
+                        : causeOf(object, verb, facts, When.of(change));
+        if (deed != null) {
+            follow(deed, object, verb, change, inBulk);
+        } else {
+            deed = begin(object, verb, change, facts, returns);
+        }
+        if (verb != Verb.DELETED) {
+            deleting.remove(change.key());
+        }
+        if (deed != null) {
+            remember(deed, uid, verb, change);
+        }
+    }
+
+    private void remember(Deed deed, String uid, Verb verb, KeyChange change) {
+        if (!uid.isEmpty()) {
+            byUid.put(uid, deed);
+        }
+        if (verb == Verb.DELETED) {
+            deleting.put(change.key(), deed);
+            if (!uid.isEmpty()) {
+                deletedUids.add(uid);
+            }
+            // One command can delete dependents before their owner.
+            for (Deed earlier :
+                    Objects.requireNonNullElse(beforeOwner.remove(uid), List.<Deed>of())) {
+                if (earlier.root().equals(earlier)
+                        && !earlier.equals(deed)
+                        && When.Pause.OF_OBJECTS.joins(earlier.last, When.of(change))) {
+                    deed.take(earlier);
+                }
+            }
+        }
+    }
+
+    /** The deed of which a change is a consequence; null if there is none. */
+    private @Nullable Deed causeOf(
+            ObjectName object, Verb verb, @Nullable StoredObject facts, When when) {
+        if (verb == Verb.DELETED) {
+            Optional<Deed> around =
+                    containersOf(object).map(deleting::get).filter(Objects::nonNull).findFirst();
+            if (around.isPresent()) {
+                return around.get().root();
+            }
+        }
+        if (facts == null || (verb != Verb.DELETED && isVolume(object))) {
+            return null;
+        }
+        return facts.owners().stream()
+                .filter(byUid::containsKey)
+                .filter(
+                        owner ->
+                                deletedUids.contains(owner)
+                                        || (!isVolume(object)
+                                                && When.Pause.OF_CONTROLLERS.joins(
+                                                        Objects.requireNonNull(byUid.get(owner))
+                                                                .first,
+                                                        when)))
+                .map(owner -> Objects.requireNonNull(byUid.get(owner)).root())
+                .filter(deed -> deed.verb != Verb.CREATED || verb != Verb.DELETED)
+                .max(Comparator.comparing(deed -> deed.first))
+                .orElse(null);
+    }
+
+    /**
+     * The keys of the objects with which Kubernetes deletes one, although it does not name them as
+     * its owners.
+     */
+    private static Stream<ByteString> containersOf(ObjectName object) {
+        String folder = object.kind().folder();
+        List<String> keys = new ArrayList<>();
+        if (!object.namespace().isEmpty()) {
+            keys.add("namespaces/" + object.namespace());
+        }
+        if (folder.equals("services/endpoints")) {
+            keys.add("services/specs/" + object.namespace() + "/" + object.name());
+        } else if (folder.contains("/")) {
+            keys.add(ObjectKind.DEFINITIONS + "/" + object.kind().name());
+        }
+        return keys.stream().map(key -> ByteString.copyFromUtf8(object.prefix() + key));
+    }
+
+    private static boolean isVolume(ObjectName object) {
+        return object.kind().folder().equals("persistentvolumes");
+    }
+
+    private void follow(Deed deed, ObjectName object, Verb verb, KeyChange change, boolean inBulk) {
+        workspace.takeHeap(CONSEQUENCE_BYTES);
+        // Below an owner that lives, its controller makes all anew but claims and their volumes.
+        if (inBulk
+                || (verb == Verb.DELETED
+                        && (deed.verb == Verb.DELETED || object.kind().holdsData()))) {
+            deed.add(object, verb, When.of(change));
+            deed.matches |= filter.changes().test(change) && isWanted(deed.evidence);
+        } else {
+            deed.revisions.add(change.revision());
+        }
+    }
+
+    /** Returns null for housekeeping that nothing can follow from. */
+    private @Nullable Deed begin(
+            ObjectName object,
+            Verb verb,
+            KeyChange change,
+            @Nullable StoredObject facts,
+            boolean returns) {
+        KeyValue before =
+                Objects.requireNonNullElse(change.before(), KeyValue.getDefaultInstance());
+        KeyValue after = Objects.requireNonNullElse(change.after(), KeyValue.getDefaultInstance());
+        boolean owned =
+                facts != null
+                        && !facts.owners().isEmpty()
+                        && (!isVolume(object) || verb == Verb.CREATED);
+        if (facts != null && owned && verb == Verb.DELETED) {
+            Deed deed = newDeed(object, verb, Deed.Evidence.NONE, change);
+            deed.housekeeping = true;
+            deeds.add(deed);
+            facts.owners()
+                    .forEach(
+                            owner ->
+                                    beforeOwner
+                                            .computeIfAbsent(owner, uid -> new ArrayList<>())
+                                            .add(deed));
+            return deed;
+        }
+        if ((owned && !returns)
+                || (verb == Verb.CHANGED
+                        && LivingObjects.meanTheSame(before.getValue(), after.getValue()))) {
+            addHousekeeping(object, verb, change);
+            return null;
+        }
+        JsonNode old = ObjectContent.of(before.getValue()).json();
+        JsonNode json = verb == Verb.DELETED ? old : ObjectContent.of(after.getValue()).json();
+        String manager =
+                verb == Verb.DELETED
+                        ? ""
+                        : returns || Authorship.isPutBack(old, json, change.second())
+                                ? UNDO
+                                : managerOf(old, json);
+        if (KUBERNETES.contains(manager) || isAutomatic(object, verb, json)) {
+            addHousekeeping(object, verb, change);
+            return null;
+        }
+        JsonNode metadata = json.path("metadata");
+        Set<String> labels =
+                metadata.path("labels")
+                        .propertyStream()
+                        .filter(label -> !COMMON_LABELS.contains(label.getKey()))
+                        .map(label -> label.getKey() + "=" + label.getValue().asText())
+                        .collect(Collectors.toSet());
+        boolean legible =
+                !KubernetesValues.isEncrypted((verb == Verb.DELETED ? before : after).getValue());
+        Deed deed =
+                newDeed(
+                        object,
+                        verb,
+                        new Deed.Evidence(
+                                legible,
+                                manager,
+                                Set.copyOf(
+                                        metadata.path("managedFields").findValuesAsText("manager")),
+                                labels),
+                        change);
+        if (manager.equals(UNDO) || !helm.offer(deed, metadata)) {
+            deeds.add(deed);
+        }
+        latest = deed;
+        return deed;
+    }
+
+    /** A manager that writes twice in a second keeps its time, but then mostly has other fields. */
+    private static String managerOf(JsonNode before, JsonNode after) {
+        return Authorship.of(before, after, 0)
+                .map(Authorship::manager)
+                .orElseGet(
+                        () -> {
+                            Set<JsonNode> old =
+                                    before.at("/metadata/managedFields")
+                                            .valueStream()
+                                            .collect(Collectors.toSet());
+                            List<String> fresh =
+                                    after.at("/metadata/managedFields")
+                                            .valueStream()
+                                            .filter(entry -> !old.contains(entry))
+                                            .map(entry -> entry.path("manager").asText())
+                                            .distinct()
+                                            .toList();
+                            return fresh.size() == 1 ? fresh.get(0) : "";
+                        });
+    }
+
+    /** Whether Kubernetes makes and removes an object by itself, and leaves no name in it. */
+    private static boolean isAutomatic(ObjectName object, Verb verb, JsonNode json) {
+        JsonNode labels = json.at("/metadata/labels");
+        return labels.has("kube-aggregator.kubernetes.io/automanaged")
+                || labels.has("endpoints.kubernetes.io/managed-by")
+                || (verb == Verb.CREATED
+                        && List.of("serviceaccount/default", "configmap/kube-root-ca.crt")
+                                .contains(object.text()));
+    }
+
+    private void addHousekeeping(ObjectName object, Verb verb, KeyChange change) {
+        if (filter.housekeeping()) {
+            Deed deed = newDeed(object, verb, Deed.Evidence.NONE, change);
+            deed.housekeeping = true;
+            deeds.add(deed);
+        }
+    }
+
+    private Deed newDeed(ObjectName object, Verb verb, Deed.Evidence evidence, KeyChange change) {
+        workspace.takeHeap(DEED_BYTES);
+        var deed = new Deed(object, verb, evidence, When.of(change));
+        deed.matches = filter.changes().test(change) && isWanted(evidence);
+        return deed;
+    }
+
+    private boolean isWanted(Deed.Evidence evidence) {
+        return filter.manager().isEmpty() || filter.manager().equalsIgnoreCase(evidence.manager());
+    }
+}

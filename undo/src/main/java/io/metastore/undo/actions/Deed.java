@@ -1,0 +1,93 @@
+package io.metastore.undo.actions;
+
+import io.metastore.undo.kubectl.ObjectKind;
+import io.metastore.undo.kubectl.ObjectName;
+import io.metastore.undo.store.Revisions;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One change of an object that a client has made, with what Kubernetes did because of it. Used by
+ * one thread.
+ */
+final class Deed {
+
+    /** A mark for deletion is a deletion. */
+    enum Verb {
+        DELETED,
+        CHANGED,
+        CREATED
+    }
+
+    /**
+     * What ties it to other deeds.
+     *
+     * @param manager who has written it; empty for a deletion, and if that is not known
+     * @param managers all that have written the object
+     * @param labels each as {@code name=value}
+     */
+    record Evidence(boolean legible, String manager, Set<String> managers, Set<String> labels) {
+        static final Evidence NONE = new Evidence(false, "", Set.of(), Set.of());
+    }
+
+    final ObjectName object;
+    final Verb verb;
+    final Evidence evidence;
+    final Revisions revisions = new Revisions();
+
+    /** The objects that an undo would take back. */
+    final Map<ObjectName, Verb> objects = new HashMap<>();
+
+    When first;
+    When last;
+
+    /** Whether the filter wants one of its changes. */
+    boolean matches;
+
+    /** Whether it makes no row by default. */
+    boolean housekeeping;
+
+    private @Nullable Deed takenBy;
+
+    Deed(ObjectName object, Verb verb, Evidence evidence, When when) {
+        this.object = object;
+        this.verb = verb;
+        this.evidence = evidence;
+        first = when;
+        last = when;
+        add(object, verb, when);
+    }
+
+    /** Adds a change that an undo takes back. */
+    void add(ObjectName other, Verb done, When when) {
+        objects.merge(other, done, (earlier, later) -> later == Verb.CHANGED ? earlier : later);
+        revisions.add(when.revision());
+        last = when;
+    }
+
+    /** Makes an earlier deed a part of this one. */
+    void take(Deed earlier) {
+        earlier.takenBy = this;
+        earlier.objects.forEach(objects::putIfAbsent);
+        revisions.addAll(earlier.revisions);
+        first = Collections.min(List.of(first, earlier.first));
+        matches |= earlier.matches;
+    }
+
+    /** The deed that has taken this one, or else this one. */
+    Deed root() {
+        return takenBy == null ? this : takenBy.root();
+    }
+
+    /** Whether the deletion of a namespace or a definition has taken other objects along. */
+    boolean isSweeping() {
+        return verb == Verb.DELETED
+                && objects.size() > 1
+                && (object.kind().isNamespace()
+                        || object.kind().folder().equals(ObjectKind.DEFINITIONS));
+    }
+}

@@ -1,0 +1,149 @@
+package io.metastore.undo.actions;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.metastore.undo.kubectl.ObjectName;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows Helm's commands by the records of their releases. A command writes its record first and
+ * last. The key of a record names the release, also if its value is encrypted. Used by one thread.
+ */
+final class HelmRuns {
+
+    private static final Pattern RECORD =
+            Pattern.compile("sh\\.helm\\.release\\.v1\\.(.+)\\.v(\\d+)");
+
+    /** One command. */
+    static final class Run {
+        final String release;
+        final List<Deed> deeds = new ArrayList<>();
+        private String verb = "";
+
+        /** The record that it has begun with, until it has written that again. */
+        private @Nullable ObjectName awaited;
+
+        /** The status in its last record that has told; empty if they are encrypted. */
+        private String status = "";
+
+        private When last;
+
+        private Run(String release, When first) {
+            this.release = release;
+            last = first;
+        }
+
+        String verb() {
+            return verb.isEmpty() ? "changed" : verb;
+        }
+
+        boolean isUnfinished() {
+            return status.startsWith("pending") || status.equals("uninstalling");
+        }
+
+        private boolean goesOnAt(When when) {
+            return (isUnfinished() || (status.isEmpty() && awaited != null)
+                            ? When.Pause.OF_HELM
+                            : When.Pause.OF_OBJECTS)
+                    .joins(last, when);
+        }
+
+        private boolean takesObjectsAt(When when) {
+            return goesOnAt(when) && (status.isEmpty() || isUnfinished());
+        }
+
+        private void add(Deed deed) {
+            deeds.add(deed);
+            last = deed.last;
+        }
+    }
+
+    final List<Run> all = new ArrayList<>();
+
+    /** By namespace and release. */
+    private final Map<String, Run> latest = new HashMap<>();
+
+    static boolean isRecord(ObjectName object) {
+        return List.of("secrets", "configmaps").contains(object.kind().folder())
+                && RECORD.matcher(object.name()).matches();
+    }
+
+    /**
+     * Returns whether Helm has made a change.
+     *
+     * @param metadata of the object after it, or before its deletion
+     */
+    boolean offer(Deed deed, JsonNode metadata) {
+        Matcher record = RECORD.matcher(deed.object.name());
+        if (isRecord(deed.object) && record.matches()) {
+            addRecord(
+                    deed, record.group(1), record.group(2), metadata.at("/labels/status").asText());
+            return true;
+        }
+        JsonNode annotations = metadata.path("annotations");
+        boolean written = isHelm(deed.evidence.manager());
+        Run run = null;
+        if (annotations.has("meta.helm.sh/release-name")
+                && (written || deed.evidence.manager().isEmpty())) {
+            run =
+                    latest.get(
+                            annotations.path("meta.helm.sh/release-namespace").asText()
+                                    + "/"
+                                    + annotations.path("meta.helm.sh/release-name").asText());
+        } else if (written || (deed.verb == Deed.Verb.DELETED && annotations.has("helm.sh/hook"))) {
+            // A hook names no release.
+            List<Run> open =
+                    latest.values().stream().filter(one -> one.takesObjectsAt(deed.last)).toList();
+            run = open.size() == 1 ? open.get(0) : null;
+        }
+        if (run == null || !run.takesObjectsAt(deed.last)) {
+            return false;
+        }
+        run.add(deed);
+        return true;
+    }
+
+    private static boolean isHelm(String manager) {
+        return manager.toLowerCase(Locale.ROOT).startsWith("helm");
+    }
+
+    private void addRecord(Deed deed, String release, String version, String status) {
+        String id = deed.object.namespace() + "/" + release;
+        Run run = latest.get(id);
+        boolean begins =
+                deed.verb == Deed.Verb.CREATED
+                        || (deed.verb == Deed.Verb.CHANGED
+                                && status.equals("uninstalling")
+                                && run != null
+                                && !run.status.equals(status));
+        // Before it creates a record, Helm deletes those beyond --history-max.
+        if (run == null || !run.goesOnAt(deed.last) || (begins && !run.verb.isEmpty())) {
+            run = new Run(release, deed.last);
+            latest.put(id, run);
+            all.add(run);
+        }
+        run.add(deed);
+        if (run.verb.isEmpty() && deed.verb != Deed.Verb.DELETED) {
+            String raised = status.equals("pending-rollback") ? "rolled back" : "upgraded";
+            String created = version.equals("1") ? "installed" : raised;
+            run.verb = deed.verb == Deed.Verb.CREATED ? created : "uninstalled";
+            run.awaited = deed.object;
+        } else if (deed.object.equals(run.awaited)) {
+            run.awaited = null;
+        }
+        if (deed.verb == Deed.Verb.DELETED) {
+            run.status =
+                    run.verb.equals("uninstalled") && !status.isEmpty()
+                            ? "uninstalled"
+                            : run.status;
+        } else if (!status.equals("superseded")) {
+            run.status = status;
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package io.metastore.undo.actions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import io.metastore.undo.store.MemoryStore;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class KeyActionsTest {
+    private final Scene scene = new Scene();
+    private final MemoryStore store = scene.store;
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void deletions_in_many_subfolders_are_one_action_beside_a_writer_and_a_busy_queue(
+            boolean inTurns) {
+        List<String> keys =
+                IntStream.range(0, 40)
+                        .mapToObj(i -> "/app/config/%d/%d".formatted(inTurns ? i % 4 : i / 10, i))
+                        .toList();
+        keys.forEach(key -> store.put(key, "old"));
+        Runnable queue =
+                () -> {
+                    store.put("/app/queue/job", "x");
+                    store.delete("/app/queue/job");
+                    store.pause(100);
+                };
+        IntStream.range(0, 50).forEach(i -> queue.run());
+        long before = store.revision();
+        for (String key : keys) {
+            store.put(keys.get(39), "newer");
+            store.delete(key);
+            queue.run();
+        }
+        IntStream.range(0, 50).forEach(i -> queue.run());
+
+        List<Action> deleting =
+                scene.actionsAfter(before, "/app/config/2/").stream()
+                        .filter(action -> action.count().deleted() > 0)
+                        .toList();
+
+        assertThat(deleting)
+                .singleElement()
+                .matches(action -> action.what().equals("/app/config/: 40 keys deleted"));
+        assertThat(scene.undo(deleting.get(0).name())).hasSize(40);
+        assertThat(store.text(keys.get(39))).isEqualTo("newer");
+    }
+
+    @Test
+    void what_others_have_done_since_stays() {
+        Stream.of("changed", "deleted", "again", "gone", "same")
+                .forEach(key -> store.put("/a/" + key, "old"));
+        scene.later();
+        long writes = store.put("/a/changed", "wrong");
+        store.put("/a/same", "wrong");
+        store.put("/a/new", "wrong");
+        long deletion = store.delete("/a/deleted", "/a/again", "/a/gone");
+        scene.later();
+        Stream.of("changed", "again", "gone").forEach(key -> store.put("/a/" + key, "theirs"));
+        store.delete("/a/gone");
+
+        assertThat(scene.undo(writes))
+                .containsExactly("- /a/new", "~ /a/same", "! /a/changed changed");
+        assertThat(scene.undo(deletion))
+                .containsExactly("+ /a/deleted", "! /a/again changed", "! /a/gone changed");
+        assertThat(scene.undo(writes))
+                .as("its own writes are no conflict")
+                .containsExactly("! /a/changed changed");
+    }
+
+    @Test
+    void an_action_that_grows_or_has_lost_its_past_is_refused() {
+        Stream.of("/a/1", "/a/2").forEach(key -> store.put(key, "old"));
+        long name = store.delete("/a/1");
+        long last = store.delete("/a/2");
+
+        assertThatThrownBy(() -> scene.search("/a/").named(Map.of(name, name), false))
+                .hasMessageContaining("now ends at revision " + last);
+        assertThatThrownBy(() -> scene.undo(last))
+                .hasMessageContaining("a part of action %d..%d", name, last);
+        store.compact(name);
+        assertThatThrownBy(() -> scene.undo(name)).hasMessageContaining("compacted");
+    }
+
+    @Test
+    void locks_make_no_rows() {
+        store.put("/locks/a", ByteString.EMPTY, 7);
+        store.delete("/locks/a");
+
+        assertThat(scene.rowsAfter(1)).isEmpty();
+    }
+}

@@ -1,0 +1,182 @@
+package io.metastore.undo.actions;
+
+import static io.metastore.undo.actions.Scene.labels;
+import static io.metastore.undo.actions.Scene.owner;
+import static io.metastore.undo.store.MemoryStore.bytes;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.metastore.kubernetes.Samples;
+import io.metastore.undo.kubectl.ObjectKind;
+import io.metastore.undo.plan.Answers;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class ObjectActionsTest {
+    private static final String APPLY = "kubectl-client-side-apply";
+    private static final String CONTROLLER = "kube-controller-manager";
+    private static final String OF_SHOP =
+            "'annotations':{'meta.helm.sh/release-name':'shop','meta.helm.sh/release-namespace':'a'},";
+    private static final String SET = "statefulsets/a/db";
+    private static final String POD = "pods/a/db-1";
+    private static final String CLAIM = "persistentvolumeclaims/a/data";
+    private static final String RECORD = "secrets/a/sh.helm.release.v1.shop.v";
+
+    private final Scene scene = new Scene();
+
+    @BeforeEach
+    void addNamespaces() {
+        Stream.of("a", "b").forEach(name -> scene.create("namespaces/" + name, "setup", ""));
+    }
+
+    private void addSet(String manager, String metadata) {
+        scene.create(SET, manager, metadata);
+        scene.create(POD, CONTROLLER, owner("StatefulSet", SET));
+        scene.create(CLAIM, CONTROLLER, owner("StatefulSet", SET));
+    }
+
+    @Test
+    void a_deletion_by_label_leaves_another_one_to_a_question_and_later_ones_alone() {
+        addSet(APPLY, labels("app=shop", "env=prod"));
+        scene.create("configmaps/b/settings", APPLY, labels("app=shop", "env=prod"));
+        Stream.of("rolebindings/a/admin", "jobs/a/done")
+                .forEach(key -> scene.create(key, "colleague", labels("env=prod")));
+        scene.later();
+        long name = scene.delete(CLAIM, "rolebindings/a/admin", SET, "configmaps/b/settings");
+        scene.mark(POD);
+        scene.delete(POD);
+        scene.later();
+        scene.delete("jobs/a/done");
+
+        assertThat(scene.rowsAfter(name - 1))
+                .containsExactly(
+                        "Label app=shop: 5 objects in 2 namespaces deleted",
+                        "job/done: 1 object in a deleted");
+        assertThat(scene.questions(name)).containsExactly("rolebindings/a/admin");
+        assertThat(scene.undo(name))
+                .containsExactly("+ configmaps/b/settings", "+ " + CLAIM, "+ " + POD, "+ " + SET);
+        assertThat(scene.undo(name)).isEmpty();
+    }
+
+    @Test
+    void a_definition_takes_its_objects_along_and_a_filter_changes_no_action() {
+        String definition = ObjectKind.DEFINITIONS + "/mice.a.io";
+        scene.create(definition, APPLY, "");
+        Stream.of("a.io/mice/a/one", "a.io/mice/b/two")
+                .forEach(key -> scene.create(key, APPLY, ""));
+        scene.later();
+        long name = scene.mark(definition);
+        scene.delete("a.io/mice/a/one", "a.io/mice/b/two", definition);
+
+        assertThat(scene.actionsAfter(name - 1, "/registry/a.io/mice/b/"))
+                .singleElement()
+                .matches(
+                        action ->
+                                action.name() == name
+                                        && action.count().deleted() == 3
+                                        && action.doubts().isEmpty());
+        assertThat(scene.undo(name)).hasSize(3);
+    }
+
+    @Test
+    void an_apply_is_taken_back_beside_another_client() {
+        addSet(APPLY, labels("app=shop"));
+        Stream.of("kept", "taken", "pruned")
+                .forEach(name -> scene.create("configmaps/a/" + name, APPLY, labels("app=shop")));
+        scene.later();
+        long name = scene.write(SET, APPLY, labels("app=shop"), "smaller");
+        scene.write(CLAIM, CONTROLLER, owner("Pod", POD), "first");
+        scene.create("configmaps/b/theirs", "colleague", "");
+        scene.delete(POD, CLAIM);
+        Stream.of(
+                        "configmaps/a/kept",
+                        "configmaps/a/taken",
+                        "configmaps/a/new",
+                        "deployments/a/new",
+                        "persistentvolumeclaims/a/new")
+                .forEach(key -> scene.write(key, APPLY, labels("app=shop"), "wrong"));
+        scene.delete("configmaps/a/pruned");
+        scene.later();
+        scene.create("replicasets/a/new", CONTROLLER, owner("Deployment", "deployments/a/new"));
+        scene.write("configmaps/a/taken", "colleague", "", "theirs");
+        scene.store.put(
+                Scene.PREFIX + SET, scene.text(SET).replace("'spec'", "'status':'busy','spec'"));
+
+        assertThat(scene.rowsAfter(name - 1))
+                .startsWith(APPLY + ": 2 objects in a deleted, 3 changed, 3 created")
+                .hasSize(3);
+        assertThat(scene.undo(name))
+                .containsExactly(
+                        "~ configmaps/a/kept",
+                        "- configmaps/a/new",
+                        "+ configmaps/a/pruned",
+                        "+ " + CLAIM,
+                        "~ " + SET,
+                        "! configmaps/a/taken changed");
+        assertThat(scene.reversal.removals())
+                .extracting(Removal::command)
+                .containsExactly(
+                        "kubectl delete deployment/new -n a",
+                        "kubectl delete persistentvolumeclaim/new -n a");
+        assertThat(scene.text(SET)).contains("first", "busy");
+        assertThat(scene.text(CLAIM)).contains("StatefulSet");
+    }
+
+    private long record(int version, String status, boolean encrypted) {
+        return encrypted
+                ? scene.store.put(
+                        Scene.PREFIX + RECORD + version, Samples.encrypted("one") + status)
+                : scene.write(RECORD + version, "Helm", labels("status=" + status), status);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void the_commands_of_helm_begin_and_end_with_their_records(boolean encrypted) {
+        long first = record(1, "pending-install", encrypted);
+        Stream.of("configmaps/a/one", "configmaps/b/two")
+                .forEach(key -> scene.create(key, "helm", OF_SHOP));
+        var unused = record(1, "deployed", encrypted);
+        scene.store.put(
+                Scene.PREFIX + "secrets/a/other", encrypted ? Samples.encrypted("one") : "{}");
+        scene.later();
+        long upgrade = record(2, "pending-upgrade", encrypted);
+        scene.write("configmaps/a/one", "helm", OF_SHOP, "wrong");
+        scene.later();
+        unused = record(1, "superseded", encrypted) + record(2, "deployed", encrypted);
+        scene.later();
+        long uninstall = record(2, "uninstalling", encrypted);
+        scene.delete("configmaps/a/one", "configmaps/b/two", RECORD + 1, RECORD + 2);
+
+        assertThat(scene.rowsAfter(first - 1))
+                .hasSize(3)
+                .endsWith(
+                        "Helm upgraded shop: 2 objects in a changed, 1 created",
+                        "Helm uninstalled shop: 4 objects in 2 namespaces deleted");
+        assertThat(scene.undo(uninstall)).hasSize(4);
+        assertThat(scene.text(RECORD + 2)).contains("deployed");
+        assertThat(scene.undo(upgrade))
+                .containsExactly("~ configmaps/a/one", "~ " + RECORD + 1, "- " + RECORD + 2);
+    }
+
+    @Test
+    void an_encrypted_object_is_a_question_of_each_action_in_its_seconds() {
+        scene.store.put(Scene.PREFIX + "secrets/a/kept", Samples.encrypted("one"));
+        scene.store.put(Scene.PREFIX + "secrets/a/card", Samples.encrypted("one"));
+        scene.later();
+        long theirs = scene.create("configmaps/b/1", "colleague", "");
+        scene.create("configmaps/b/2", "colleague", "");
+        long name = scene.create("configmaps/a/1", APPLY, "");
+        scene.delete("secrets/a/card");
+
+        assertThat(scene.questions(theirs))
+                .isEqualTo(scene.questions(name))
+                .containsExactly("secrets/a/card");
+        scene.undo(
+                name, new Answers(Set.of(bytes(Scene.PREFIX + "secrets/a/card")), Set.of(), null));
+        assertThat(scene.text("secrets/a/card")).isNotEmpty();
+        assertThat(scene.text("configmaps/b/1")).isNotEmpty();
+    }
+}
