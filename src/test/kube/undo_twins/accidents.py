@@ -9,7 +9,6 @@ import collections
 import pathlib
 import random
 import signal
-import subprocess
 import sys
 import time
 
@@ -17,10 +16,10 @@ import colleague
 import judge
 import likeness
 from client import Api, Failure, in_parallel
-from cluster import ControllerManager, Namespace, until
+from cluster import ControllerManager, Namespace
 from mistakes import CONFLICTS, MISTAKES
 from on_call import CLOCK_SECONDS, NEAR_SECONDS, OnCall
-from run import COMMANDS_AT_ONCE
+from run import COMMANDS_AT_ONCE, settled
 from shop import Shop, Style
 from ways import Ways
 
@@ -46,9 +45,9 @@ class Case:
             retention=chance.choice(["Delete", "Retain"]),
             common_labels=chance.choice([{}, {"env": "production"}]),
         )
-        self.harmed, self.twin = self.shops = [Shop(api, f"{role}-{number:02}", style, options.directory) for role in ("harmed", "twin")]
+        self.harmed, self.twin = self.both = [Shop(api, f"{role}-{number:02}", style, options.directory) for role in ("harmed", "twin")]
         self.chores = {
-            phase: [colleague.Chore(self.shops, phase, verb, chance) for verb in ("create", "change", "delete")]
+            phase: [colleague.Chore(self.both, phase, verb, chance) for verb in ("create", "change", "delete")]
             for phase in ("before", "beside", "after")
         }
         self.title = f"{self.harmed.name}: {kind}, installed by {tool}" + (f", with a conflict at {contested}" if contested else "")
@@ -58,7 +57,7 @@ class Case:
         self.printed = []
 
     def create(self):
-        for shop in self.shops:
+        for shop in self.both:
             shop.create()
         for chores in self.chores.values():
             for chore in chores:
@@ -81,7 +80,7 @@ class Case:
         for chore in self.chores[phase]:
             chore.do()
         if phase == "after" and self.contested:
-            for shop in self.shops:
+            for shop in self.both:
                 colleague.write(shop.front, "ConfigMap", self.contested, "mended by hand", {})
 
     def attempt(self, step):
@@ -92,33 +91,17 @@ class Case:
             self.faults.append(str(failure))
 
     def upgrade(self):
-        for shop in self.shops:
+        for shop in self.both:
             # The colleague now manages the fields of a contested object.
             shop.install([item for item in shop.manifests("2") if item["metadata"]["name"] != self.contested])
 
 
-def settled(api, cases):
-    """Returns all objects once the controllers are done, and nothing has changed for a second."""
-    now, busy = None, {}
-
-    def is_settled():
-        nonlocal now, busy
-        earlier, now = now, likeness.contents(api, [shop for case in cases for shop in case.shops])
-        busy = {case: left for case in cases if not case.faults for shop in case.shops if (left := judge.unfinished(now[shop.name]))}
-        return not busy and now == earlier
-
-    try:
-        until("the controllers are done", is_settled, pause=1)
-    except Failure:
-        if not busy:
-            raise
-        for case, left in busy.items():
-            case.faults.append(f"the controllers never finish {left}")
-    return now
+def settled_shops(api, cases):
+    return settled(api, cases, lambda _: likeness.contents(api, [shop for case in cases for shop in case.both]))
 
 
 def compare(api, cases, before):
-    now = settled(api, cases)
+    now = settled_shops(api, cases)
     volumes = {volume["metadata"]["name"]: volume for volume in api.get("/api/v1/persistentvolumes")["items"]}
     for case in cases:
         if not case.faults:
@@ -130,7 +113,7 @@ def compare(api, cases, before):
 
 def have_accidents(api, cases):
     """Returns the objects as they were before."""
-    before = settled(api, cases)
+    before = settled_shops(api, cases)
     for case in cases:
         case.work("before")
     time.sleep(APART_SECONDS - LEAD_SECONDS)
@@ -139,7 +122,7 @@ def have_accidents(api, cases):
     time.sleep(LEAD_SECONDS)
     for case in cases:
         case.work("after")
-    now = settled(api, cases)
+    now = settled_shops(api, cases)
     for case in cases:
         if not likeness.differences(case.harmed, case.twin, now):
             case.faults.append("the accident has done no harm")
@@ -160,12 +143,7 @@ def play(api, cases, manager, options):
     # Those who were not told of a restart must do without it.
     for restarts in (False, True):
         if group := [case for case in cases if not case.faults and bool(case.printed) == restarts]:
-            for command in {command for case in group for command in case.printed}:
-                holders = {manager.holder()}
-                subprocess.run(command, shell=True, check=True, stdout=subprocess.DEVNULL)
-                holders.add(manager.holder())
-                until("the lease has a new holder", lambda old=holders: manager.holder() not in old)
-            manager.await_garbage_collector()
+            manager.restart_with({command for case in group for command in case.printed})
             compare(api, group, before)
             in_parallel(lambda case: case.attempt(Case.upgrade), group, 2)
             compare(api, group, before)

@@ -176,6 +176,14 @@ class ControllerManager:
     def holder(self):
         return self.api.get(LEASE)["spec"]["holderIdentity"]
 
+    def restart_with(self, commands):
+        for command in commands:
+            holders = {self.holder()}
+            subprocess.run(command, shell=True, check=True, stdout=subprocess.DEVNULL)
+            holders.add(self.holder())
+            until("the lease has a new holder", lambda old=holders: self.holder() not in old)
+        self.await_garbage_collector()
+
     def await_garbage_collector(self):
         gone = {"kind": "ConfigMap", "metadata": {"name": "gone", "uid": str(uuid.uuid4())}}
         Namespace(self.api, "default").create("ConfigMap", "garbage", [gone])

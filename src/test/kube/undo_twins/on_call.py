@@ -24,7 +24,7 @@ class OnCall:
         listed = self.metastore("list", "history", "-A", "--since=1h", "--write-out=json")
         if listed.returncode != 0:
             raise Failure(f"there is no list: {listed.stderr}")
-        self.rows = [row for line in listed.stdout.splitlines() if (row := json.loads(line))["type"] == "action"]
+        self.rows = [json.loads(line) for line in listed.stdout.splitlines()]
 
     def metastore(self, log, *arguments):
         backup = [f"--backup={self.options.directory}/backup"] if self.options.backup else []
@@ -71,7 +71,7 @@ class OnCall:
 
     def answer(self, case, key):
         """Says whether a key belongs to the accident. Fails if undo should have known."""
-        home = next((other for other in self.cases for shop in other.shops if shop.name in key), None)
+        home = next((other for other in self.cases for shop in other.both if shop.name in key), None)
         if not home:
             raise Failure(f"it asks about {key}, which nobody has touched")
         name = key.split("/")[-1]

@@ -6,7 +6,6 @@ import argparse
 import pathlib
 import random
 import signal
-import subprocess
 import sys
 import threading
 import time
@@ -69,13 +68,13 @@ class Pair:
             self.faults += [f"only here: {line}" for line in harmed - twin] + [f"only in the twin: {line}" for line in twin - harmed]
 
 
-def settled(api, pairs):
+def settled(api, pairs, read=everything):
     """Returns all objects once the controllers are done, and nothing has changed for a second."""
     now, busy = None, {}
 
     def is_settled():
         nonlocal now, busy
-        earlier, now = now, everything(api)
+        earlier, now = now, read(api)
         busy = {pair: left for pair in pairs if not pair.faults for space in pair.both if (left := judge.unfinished(now[space.name]))}
         return not busy and now == earlier
 
@@ -95,12 +94,7 @@ def follow_printed_steps(pairs, manager):
     for pair in pairs:
         if not pair.faults and pair.workload.policies and set(pair.printed) != commands:
             pair.faults.append(f"it has not printed {commands}")
-    for command in commands:
-        holders = {manager.holder()}
-        subprocess.run(command, shell=True, check=True, stdout=subprocess.DEVNULL)
-        holders.add(manager.holder())
-        until("the lease has a new holder", lambda old=holders: manager.holder() not in old)
-    manager.await_garbage_collector()
+    manager.restart_with(commands)
 
 
 def play(api, pairs, manager, options):
