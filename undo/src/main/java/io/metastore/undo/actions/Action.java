@@ -3,6 +3,7 @@ package io.metastore.undo.actions;
 import com.google.protobuf.ByteString;
 import io.metastore.undo.plan.Answers;
 import io.metastore.undo.store.Revisions;
+import java.util.Arrays;
 import java.util.List;
 import java.util.StringJoiner;
 
@@ -43,21 +44,26 @@ public record Action(
                     deleted + other.deleted, changed + other.changed, created + other.created);
         }
 
-        /** As in "28 objects changed, 1 created". */
+        /** As in "39 objects in shop deleted", and "28 objects changed, 1 created in shop". */
         String text(String noun, String where) {
-            var text = new StringJoiner(", ");
             long[] numbers = {deleted, changed, created};
+            // After the first of several numbers, the place would seem to be only of that one.
+            boolean mixed = Arrays.stream(numbers).filter(number -> number > 0).count() > 1;
+            var text = new StringJoiner(", ");
             List<String> verbs = List.of("deleted", "changed", "created");
             for (int i = 0; i < numbers.length; i++) {
                 if (numbers[i] > 0) {
                     String subject =
                             text.length() > 0
                                     ? ""
-                                    : " " + noun + (numbers[i] == 1 ? "" : "s") + where;
+                                    : " "
+                                            + noun
+                                            + (numbers[i] == 1 ? "" : "s")
+                                            + (mixed ? "" : where);
                     text.add(numbers[i] + subject + " " + verbs.get(i));
                 }
             }
-            return text.toString();
+            return text + (mixed ? where : "");
         }
     }
 

@@ -36,7 +36,15 @@ final class Causes {
     static final String UNDO = "undo";
 
     private static final Set<String> KUBERNETES =
-            Set.of("kube-controller-manager", "kube-scheduler", "kube-apiserver", "kubelet", "k3s");
+            Set.of(
+                    "kube-controller-manager",
+                    "kube-scheduler",
+                    "kube-apiserver",
+                    "kubelet",
+                    "k3s",
+                    "clusterrole-aggregation-controller",
+                    "api-priority-and-fairness-config-producer-v1",
+                    "api-priority-and-fairness-config-consumer-v1");
 
     /** An API server keeps these in step with services. */
     private static final Set<String> ALLOCATIONS = Set.of("ranges", "ipaddresses");

@@ -3,7 +3,9 @@ package io.metastore.undo.actions;
 import io.metastore.undo.kubectl.ObjectKind;
 import io.metastore.undo.kubectl.ObjectName;
 import io.metastore.undo.store.Revisions;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +22,12 @@ final class Deed {
     enum Verb {
         DELETED,
         CHANGED,
-        CREATED
+        CREATED;
+
+        /** What this and a later one come to. */
+        Verb then(Verb later) {
+            return later == CHANGED ? this : later;
+        }
     }
 
     /**
@@ -33,6 +40,8 @@ final class Deed {
     record Evidence(boolean legible, String manager, Set<String> managers, Set<String> labels) {
         static final Evidence NONE = new Evidence(false, "", Set.of(), Set.of());
     }
+
+    static final Comparator<Deed> IN_ORDER = Comparator.comparing(deed -> deed.first);
 
     final ObjectName object;
     final Verb verb;
@@ -62,9 +71,23 @@ final class Deed {
         add(object, verb, when);
     }
 
+    /** Divides deeds that are in order at their pauses. What followed from a deed bridges none. */
+    static List<List<Deed>> chains(List<Deed> deeds, When.Pause pause) {
+        List<List<Deed>> chains = new ArrayList<>();
+        When previous = null;
+        for (Deed deed : deeds) {
+            if (previous == null || !pause.joins(previous, deed.first)) {
+                chains.add(new ArrayList<>());
+            }
+            chains.get(chains.size() - 1).add(deed);
+            previous = deed.first;
+        }
+        return chains;
+    }
+
     /** Adds a change that an undo takes back. */
     void add(ObjectName other, Verb done, When when) {
-        objects.merge(other, done, (earlier, later) -> later == Verb.CHANGED ? earlier : later);
+        objects.merge(other, done, Verb::then);
         revisions.add(when.revision());
         last = when;
     }

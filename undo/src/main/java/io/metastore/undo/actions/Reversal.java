@@ -4,6 +4,7 @@ import com.google.common.collect.Iterators;
 import com.google.common.collect.PeekingIterator;
 import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.kubernetes.KubernetesValues;
 import io.metastore.undo.kubectl.ObjectName;
 import io.metastore.undo.objects.Conflict;
 import io.metastore.undo.objects.LivingObjects;
@@ -344,10 +345,29 @@ public final class Reversal {
             // Its owner's return gives it the reference back.
             planner.keep(pair);
         } else if (LivingObjects.meanTheSame(left.getValue(), now.getValue())) {
-            planner.want(pair);
+            planner.want(asSameObject(wanted, left, now));
         } else {
             planner.wantDespite(pair, CHANGED);
         }
+    }
+
+    /**
+     * Only its create revision tells an encrypted object from a successor. But an API server never
+     * encrypts to the same bytes twice, so a key with the value that was left has the same object,
+     * although an undo has brought it back in between.
+     */
+    private static Difference asSameObject(KeyValue wanted, KeyValue left, KeyValue now) {
+        boolean same =
+                KubernetesValues.isEncrypted(now.getValue())
+                        && wanted.getCreateRevision() == left.getCreateRevision();
+        return new Difference(
+                Optional.of(
+                        same
+                                ? wanted.toBuilder()
+                                        .setCreateRevision(now.getCreateRevision())
+                                        .build()
+                                : wanted),
+                Optional.of(now));
     }
 
     private static boolean isOrphaned(Track track, KeyValue left) {

@@ -133,9 +133,12 @@ public final class RunningControllers {
         if (now == null && !then.isReadable() && !key.contains("/secrets/")) {
             advice.add(new Advice(Advice.Kind.UNREADABLE, key));
         }
-        lostClaimsBeside(place, then, now)
-                .flatMap(claims -> claims.warningFor(key))
-                .ifPresent(advice::add);
+        // A role or a definition needs no claim, and would be warned of those of the whole cluster.
+        if (custom || !place.namespace().isEmpty()) {
+            lostClaimsBeside(place, then, now)
+                    .flatMap(claims -> claims.warningFor(key))
+                    .ifPresent(advice::add);
+        }
         if (((lost || then.hasReturnedAs(now)) && mayOwn(place))
                 || fates.stream().anyMatch(fate -> fate.returns || fate.hasReturned())) {
             advice.add(restart(place));

@@ -7,7 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.kubernetes.Samples;
 import io.metastore.undo.kubectl.ObjectKind;
+import io.metastore.undo.objects.Advice;
 import io.metastore.undo.plan.Answers;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -61,6 +64,76 @@ final class ObjectActionsTest {
         assertThat(scene.undo(name)).isEmpty();
     }
 
+    /** Two config maps, which are returned. */
+    private String[] pair(String name, String... labels) {
+        String[] keys = {"configmaps/a/" + name, "configmaps/b/" + name};
+        Stream.of(keys).forEach(key -> scene.create(key, "setup", labels(labels)));
+        return keys;
+    }
+
+    @Test
+    void a_label_that_everything_has_does_not_join_commands_across_a_pause() {
+        List<String[]> commands =
+                Stream.of("shop", "wiki", "mail")
+                        .map(app -> pair(app, "env=prod", "app=" + app))
+                        .toList();
+        String[] rest = pair("mail-queue", "env=prod", "app=mail");
+        scene.later();
+        long before = scene.store.revision();
+        for (String[] keys : commands) {
+            scene.delete(keys);
+            scene.store.pause(3_000);
+        }
+        scene.delete(rest);
+
+        assertThat(scene.rowsAfter(before))
+                .containsExactly(
+                        "Label app=shop: 2 objects in 2 namespaces deleted",
+                        "Label app=wiki: 2 objects in 2 namespaces deleted",
+                        "Label app=mail: 4 objects in 2 namespaces deleted");
+    }
+
+    @Test
+    void a_doubt_draws_in_no_further_one_and_does_not_date_an_action_back() {
+        String[] keys = pair("shop", "app=shop");
+        Stream.of("early", "near", "far").forEach(name -> scene.create("roles/a/" + name, "x", ""));
+        scene.later();
+        scene.delete("roles/a/early");
+        scene.store.pause(4_000);
+        long name = scene.delete(keys);
+        for (String role : List.of("near", "far")) {
+            scene.store.pause(4_000);
+            scene.delete("roles/a/" + role);
+        }
+
+        assertThat(scene.questions(name)).containsExactly("roles/a/near");
+        assertThat(scene.search("").named(Map.of(name, 0L), false).wanted().get(0).doubts())
+                .singleElement()
+                .matches(doubt -> doubt.question().reason().contains("lacks the label app=shop"));
+    }
+
+    @Test
+    void what_kubernetes_writes_under_other_names_makes_no_row() {
+        long before = scene.store.revision();
+        scene.create("clusterroles/admin", "clusterrole-aggregation-controller", "");
+        scene.create("flowschemas/probes", "api-priority-and-fairness-config-producer-v1", "");
+
+        assertThat(scene.rowsAfter(before)).isEmpty();
+    }
+
+    @Test
+    void a_cluster_role_returns_without_a_warning_of_the_claims_of_other_actions() {
+        Stream.of("clusterroles/reader", CLAIM).forEach(key -> scene.create(key, APPLY, ""));
+        scene.later();
+        long name = scene.delete("clusterroles/reader");
+        scene.later();
+        scene.delete(CLAIM);
+
+        assertThat(scene.undo(name, Answers.NONE).advice())
+                .extracting(Advice::kind)
+                .containsExactly(Advice.Kind.RESTART);
+    }
+
     @Test
     void a_definition_takes_its_objects_along_and_a_filter_changes_no_action() {
         String definition = ObjectKind.DEFINITIONS + "/mice.a.io";
@@ -106,7 +179,7 @@ final class ObjectActionsTest {
                 Scene.PREFIX + SET, scene.text(SET).replace("'spec'", "'status':'busy','spec'"));
 
         assertThat(scene.rowsAfter(name - 1))
-                .startsWith(APPLY + ": 2 objects in a deleted, 3 changed, 3 created")
+                .startsWith(APPLY + ": 2 objects deleted, 3 changed, 3 created in a")
                 .hasSize(3);
         assertThat(scene.undo(name))
                 .containsExactly(
@@ -153,7 +226,7 @@ final class ObjectActionsTest {
         assertThat(scene.rowsAfter(first - 1))
                 .hasSize(3)
                 .endsWith(
-                        "Helm upgraded shop: 2 objects in a changed, 1 created",
+                        "Helm upgraded shop: 2 objects changed, 1 created in a",
                         "Helm uninstalled shop: 4 objects in 2 namespaces deleted");
         assertThat(scene.undo(uninstall)).hasSize(4);
         assertThat(scene.text(RECORD + 2)).contains("deployed");

@@ -100,7 +100,7 @@ public record PlanPrinter(Invocation call, Plan plan) {
             }
             call.note(
                     ControlCharacters.escaped(
-                            "%s stays, because only Kubernetes can clean up after it. To delete it %s."
+                            "%s stays, because only Kubernetes can clean up after it. kubectl delete, which is printed at the end, %s."
                                     .formatted(removal.object().text(), removal.destroys())));
         }
     }

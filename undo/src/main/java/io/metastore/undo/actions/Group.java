@@ -1,0 +1,187 @@
+package io.metastore.undo.actions;
+
+import com.google.protobuf.ByteString;
+import io.metastore.undo.actions.Deed.Verb;
+import io.metastore.undo.kubectl.ObjectName;
+import io.metastore.undo.plan.Answers;
+import io.metastore.undo.store.Revisions;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The deeds of one action, while {@link Groups} collects them. Used by one thread. */
+final class Group {
+
+    private static final When.Pause PAUSE = When.Pause.OF_OBJECTS;
+
+    final List<Deed> deeds = new ArrayList<>();
+    final String manager;
+    final HelmRuns.@Nullable Run helm;
+
+    /** The number of its objects. */
+    long weight;
+
+    private final Set<Deed> doubted = new LinkedHashSet<>();
+    private String label = "";
+
+    /**
+     * When its client began and ended, and when Kubernetes was done. A doubted deed moves none of
+     * these, or else one doubt would draw in the next.
+     */
+    private When begun;
+
+    private When ended;
+    private When settled;
+
+    Group(String manager, HelmRuns.@Nullable Run helm, List<Deed> deeds) {
+        this.manager = manager;
+        this.helm = helm;
+        begun = ended = settled = deeds.get(0).first;
+        deeds.forEach(this::add);
+    }
+
+    /** Adds a deed that evidence ties to it. */
+    void add(Deed deed) {
+        deeds.add(deed);
+        weight += deed.objects.size();
+        stretch(deed);
+    }
+
+    private void stretch(Deed deed) {
+        begun = Collections.min(List.of(begun, deed.first));
+        ended = Collections.max(List.of(ended, deed.first));
+        settled = Collections.max(List.of(settled, deed.last));
+    }
+
+    /** Adds a deed that only time ties to it. */
+    void addDoubted(Deed deed) {
+        if (manager.isEmpty() && label.isEmpty() && !deeds.get(0).isSweeping()) {
+            // Nothing says that the first of some unrelated changes is the one that is meant.
+            doubt(deeds.get(0));
+            stretch(deed);
+        }
+        deeds.add(deed);
+        weight += deed.objects.size();
+        doubt(deed);
+    }
+
+    /** Has its undo ask about a deed, which may be that of another group. */
+    void doubt(Deed deed) {
+        doubted.add(deed);
+    }
+
+    /** Doubts the deletions that lack the narrowest label of the others. */
+    void doubtBeyondLabel() {
+        if (helm != null || !deletes()) {
+            return;
+        }
+        label = SharedLabels.narrowest(deeds);
+        deeds.stream()
+                .filter(deed -> deed.verb == Verb.DELETED)
+                .filter(deed -> !deed.evidence.labels().contains(label))
+                .forEach(this::doubt);
+        List<Deed> certain = deeds.stream().filter(deed -> !doubted.contains(deed)).toList();
+        if (!certain.isEmpty()) {
+            begun = ended = settled = certain.get(0).first;
+            certain.forEach(this::stretch);
+        }
+    }
+
+    boolean deletes() {
+        return deeds.stream().anyMatch(deed -> deed.verb == Verb.DELETED);
+    }
+
+    /** Whether a deed happened in its seconds. What is encrypted may also be a consequence. */
+    boolean isNear(Deed deed) {
+        return PAUSE.joins(deed.evidence.legible() ? ended : settled, deed.first)
+                && PAUSE.joins(deed.first, begun);
+    }
+
+    /** An earlier deed would give the action its name and its time, so it must be very near. */
+    boolean mayHave(Deed deed) {
+        return isNear(deed) && When.Pause.OF_BURSTS.joins(deed.first, begun);
+    }
+
+    /** Whether no pause at all lies between a deed and this group. */
+    boolean touches(Deed deed) {
+        return mayHave(deed) && When.Pause.OF_BURSTS.joins(ended, deed.first);
+    }
+
+    Action toAction(ByteString prefix, boolean housekeeping) {
+        var revisions = new Revisions();
+        Map<ObjectName, Verb> objects = new HashMap<>();
+        List<Deed> inOrder = deeds.stream().sorted(Deed.IN_ORDER).toList();
+        for (Deed deed : inOrder) {
+            revisions.addAll(deed.revisions);
+            deed.objects.forEach((object, verb) -> objects.merge(object, verb, Verb::then));
+        }
+        var count =
+                new Action.Count(
+                        Collections.frequency(objects.values(), Verb.DELETED),
+                        Collections.frequency(objects.values(), Verb.CHANGED),
+                        Collections.frequency(objects.values(), Verb.CREATED));
+        List<String> namespaces =
+                objects.keySet().stream()
+                        .map(ObjectName::namespace)
+                        .filter(name -> !name.isEmpty())
+                        .distinct()
+                        .sorted()
+                        .toList();
+        String where =
+                switch (namespaces.size()) {
+                    case 0 -> "";
+                    case 1 -> " in " + namespaces.get(0);
+                    default -> " in %d namespaces".formatted(namespaces.size());
+                };
+        return new Action(
+                inOrder.get(0).first,
+                Collections.max(deeds.stream().map(deed -> deed.last).toList()),
+                prefix,
+                deeds.get(0).object.key(),
+                subject() + ": " + count.text("object", where),
+                manager,
+                count,
+                namespaces,
+                revisions,
+                doubted.stream().sorted(Deed.IN_ORDER).map(this::doubtOf).toList(),
+                helm != null && helm.isUnfinished(),
+                housekeeping);
+    }
+
+    private String subject() {
+        if (helm != null) {
+            return "Helm %s %s".formatted(helm.verb(), helm.release);
+        }
+        String first = deeds.get(0).object.text();
+        if (!manager.isEmpty()) {
+            return manager + (deeds.size() == 1 ? " on " + first : "");
+        }
+        if (!label.isEmpty()) {
+            return "Label " + label;
+        }
+        boolean several = deeds.stream().map(deed -> deed.object).distinct().count() > 1;
+        return first + (several ? " and others" : "");
+    }
+
+    private Action.Doubt doubtOf(Deed deed) {
+        String why = "and only the time ties it to the rest";
+        if (!deed.evidence.legible()) {
+            why = "in the same seconds, and is encrypted";
+        } else if (!label.isEmpty() && !deed.evidence.labels().contains(label)) {
+            why = "in the same seconds, but lacks the label %s of the others".formatted(label);
+        }
+        String reason =
+                "it was %s at revision %d, %s"
+                        .formatted(
+                                deed.verb.name().toLowerCase(Locale.ROOT),
+                                deed.first.revision(),
+                                why);
+        return new Action.Doubt(new Answers.Question(deed.object.key(), reason), deed.revisions);
+    }
+}

@@ -1,0 +1,113 @@
+package io.metastore.undo.actions;
+
+import com.google.common.collect.Lists;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Tells by their labels which deletions one command has made.
+ *
+ * <p>No object says which selector has deleted it. A label that everything has, such as {@code
+ * env=production}, also ties the deletions of other people, and through them those of the next
+ * command. So narrower labels count for more. Any thread.
+ */
+final class SharedLabels {
+
+    private SharedLabels() {}
+
+    /** The sets of two or more that belong together, among deletions that follow each other. */
+    static List<List<Deed>> sets(List<Deed> chain) {
+        Set<Deed> left = new LinkedHashSet<>(chain);
+        List<List<Deed>> sets = new ArrayList<>();
+        List<List<Deed>> widestFirst =
+                byLabel(chain).values().stream()
+                        .sorted(Comparator.comparing(List<Deed>::size).reversed())
+                        .toList();
+        for (List<Deed> labelled : widestFirst) {
+            Deed.chains(labelled.stream().filter(left::contains).toList(), When.Pause.OF_OBJECTS)
+                    .stream()
+                    .flatMap(run -> commandsOf(run).stream())
+                    .filter(set -> set.size() > 1)
+                    .forEach(
+                            set -> {
+                                sets.add(set);
+                                set.forEach(left::remove);
+                            });
+        }
+        return sets;
+    }
+
+    /** The narrowest label that at least half of some deeds have; empty if there is none. */
+    static String narrowest(List<Deed> deeds) {
+        return ofMost(deeds).entrySet().stream()
+                .min(Map.Entry.<String, Integer>comparingByValue().thenComparing(Map.Entry::getKey))
+                .map(Map.Entry::getKey)
+                .orElse("");
+    }
+
+    /** Divides a run where it pauses and goes on with other labels, apart from those of all. */
+    private static List<List<Deed>> commandsOf(List<Deed> run) {
+        Set<String> ofAll =
+                ofMost(run).entrySet().stream()
+                        .filter(label -> label.getValue() == run.size())
+                        .map(Map.Entry::getKey)
+                        .collect(Collectors.toSet());
+        List<List<List<Deed>>> commands = new ArrayList<>();
+        for (List<Deed> burst : Deed.chains(run, When.Pause.OF_BURSTS)) {
+            Lists.reverse(commands).stream()
+                    .filter(bursts -> continues(bursts, burst, ofAll))
+                    .findFirst()
+                    .ifPresentOrElse(
+                            bursts -> bursts.add(burst),
+                            () -> commands.add(new ArrayList<>(List.of(burst))));
+        }
+        return commands.stream()
+                .map(bursts -> bursts.stream().flatMap(List::stream).toList())
+                .toList();
+    }
+
+    private static boolean continues(List<List<Deed>> bursts, List<Deed> next, Set<String> ofAll) {
+        List<Deed> last = bursts.get(bursts.size() - 1);
+        return When.Pause.OF_OBJECTS.joins(last.get(last.size() - 1).first, next.get(0).first)
+                && fits(next, last, ofAll)
+                && fits(last, next, ofAll);
+    }
+
+    /** Whether at least half of some deeds have a label that is typical of others, if any is. */
+    private static boolean fits(List<Deed> deeds, List<Deed> others, Set<String> ofAll) {
+        List<String> typical =
+                ofMost(others).keySet().stream().filter(label -> !ofAll.contains(label)).toList();
+        Map<String, List<Deed>> having = byLabel(deeds);
+        return typical.isEmpty()
+                || typical.stream()
+                        .anyMatch(
+                                label ->
+                                        2 * having.getOrDefault(label, List.of()).size()
+                                                >= deeds.size());
+    }
+
+    /** The labels that several deeds have, and at least half of them, with their numbers. */
+    private static Map<String, Integer> ofMost(List<Deed> deeds) {
+        return byLabel(deeds).entrySet().stream()
+                .filter(label -> label.getValue().size() > 1)
+                .filter(label -> 2 * label.getValue().size() >= deeds.size())
+                .collect(Collectors.toMap(Map.Entry::getKey, label -> label.getValue().size()));
+    }
+
+    private static SortedMap<String, List<Deed>> byLabel(List<Deed> deeds) {
+        SortedMap<String, List<Deed>> byLabel = new TreeMap<>();
+        for (Deed deed : deeds) {
+            for (String label : deed.evidence.labels()) {
+                byLabel.computeIfAbsent(label, unused -> new ArrayList<>()).add(deed);
+            }
+        }
+        return byLabel;
+    }
+}
