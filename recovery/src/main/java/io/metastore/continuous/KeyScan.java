@@ -25,6 +25,10 @@ import java.util.function.Predicate;
 public final class KeyScan {
     /** Receives what is found, in the order of the revisions. */
     public interface Findings {
+
+        /** The part of a version that {@link #state} needs. */
+        KeyValue kept(KeyValue version);
+
         /** All wanted keys at a revision, whose earlier changes are not known. */
         void state(long revision, Collection<KeyValue> keys);
 
@@ -95,7 +99,7 @@ public final class KeyScan {
         try {
             location.fetch(base, file, ProgressListener.NONE);
             try (BackupReader reader = BackupReader.open(file)) {
-                findings.state(base.getRevision(), reader.keys(wanted));
+                findings.state(base.getRevision(), reader.keys(wanted, findings::kept));
             }
         } finally {
             Files.deleteIfExists(file);

@@ -68,6 +68,9 @@ class ContinuousBackupTest {
     private static final Instant START = Instant.parse("2020-01-05T09:41:00Z");
     private static final String KEY = "KioqKioqKioqKioqKioqKioqKioqKioqKioqKioqKio=";
 
+    /** Nothing listens there. */
+    private static final String LOST = "127.0.0.1:1";
+
     @TempDir private Path directory;
     private final ToolRun tool = new ToolRun();
 
@@ -342,14 +345,21 @@ class ContinuousBackupTest {
     }
 
     private String history(SoloServer server, int exitCode, String... flags) {
+        return run(
+                server.endpoint(),
+                exitCode,
+                ("history k --timeline=1 " + String.join(" ", flags)).strip());
+    }
+
+    private String run(String endpoint, int exitCode, String line) {
         var out = new ByteArrayOutputStream();
         var both = new PrintStream(out, true, UTF_8);
         var variables =
                 Map.of(
                         "ETCDCTL_ENDPOINTS",
-                        server.endpoint(),
+                        endpoint,
                         "ETCDCTL_COMMAND_TIMEOUT",
-                        "60s",
+                        endpoint.equals(LOST) ? "100ms" : "60s",
                         "METASTORE_BACKUP",
                         place().toString());
         var commands =
@@ -362,14 +372,7 @@ class ContinuousBackupTest {
                                 variables,
                                 Interaction.NONE),
                         UndoBackups::new);
-        assertThat(
-                        commands.run(
-                                Stream.concat(
-                                                Stream.of("history", "k", "--timeline=1"),
-                                                Stream.of(flags))
-                                        .toList()))
-                .as("%s", out)
-                .isEqualTo(exitCode);
+        assertThat(commands.run(List.of(line.split(" ", -1)))).as("%s", out).isEqualTo(exitCode);
         return out.toString(UTF_8);
     }
 
@@ -406,6 +409,69 @@ class ContinuousBackupTest {
                                             "--before=" + START.plusSeconds(5))))
                     .containsExactly(3, 4, 5);
         }
+    }
+
+    @Test
+    void history_and_the_list_read_the_backup_alone_when_no_member_answers() throws Exception {
+        var unused = twoBases();
+
+        String versions =
+                run(
+                        LOST,
+                        0,
+                        "history k --since=%s --before=%s"
+                                .formatted(START.plusSeconds(2), START.plusSeconds(5)));
+        assertThat(versions).contains("The cluster does not answer", "only the backup is read");
+        assertThat(seconds(versions)).containsExactly(3, 4, 5);
+        assertThat(run(LOST, 0, "undo k"))
+                .contains("2020-01-05", "k: written 16 times", "--before 2 --timeline 1");
+        assertThat(run(LOST, 1, "history k --timeline=2")).contains("no timeline 2");
+        assertThat(run(LOST, 1, "undo k --action=2 -y")).doesNotContain("only the backup is read");
+    }
+
+    @Test
+    void history_and_the_list_go_on_into_earlier_timelines() throws Exception {
+        Feed first = new Feed(null);
+        first.puts(4);
+        new Feed(first.location, 7, 60).puts(2);
+
+        String all = run(LOST, 0, "history k");
+        assertThat(seconds(all)).containsExactly(1, 2, 3, 4, 61, 62);
+        assertThat(all).containsSubsequence("Timeline 1 ", "at4", "Timeline 2,", "at61");
+        assertThat(seconds(run(LOST, 0, "history k --since=" + START.plusSeconds(30))))
+                .containsExactly(61, 62);
+        assertThat(seconds(run(LOST, 0, "history k --before=" + START.plusSeconds(30))))
+                .containsExactly(1, 2, 3, 4);
+        assertThat(seconds(run(LOST, 0, "history k --timeline=2"))).containsExactly(61, 62);
+        assertThat(run(LOST, 0, "undo k -wjson"))
+                .containsSubsequence(
+                        "written 2 times",
+                        "--action 2..3 --timeline=2",
+                        "written 4 times",
+                        "--action 2..5 --timeline=1");
+        // An empty cluster in the place of the lost one hides neither.
+        try (var server = new SoloServer(SoloMember.ofCluster(7))) {
+            assertThat(seconds(run(server.endpoint(), 0, "history k --since=" + START)))
+                    .containsExactly(1, 2, 3, 4, 61, 62);
+        }
+    }
+
+    @Test
+    void a_list_of_recent_actions_does_not_read_an_older_base() throws Exception {
+        var feed = new Feed(null);
+        feed.puts(2);
+        Path older = place().resolve(feed.writer.state().getBase().getName());
+        feed.second += 7200;
+        feed.mark();
+        feed.base();
+        feed.second += 7200;
+        feed.mark();
+        feed.puts(4);
+        Files.write(older, new byte[(int) Files.size(older)]);
+
+        assertThat(run(LOST, 0, "undo k"))
+                .contains("2020-01-05", "k: written", "--since shows all")
+                .doesNotContain("backup verify");
     }
 
     @Test
@@ -497,10 +563,11 @@ class ContinuousBackupTest {
             feed.writer.breakOff(true);
             feed.base();
             feed.puts(2);
-            assertThat(commands.run(List.of("undo", "k", "--backup=" + place())))
+            assertThat(commands.run(List.of("undo", "k", "--limit=1", "--backup=" + place())))
                     .as("%s", out)
                     .isZero();
-            assertThat(out.toString(UTF_8)).contains("--timeline chooses an earlier one");
+            assertThat(out.toString(UTF_8))
+                    .contains("Timeline 2 of the backup", "The backup has an earlier timeline");
 
             // The location also has this cluster, but the point is that of its predecessor.
             new Feed(feed.location, 7, 60).puts(1);

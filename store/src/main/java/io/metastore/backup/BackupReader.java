@@ -30,6 +30,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * Reads a backup or the database of a data directory, written by MetaStore or by etcd 3.4 to 3.7.
@@ -139,8 +140,10 @@ public final class BackupReader implements StateSource {
 
     /**
      * The latest versions of some keys. Reads the whole history, and keeps only these in memory.
+     *
+     * @param kept gives the part of a version that is needed
      */
-    public List<KeyValue> keys(Predicate<ByteString> wanted) {
+    public List<KeyValue> keys(Predicate<ByteString> wanted, UnaryOperator<KeyValue> kept) {
         Map<ByteString, KeyValue> latest = new HashMap<>();
         database.visit(
                 Buckets.KEY,
@@ -149,7 +152,7 @@ public final class BackupReader implements StateSource {
                     if (Buckets.isTombstone(revision)) {
                         latest.remove(version.getKey());
                     } else if (wanted.test(version.getKey())) {
-                        latest.put(version.getKey(), version);
+                        latest.put(version.getKey(), kept.apply(version));
                     }
                 });
         return List.copyOf(latest.values());

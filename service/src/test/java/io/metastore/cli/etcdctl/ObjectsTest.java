@@ -169,23 +169,22 @@ final class ObjectsTest {
     }
 
     @Test
-    void the_list_has_one_row_for_an_owner_or_a_namespace() {
-        put(WEB, marked(object("web")));
+    void the_list_has_one_row_for_an_owner() {
+
+        put("leases/shop/idle", object("idle"));
+        put(WEB, marked(withSpec("web", "'replicas':1")));
         put(SET, marked(ownedBy("set", "Deployment", "web")));
         delete(POD, SET, WEB);
-        put("namespaces/blog", marked(object("blog")));
-        for (int i = 0; i < 12; i++) {
-            put("kind" + i + "/blog/a", object("a" + i));
-            delete("kind" + i + "/blog/a");
-        }
-        delete("namespaces/blog");
+        // The objects of the start name no manager, so the time would tie them to the deletion.
+        ok("compaction 7");
 
-        assertThat(ok("history -A -n blog"))
-                .containsPattern(" +12 .* namespace/blog: 13 objects in blog deleted");
-        assertThat(script.err()).contains("undo --action 12..");
+        assertThat(ok("history -A -n shop"))
+                .containsPattern(" +8 .* deployment/web: 3 objects in shop deleted")
+                .hasLineCount(2);
+        assertThat(script.err()).contains("undo --action 8..");
         assertThat(ok("undo deployment -n shop -wjson"))
-                .contains("\"action\":7,", "\"object\":\"deployment/web\"");
-        assertThat(ok("undo deployment -n shop --before 7 --dry-run").lines()).hasSize(3);
+                .contains("\"action\":8,", "\"object\":\"deployment/web\"");
+        assertThat(ok("undo deployment -n shop --before 8 --dry-run").lines()).hasSize(3);
     }
 
     @Test

@@ -278,10 +278,10 @@ final class UndoTest {
         assertThat(run(undo)).isOne();
 
         assertThat(script.err())
-                .contains("nothing was changed", "a quota of about 2.4 MB", "Do not compact");
+                .contains("nothing was changed", "a quota of about 2.7 MB", "Do not compact");
         assertThat(script.out()).as("the plan").isEmpty();
         assertThat(ok("get --prefix /large/") + ok("alarm list")).isEmpty();
-        quota(2_450_000);
+        quota(2_750_000);
         assertThat(ok(undo).lines()).hasSize(250);
     }
 

@@ -5,11 +5,13 @@ import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.input.Range;
 import io.metastore.undo.objects.KeyLayout;
 import io.metastore.undo.store.Fault;
+import io.metastore.undo.store.NoStore;
 import io.metastore.undo.store.Revisions;
 import io.metastore.undo.store.Store;
 import io.metastore.undo.store.Workspace;
 import io.metastore.undo.versions.ChangeLog;
 import io.metastore.undo.versions.KeyChange;
+import io.metastore.undo.versions.VersionReader;
 import io.metastore.undo.versions.VersionSpan;
 import java.util.Collections;
 import java.util.HashSet;
@@ -34,11 +36,13 @@ public final class ActionSearch {
     /** The first stretch that a list reads. Each further one is four times as long. */
     private static final long FIRST_REVISIONS = 5_000;
 
-    /** A list reads so many seconds of a backup, and then all of it. */
+    /** A list reads so many seconds of a backup until it finds something, and then all of it. */
     private static final long[] BACKUP_SECONDS = {3600, 86_400};
 
     /** How long before an action its causes are looked for. */
     private static final When.Pause LEAD = When.Pause.OF_CONTROLLERS;
+
+    private static final String HELM = "helm";
 
     /**
      * Some actions, the newest first.
@@ -86,13 +90,15 @@ public final class ActionSearch {
                                         .mapToObj(at -> path.substring(0, at + 1)))
                         .filter(
                                 folder ->
-                                        isReadable(
-                                                Range.ofKey(
-                                                        ByteString.copyFromUtf8(
-                                                                folder
-                                                                        + KeyLayout
-                                                                                .SYSTEM_NAMESPACE)),
-                                                Iterator::hasNext))
+                                        store instanceof NoStore
+                                                ? folder.equals(usualApiPrefix)
+                                                : isReadable(
+                                                        Range.ofKey(
+                                                                ByteString.copyFromUtf8(
+                                                                        folder
+                                                                                + KeyLayout
+                                                                                        .SYSTEM_NAMESPACE)),
+                                                        Iterator::hasNext))
                         .findFirst()
                         .orElse(null);
         ByteString top = KeyRuns.topFolder(prefix);
@@ -166,13 +172,14 @@ public final class ActionSearch {
                 return new Listing(found.wanted, found.all, found.coverage, false);
             }
         }
-        for (long seconds : log.backup() == null ? new long[0] : BACKUP_SECONDS) {
-            Listing found =
-                    since(
-                            filter,
-                            new VersionSpan(0, store.now().getEpochSecond() - seconds, span.to()),
-                            change -> {});
-            if (enough.test(found.wanted)) {
+        VersionReader.Backup backup = needsBackup || oldest > 1 ? log.backup() : null;
+        for (long seconds : BACKUP_SECONDS) {
+            long first = store.now().getEpochSecond() - seconds;
+            if (backup == null || first <= backup.firstSecond()) {
+                break;
+            }
+            Listing found = since(filter, new VersionSpan(0, first, span.to()), change -> {});
+            if (!found.wanted.isEmpty() || found.coverage.damaged()) {
                 return new Listing(found.wanted, found.all, found.coverage, false);
             }
         }
@@ -185,8 +192,22 @@ public final class ActionSearch {
      * @param observer also gets all changes that are read
      */
     public Listing since(Filter filter, VersionSpan span, Consumer<KeyChange> observer) {
+        long after = leadOf(span.after(), LEAD);
+        Listing found = since(filter, span, after, observer);
+        if (after > 0 && found.wanted.stream().anyMatch(action -> action.manager().equals(HELM))) {
+            // The end of a command that has waited for its release would pass for a command of its
+            // own.
+            long earlier = leadOf(span.after(), When.Pause.OF_HELM);
+            return earlier < after ? since(filter, span, earlier, change -> {}) : found;
+        }
+        return found;
+    }
+
+    private Listing since(
+            Filter filter, VersionSpan span, long after, Consumer<KeyChange> observer) {
         var finder = new ActionFinder(apiPrefix, filter, workspace);
-        ChangeLog.Coverage coverage = read(span, observer.andThen(finder::add));
+        ChangeLog.Coverage coverage =
+                read(after, span.sinceSecond(), observer.andThen(finder::add));
         ActionFinder.Found found = finder.finish();
         Predicate<Action> within =
                 action ->
@@ -228,22 +249,24 @@ public final class ActionSearch {
     }
 
     /** An action goes on beyond the span, so this reads up to the present. */
-    private ChangeLog.Coverage read(VersionSpan span, Consumer<KeyChange> changes) {
-        var early =
-                new VersionSpan(
-                        leadOf(span.after()),
-                        Math.max(0, span.sinceSecond() - LEAD.seconds()),
-                        Long.MAX_VALUE);
-        return log.read(range, early, apiPrefix != null, changes);
+    private ChangeLog.Coverage read(long after, long sinceSecond, Consumer<KeyChange> changes) {
+        long leadSeconds = (apiPrefix == null ? LEAD : When.Pause.OF_HELM).seconds();
+        var early = new VersionSpan(after, Math.max(0, sinceSecond - leadSeconds), Long.MAX_VALUE);
+        return apiPrefix == null
+                ? log.writes(range, early, /* dated= */ true, changes)
+                : log.objects(range, early, apiPrefix, changes);
     }
 
-    private long leadOf(long revision) {
+    /** A revision that lies at least a pause before another. */
+    private long leadOf(long revision, When.Pause lead) {
         long oldest = store.oldestRevision(range);
         long back = LEAD.revisions();
         while (revision - back > oldest && revision <= store.probe(range.key(), 0)) {
             List<Long> seconds =
                     store.secondsOf(List.of(revision - back, revision)).orElse(List.of(0L, 0L));
-            if (seconds.get(0) == 0 || seconds.get(1) - seconds.get(0) > LEAD.seconds()) {
+            if (seconds.get(0) == 0
+                    ? back >= lead.revisions()
+                    : seconds.get(1) - seconds.get(0) > lead.seconds()) {
                 break;
             }
             back *= 4;
@@ -261,7 +284,8 @@ public final class ActionSearch {
     public Listing named(Map<Long, Long> pins, boolean housekeeping) {
         var filter = new Filter(change -> true, "", housekeeping);
         var span = new VersionSpan(Collections.min(pins.keySet()) - 1, 0, Long.MAX_VALUE);
-        Listing found = pinned(since(filter, span, change -> {}), pins);
+        long after = leadOf(span.after(), LEAD);
+        Listing found = pinned(since(filter, span, after, change -> {}), pins);
         Listing first = found;
         long waitMillis =
                 found.wanted.stream()
@@ -277,7 +301,7 @@ public final class ActionSearch {
                                             Action::name,
                                             action -> action.last().revision(),
                                             Math::max));
-            found = pinned(since(filter, span, change -> {}), seen);
+            found = pinned(since(filter, span, after, change -> {}), seen);
         }
         return found;
     }
@@ -371,7 +395,8 @@ public final class ActionSearch {
         Set<ByteString> plain = new HashSet<>();
         var unused =
                 read(
-                        new VersionSpan(first - 1, 0, last),
+                        leadOf(first - 1, LEAD),
+                        0,
                         change -> {
                             finder.add(change);
                             if (!isOfApiServer(change.key())
@@ -403,10 +428,10 @@ public final class ActionSearch {
         var reversal = new Reversal(choice, before, apiPrefix, workspace);
         if (!choice.revisions().isEmpty()) {
             reversal.covers(
-                    log.read(
+                    log.writes(
                             range,
                             new VersionSpan(before, 0, Long.MAX_VALUE),
-                            false,
+                            /* dated= */ false,
                             reversal::add));
         }
         return reversal;

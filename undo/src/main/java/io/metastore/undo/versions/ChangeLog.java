@@ -3,11 +3,14 @@ package io.metastore.undo.versions;
 import io.metastore.api.mvccpb.Event;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.input.Range;
+import io.metastore.undo.kubectl.ObjectName;
+import io.metastore.undo.objects.Outline;
 import io.metastore.undo.store.Store;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,25 +36,64 @@ public record ChangeLog(Store store, VersionReader.@Nullable Backup backup) {
     }
 
     /**
-     * May begin before the span. A deletion has at least the key of its earlier version.
-     *
-     * @param withPrevious whether the changes need the versions that they have replaced
+     * The changes of a span, with the versions that they have written. A deletion has the key of
+     * the earlier one.
      */
-    public Coverage read(
-            Range range, VersionSpan span, boolean withPrevious, Consumer<KeyChange> changes) {
+    public Coverage writes(
+            Range range, VersionSpan span, boolean dated, Consumer<KeyChange> changes) {
+        return read(
+                new KeyChoice(range, range::contains, ChangeLog::withoutValue),
+                span,
+                dated,
+                /* withPrevious= */ false,
+                changes);
+    }
+
+    /**
+     * The same with times, and with at least an {@link Outline} of the objects that they have
+     * replaced.
+     */
+    public Coverage objects(
+            Range range, VersionSpan span, String apiPrefix, Consumer<KeyChange> changes) {
+        UnaryOperator<KeyValue> kept =
+                version ->
+                        ObjectName.ofKey(apiPrefix, version.getKey())
+                                        .filter(name -> !name.kind().isRoutine())
+                                        .isPresent()
+                                ? Outline.of(version)
+                                : withoutValue(version);
+        return read(
+                new KeyChoice(range, range::contains, kept),
+                span,
+                /* dated= */ true,
+                /* withPrevious= */ true,
+                changes);
+    }
+
+    private static KeyValue withoutValue(KeyValue version) {
+        return version.toBuilder().clearValue().build();
+    }
+
+    private Coverage read(
+            KeyChoice keys,
+            VersionSpan span,
+            boolean dated,
+            boolean withPrevious,
+            Consumer<KeyChange> changes) {
+        Range range = keys.range();
         var reader =
                 new VersionReader(
                         store,
-                        new KeyChoice(range, range::contains),
+                        keys,
                         span,
                         change -> {
                             if (change.isExact()
                                     && !change.isOldest()
-                                    && change.revision() > span.after()) {
+                                    && !span.beginsAfter(change)) {
                                 changes.accept(change);
                             }
                         });
-        reader.readBackup(backup, /* dated= */ true);
+        reader.readBackup(backup, dated);
         List<VersionReader.Gap> gaps = new ArrayList<>(reader.gaps());
         if (!reader.includesCluster()) {
             return new Coverage(gaps, reader.reached(), true, reader.isDamaged());

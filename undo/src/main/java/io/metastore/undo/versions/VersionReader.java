@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.Event;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.input.Range;
+import io.metastore.undo.store.NoStore;
 import io.metastore.undo.store.Store;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -37,7 +38,8 @@ public final class VersionReader {
     /** The oldest revision that the cluster can read. */
     private long readable;
 
-    private boolean withCluster = true;
+    private boolean withCluster;
+    private boolean lacking;
     private boolean clusterHasTimes;
     private boolean damaged;
 
@@ -47,6 +49,7 @@ public final class VersionReader {
         this.keys = keys;
         this.span = span;
         this.changes = changes;
+        withCluster = !(store instanceof NoStore);
     }
 
     /** A continuous backup. */
@@ -54,8 +57,11 @@ public final class VersionReader {
         /** Adds the bases and changes that a reader's span needs, the oldest first. */
         void readVersions(VersionReader reader);
 
-        /** Whether the user has chosen one of its timelines, which only the backup has. */
+        /** Whether one of its timelines is asked for, which the cluster need not continue. */
         boolean isTimelineChosen();
+
+        /** When the timeline that it reads begins. */
+        long firstSecond();
     }
 
     /**
@@ -73,7 +79,7 @@ public final class VersionReader {
     void readBackup(@Nullable Backup backup, boolean dated) {
         readable = store.oldestRevision(keys.range());
         clusterHasTimes = store.secondsOf(List.of(readable)).isPresent();
-        boolean lacking = readable > Math.max(1, span.after()) || (dated && !clusterHasTimes);
+        lacking = readable > Math.max(1, span.after()) || (dated && !clusterHasTimes);
         if (backup != null && (lacking || backup.isTimelineChosen())) {
             backup.readVersions(this);
         }
@@ -98,6 +104,16 @@ public final class VersionReader {
         return withCluster;
     }
 
+    /** Whether the cluster alone cannot serve the span. */
+    public boolean needsBackup() {
+        return lacking || !withCluster;
+    }
+
+    /** See {@link KeyChoice#kept}. */
+    public KeyValue kept(KeyValue version) {
+        return keys.kept().apply(version);
+    }
+
     public boolean clusterHasTimes() {
         return clusterHasTimes;
     }
@@ -120,7 +136,7 @@ public final class VersionReader {
     }
 
     /**
-     * Adds the keys of a backup's base.
+     * Adds what is {@linkplain #kept kept} of the keys of a backup's base.
      *
      * @param beforeSpan whether the changes before it are of no interest
      */
@@ -153,7 +169,9 @@ public final class VersionReader {
             KeyValue version = wanted.get(i).getKv();
             boolean put = wanted.get(i).getType() == Event.EventType.PUT;
             KeyValue before =
-                    put ? latest.put(version.getKey(), version) : latest.remove(version.getKey());
+                    put
+                            ? latest.put(version.getKey(), kept(version))
+                            : latest.remove(version.getKey());
             long time = seconds.isEmpty() || seconds.get(i) == 0 ? second : seconds.get(i);
             if (put || before != null) {
                 changes.accept(
@@ -229,7 +247,10 @@ public final class VersionReader {
      */
     private List<KeyValue> stateAt(long revision) {
         List<KeyValue> state = new ArrayList<>();
-        Consumer<Range> fetch = run -> store.keys(run, revision, true).forEachRemaining(state::add);
+        Consumer<Range> fetch =
+                run ->
+                        store.keys(run, revision, true)
+                                .forEachRemaining(version -> state.add(kept(version)));
         ByteString first = null;
         for (var names = store.keys(keys.range(), revision, false); names.hasNext(); ) {
             ByteString key = names.next().getKey();

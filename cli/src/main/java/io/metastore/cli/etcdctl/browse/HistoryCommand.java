@@ -14,6 +14,7 @@ import io.metastore.cli.etcdctl.undo.ActionFlags;
 import io.metastore.cli.etcdctl.undo.ActionList;
 import io.metastore.cli.etcdctl.versions.BackupVersions;
 import io.metastore.cli.etcdctl.versions.ForcedStart;
+import io.metastore.cli.etcdctl.versions.Stretch;
 import io.metastore.cli.etcdctl.versions.Versions;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
@@ -56,7 +57,7 @@ public final class HistoryCommand {
                 "Lists the versions of a key, or the changes of Kubernetes' objects, the oldest first.";
         return Command.of("history", "<key|kind/name>", summary, call -> run(call, backups))
                 .explained(
-                        "It goes back to the last compaction, or with --backup to the beginning of the backup.\nObjects have the names of kubectl. With -n alone, it lists a namespace without its events and leases.\nWith -A, -l or --manager, it lists actions, the newest first: what each command did, for undo --action.")
+                        "It goes back to the last compaction, or with --backup to the beginning of the backup, also when the cluster is lost.\nObjects have the names of kubectl. With -n alone, it lists a namespace without its events and leases.\nWith -A, -l or --manager, it lists actions, the newest first: what each command did, for undo --action.")
                 .with(
                         Flag.text(
                                 TimeFlags.SINCE,
@@ -86,17 +87,18 @@ public final class HistoryCommand {
 
     private static int run(Invocation call, Supplier<? extends BackupVersions> backups) {
         BackupVersions backup = call.arguments().text("backup").isEmpty() ? null : backups.get();
+        Versions versions = Versions.evenIfLost(call, backup);
         if (ActionFlags.areGiven(call)) {
-            return new ActionList(call, backup).print(/* deletionsFirst= */ false);
+            return new ActionList(versions).print(/* deletionsFirst= */ false);
         }
-        return new ObjectHistory(call, backup).run().orElseGet(() -> listKey(call, backup));
+        return new ObjectHistory(versions).run().orElseGet(() -> listKey(call, versions));
     }
 
-    private static int listKey(Invocation call, @Nullable BackupVersions backup) {
+    private static int listKey(Invocation call, Versions versions) {
         List<String> words = call.words(count -> count == 1, "history needs one key");
         HistoryCommand history = new HistoryCommand(call, Numbers.bytes(words.get(0)));
-        if (backup != null || call.arguments().isGiven(Versions.UNTIL.name())) {
-            return history.listWith(backup);
+        if (versions.backup() != null || call.arguments().isGiven(Versions.UNTIL.name())) {
+            return Stretch.allOf(versions).stream().mapToInt(history::list).max().orElseThrow();
         }
         long from = history.beforeFirst() + 1;
         long to = TimeFlags.revision(call, false);
@@ -105,22 +107,22 @@ public final class HistoryCommand {
         return ExitCode.OK;
     }
 
-    private int listWith(@Nullable BackupVersions backup) {
-        VersionSpan span = Versions.spanOfFlags(call, backup);
+    private int list(Stretch stretch) {
+        stretch.announce();
+        VersionSpan span = stretch.versions().span();
         var reader =
-                Versions.read(
-                        call,
-                        backup,
-                        KeyChoice.only(key),
-                        span,
-                        /* dated= */ true,
-                        change -> {
-                            if (!span.beginsAfter(change)
-                                    && !(change.isOldest() && span.sinceSecond() != 0)) {
-                                show(eventOf(change), change.second());
-                            }
-                        });
-        return Versions.reportGaps(call, reader);
+                stretch.versions()
+                        .read(
+                                KeyChoice.only(key),
+                                span,
+                                /* dated= */ true,
+                                change -> {
+                                    if (!span.beginsAfter(change)
+                                            && !(change.isOldest() && span.sinceSecond() != 0)) {
+                                        show(eventOf(change), change.second());
+                                    }
+                                });
+        return stretch.reportGaps(reader);
     }
 
     private Event eventOf(KeyChange change) {

@@ -7,14 +7,11 @@ import io.grpc.StatusRuntimeException;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.command.Invocation;
-import io.metastore.cli.etcdctl.kv.ClusterStore;
-import io.metastore.cli.etcdctl.kv.KeyPages;
-import io.metastore.cli.etcdctl.kv.KeyRange;
-import io.metastore.cli.etcdctl.versions.BackupVersions;
 import io.metastore.cli.etcdctl.versions.Versions;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Numbers;
+import io.metastore.input.Range;
 import io.metastore.text.ShellWord;
 import io.metastore.undo.kubectl.ObjectKind;
 import io.metastore.undo.kubectl.ObjectName;
@@ -29,7 +26,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Decides whether the arguments of a command name an object of Kubernetes, and which one. */
 public final class ObjectArguments {
@@ -42,12 +38,12 @@ public final class ObjectArguments {
     private static final Pattern KIND_AND_NAME = Pattern.compile("[A-Za-z][A-Za-z0-9.-]*/[^/]+");
 
     private final Invocation call;
-    private final @Nullable BackupVersions backup;
+    private final Versions versions;
     private final String prefix;
 
-    public ObjectArguments(Invocation call, @Nullable BackupVersions backup) {
-        this.call = call;
-        this.backup = backup;
+    public ObjectArguments(Versions versions) {
+        this.call = versions.call();
+        this.versions = versions;
         this.prefix =
                 call.arguments()
                         .text(ETCD_PREFIX.name())
@@ -72,7 +68,7 @@ public final class ObjectArguments {
         if (words.size() != 1
                 || !KIND_AND_NAME.matcher(words.get(0)).matches()
                 || !hasApiServer(prefix)
-                || isOfKeys(words.get(0), null)) {
+                || isOfKeys(words.get(0), versions.withoutBackup())) {
             return Optional.empty();
         }
         String word = words.get(0);
@@ -85,7 +81,7 @@ public final class ObjectArguments {
                     ShellWord.quote(word)
                             + " names no kind of Kubernetes, so it is taken for a key.");
         }
-        return found.filter(object -> backup == null || !isOfKeys(word, backup));
+        return found.filter(object -> versions.backup() == null || !isOfKeys(word, versions));
     }
 
     /** Reads {@code KIND/NAME} or {@code KIND}. */
@@ -110,8 +106,14 @@ public final class ObjectArguments {
                         + reference.path("name").asText());
     }
 
-    /** Whether the user can see that an API server has this prefix. */
+    /**
+     * Whether the user can see that an API server has this prefix. Without a cluster to ask, that
+     * of the flag has one.
+     */
     public boolean hasApiServer(String folder) {
+        if (!versions.hasCluster()) {
+            return folder.equals(prefix);
+        }
         var request =
                 RangeRequest.newBuilder()
                         .setKey(ByteString.copyFromUtf8(folder + "namespaces/kube-system"))
@@ -119,17 +121,17 @@ public final class ObjectArguments {
         return ifPermitted(() -> call.kv().range(request.build()).getCount() > 0);
     }
 
-    private boolean isOfKeys(String word, @Nullable BackupVersions source) {
+    private boolean isOfKeys(String word, Versions source) {
         KeyChoice keys = KeyChoice.below(Numbers.bytes(word));
         return ifPermitted(() -> hasExisted(keys, source))
                 // A user may have the permission for one key alone.
-                || (source == null
-                        && ifPermitted(() -> hasExisted(KeyChoice.only(keys.range().key()), null)));
+                || (source.backup() == null
+                        && ifPermitted(
+                                () -> hasExisted(KeyChoice.only(keys.range().key()), source)));
     }
 
-    private boolean hasExisted(KeyChoice keys, @Nullable BackupVersions source) {
-        var found =
-                new AtomicBoolean(new ClusterStore(call).keys(keys.range(), 0, false).hasNext());
+    private boolean hasExisted(KeyChoice keys, Versions source) {
+        var found = new AtomicBoolean(source.store().keys(keys.range(), 0, false).hasNext());
         if (!found.get()) {
             // The reader is told to want none of the keys, so that it keeps no values.
             Predicate<ByteString> notice =
@@ -137,15 +139,14 @@ public final class ObjectArguments {
                         found.compareAndSet(false, keys.wanted().test(key));
                         return false;
                     };
-            Versions.read(
-                    call,
-                    source,
-                    new KeyChoice(keys.range(), notice),
-                    VersionSpan.ALL,
-                    /* dated= */ false,
-                    change -> {});
+            source.read(
+                    new KeyChoice(keys.range(), notice), asked(), /* dated= */ false, change -> {});
         }
         return found.get();
+    }
+
+    private VersionSpan asked() {
+        return new VersionSpan(0, versions.sinceSecond(), VersionSpan.ALL.to());
     }
 
     private static boolean ifPermitted(BooleanSupplier question) {
@@ -192,13 +193,11 @@ public final class ObjectArguments {
                         found.put(name, kind);
                     }
                 };
-        new KeyPages(call.client(), KeyRange.prefix(folder), 0, false).forEachRemaining(consider);
+        versions.store().keys(Range.ofPrefix(folder), 0, true).forEachRemaining(consider);
         if (found.isEmpty()) {
-            Versions.read(
-                    call,
-                    backup,
+            versions.read(
                     KeyChoice.below(folder),
-                    VersionSpan.ALL,
+                    asked(),
                     /* dated= */ false,
                     change -> Optional.ofNullable(change.after()).ifPresent(consider));
         }

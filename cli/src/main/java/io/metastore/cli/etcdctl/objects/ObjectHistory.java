@@ -1,10 +1,11 @@
 package io.metastore.cli.etcdctl.objects;
 
+import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
-import io.metastore.cli.etcdctl.versions.BackupVersions;
+import io.metastore.cli.etcdctl.versions.Stretch;
 import io.metastore.cli.etcdctl.versions.Versions;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** The command {@code history} for an object, a kind or a namespace of Kubernetes. Used once. */
 public final class ObjectHistory {
@@ -38,13 +38,13 @@ public final class ObjectHistory {
                     ObjectArguments.ETCD_PREFIX);
 
     private final Invocation call;
-    private final @Nullable BackupVersions backup;
+    private final Versions versions;
     private final ObjectArguments names;
 
-    public ObjectHistory(Invocation call, @Nullable BackupVersions backup) {
-        this.call = call;
-        this.backup = backup;
-        this.names = new ObjectArguments(call, backup);
+    public ObjectHistory(Versions versions) {
+        this.call = versions.call();
+        this.versions = versions;
+        this.names = new ObjectArguments(versions);
     }
 
     /** Returns the exit code, or nothing if the command is about a key. */
@@ -98,15 +98,22 @@ public final class ObjectHistory {
 
     private int print(KeyChoice keys, String subject, boolean single) {
         call.output().requireOneOf("simple", "json");
-        VersionSpan span = Versions.spanOfFlags(call, backup);
-        var printer = new ChangePrinter(call, names.prefix(), span, single);
-        var reader = Versions.read(call, backup, keys, span, /* dated= */ true, printer::add);
-        boolean found = printer.finish();
-        int exitCode = Versions.reportGaps(call, reader);
+        boolean found = false;
+        boolean timeless = false;
+        int exitCode = ExitCode.OK;
+        for (Stretch stretch : Stretch.allOf(versions)) {
+            stretch.announce();
+            VersionSpan span = stretch.versions().span();
+            var printer = new ChangePrinter(call, names.prefix(), span, single);
+            var reader = stretch.versions().read(keys, span, /* dated= */ true, printer::add);
+            found |= printer.finish();
+            timeless |= versions.backup() == null && !reader.clusterHasTimes();
+            exitCode = Math.max(exitCode, stretch.reportGaps(reader));
+        }
         if (!found) {
             throw notFound(subject);
         }
-        if (backup == null && !reader.clusterHasTimes()) {
+        if (timeless) {
             call.note(
                     "etcd keeps no times, so these are from the objects, and a change without one may be of any age. A continuous backup has times: add --backup LOCATION.");
         }
@@ -149,25 +156,33 @@ public final class ObjectHistory {
      * deleted object.
      */
     private KeyValue chosenVersion(ObjectName object) {
-        long to = Versions.spanOfFlags(call, backup).to();
-        boolean newest = to == VersionSpan.ALL.to();
-        var last = new AtomicReference<KeyChange>();
-        var reader =
-                Versions.read(
-                        call,
-                        backup,
-                        KeyChoice.only(object.key()),
-                        new VersionSpan(newest ? 0 : to, 0, to),
-                        /* dated= */ false,
-                        last::set);
-        if (Versions.reportGaps(call, reader) != ExitCode.OK
-                || (!newest && reader.reached() < to)) {
-            throw new CommandFailure(
-                    "that version cannot be read; without -o yaml, history lists the known ones");
+        for (Stretch stretch : Lists.reverse(Stretch.allOf(versions))) {
+            long to = stretch.versions().span().to();
+            boolean newest = to == VersionSpan.ALL.to();
+            var last = new AtomicReference<KeyChange>();
+            var reader =
+                    stretch.versions()
+                            .read(
+                                    KeyChoice.only(object.key()),
+                                    new VersionSpan(newest ? 0 : to, 0, to),
+                                    /* dated= */ false,
+                                    last::set);
+            if (stretch.reportGaps(reader) != ExitCode.OK || (!newest && reader.reached() < to)) {
+                throw new CommandFailure(
+                        "that version cannot be read; without -o yaml, history lists the known ones");
+            }
+            if (last.get() != null || !newest) {
+                stretch.announce();
+                return Optional.ofNullable(last.get())
+                        .map(
+                                change ->
+                                        newest && change.after() == null
+                                                ? change.before()
+                                                : change.after())
+                        .orElseThrow(() -> notFound(object.arguments()));
+            }
         }
-        return Optional.ofNullable(last.get())
-                .map(change -> newest && change.after() == null ? change.before() : change.after())
-                .orElseThrow(() -> notFound(object.arguments()));
+        throw notFound(object.arguments());
     }
 
     private CommandFailure notFound(String subject) {

@@ -2,9 +2,7 @@ package io.metastore.cli.etcdctl.undo;
 
 import com.google.protobuf.ByteString;
 import io.metastore.cli.command.Invocation;
-import io.metastore.cli.etcdctl.kv.ClusterStore;
 import io.metastore.cli.etcdctl.objects.ObjectArguments;
-import io.metastore.cli.etcdctl.versions.BackupVersions;
 import io.metastore.cli.etcdctl.versions.Versions;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
@@ -20,12 +18,10 @@ import io.metastore.undo.actions.ActionSearch;
 import io.metastore.undo.actions.Filter;
 import io.metastore.undo.kubectl.ObjectName;
 import io.metastore.undo.store.Workspace;
-import io.metastore.undo.versions.ChangeLog;
 import io.metastore.undo.versions.KeyChange;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The flags and arguments by which people choose among changes. They are the same for {@code undo}
@@ -68,9 +64,9 @@ public final class ActionFlags {
                         && given.words().stream().allMatch(word -> word.contains("/")));
     }
 
-    static ActionFlags of(Invocation call, @Nullable BackupVersions backup) {
-        Arguments given = call.arguments();
-        var names = new ObjectArguments(call, backup);
+    static ActionFlags of(Versions versions) {
+        Arguments given = versions.call().arguments();
+        var names = new ObjectArguments(versions);
         List<String> namespaces = given.isGiven("namespace") ? given.texts("namespace") : List.of();
         boolean ofObjects =
                 !namespaces.isEmpty()
@@ -155,25 +151,26 @@ public final class ActionFlags {
                                                         == Query.Verdict.MATCHES);
     }
 
-    static ActionSearch search(
-            Invocation call, ByteString prefix, @Nullable BackupVersions backup) {
-        var log = new ChangeLog(new ClusterStore(call), Versions.bound(call, backup));
+    static ActionSearch search(Versions versions, ByteString prefix) {
         return new ActionSearch(
-                log,
+                versions.log(),
                 prefix,
-                new ObjectArguments(call, backup).prefix(),
-                Workspace.in(BackupFlags.workDirectory(call.arguments())));
+                new ObjectArguments(versions).prefix(),
+                Workspace.in(BackupFlags.workDirectory(versions.call().arguments())));
     }
 
     /** The command that takes back exactly this action. */
-    static String commandFor(Invocation call, Action action, ActionSearch search) {
+    static String commandFor(Versions versions, Action action, ActionSearch search) {
+        Arguments given = versions.call().arguments();
+        long timeline = given.isGiven("timeline") ? 0 : versions.timeline();
         return ControlCharacters.escaped(
-                "undo%s --action %s%s%s"
+                "undo%s --action %s%s%s%s"
                         .formatted(
                                 placeOf(action.folder(), search),
                                 action.pin(),
                                 action.housekeeping() ? " --housekeeping" : "",
-                                BackupFlags.toRepeat(call.arguments())));
+                                RepeatedFlags.of(versions.call()),
+                                timeline == 0 ? "" : " --timeline=" + timeline));
     }
 
     /** The argument that says where an action is. Those of the usual API server need none. */

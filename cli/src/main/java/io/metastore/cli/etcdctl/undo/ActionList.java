@@ -1,9 +1,10 @@
 package io.metastore.cli.etcdctl.undo;
 
+import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
-import io.metastore.cli.etcdctl.versions.BackupVersions;
+import io.metastore.cli.etcdctl.versions.Stretch;
 import io.metastore.cli.etcdctl.versions.Versions;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.output.LineAnswer;
@@ -15,6 +16,7 @@ import io.metastore.undo.kubectl.ObjectName;
 import io.metastore.undo.versions.VersionReader;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,22 +31,25 @@ public final class ActionList {
     private static final String COLUMNS = "%16s  %-26s  %s";
 
     private final Invocation call;
-    private final @Nullable BackupVersions backup;
+    private final Versions versions;
     private final ActionFlags flags;
-    private final ActionSearch search;
     private final int limit;
+    private final List<Action> shown = new ArrayList<>();
+    private final List<String> advice = new ArrayList<>();
 
-    public ActionList(Invocation call, @Nullable BackupVersions backup) {
+    /** How to see the actions that are left out; empty if none are. */
+    private String more = "";
+
+    public ActionList(Versions versions) {
+        this.call = versions.call();
         call.output().requireOneOf("simple", "json");
-        this.call = call;
-        this.backup = backup;
+        this.versions = versions;
         // All that has happened since a time is asked for.
         limit =
                 call.arguments().isGiven(TimeFlags.SINCE) && !call.arguments().isGiven("limit")
                         ? Integer.MAX_VALUE
                         : (int) call.arguments().number("limit", 1, LIMIT_MAX);
-        flags = ActionFlags.of(call, backup);
-        search = ActionFlags.search(call, flags.prefix, backup);
+        flags = ActionFlags.of(versions);
     }
 
     /**
@@ -54,68 +59,101 @@ public final class ActionList {
      *     own
      */
     public int print(boolean deletionsFirst) {
-        Predicate<Action> first = action -> !deletionsFirst || action.count().deleted() > 0;
-        ActionSearch.Listing found =
-                search.latest(
-                        flags.filter,
-                        Versions.spanOfFlags(call, backup),
-                        actions -> actions.stream().filter(first).count() > limit);
-        List<Action> shown =
-                Stream.of(first, first.negate())
-                        .flatMap(part -> found.wanted().stream().filter(part).limit(limit))
-                        .toList();
-        if (!shown.isEmpty() && call.output().isSimple()) {
-            call.output().line(COLUMNS.formatted("ACTION", "TIME", "WHAT"));
-        }
-        shown.forEach(this::print);
-        noteWhatIsMissing(found, shown);
-        if (!shown.isEmpty()) {
-            Action latest = shown.get(0);
-            call.note(
-                    "To take back action %d and nothing else, run: %s"
-                            .formatted(
-                                    latest.name(), ActionFlags.commandFor(call, latest, search)));
-            if (deletionsFirst && search.apiPrefix().isEmpty()) {
-                call.note(
-                        "To take back all changes since then too, add: --before " + latest.name());
+        int exitCode = ExitCode.OK;
+        List<Stretch> stretches = Lists.reverse(Stretch.allOf(versions));
+        for (int i = 0; i < stretches.size() && (more.isEmpty() || shown.size() < limit); i++) {
+            if (shown.size() >= limit) {
+                more = "The backup has an earlier timeline; --limit shows more.";
+            } else if (!print(stretches.get(i), deletionsFirst)) {
+                exitCode = ExitCode.FAILURE;
             }
         }
-        return found.coverage().damaged() ? ExitCode.FAILURE : ExitCode.OK;
-    }
-
-    private void noteWhatIsMissing(ActionSearch.Listing found, List<Action> shown) {
-        boolean more = !found.whole() || shown.size() < found.wanted().size();
-        if (more) {
-            call.note("There are older actions; --limit shows more.");
-        }
-        for (VersionReader.Gap gap : found.coverage().gaps()) {
-            if (!more || gap.upTo() > shown.stream().mapToLong(Action::name).min().orElse(0)) {
-                String which =
-                        gap.after() == 0 || backup == null
-                                ? "up to"
-                                : "from revision %d to".formatted(gap.after() + 1);
-                call.note(
-                        "The changes %s revision %d are compacted. %s"
-                                .formatted(
-                                        which,
-                                        gap.upTo(),
-                                        new History(call, flags.prefix, backup).backupAdvice()));
-            }
+        if (!more.isEmpty()) {
+            call.note(more);
         }
         if (shown.isEmpty()) {
-            call.note(
-                    "No actions were found%s. A leading / counts, and --housekeeping shows more."
-                            .formatted(found.coverage().gaps().isEmpty() ? "" : " after that"));
+            call.note("No actions were found. A leading / counts, and --housekeeping shows more.");
         } else if (shown.stream().anyMatch(action -> action.first().second() == 0)) {
             call.note(
                     "Where there are no times, only close revisions tell what belongs together, so a row may have several commands."
-                            + (backup == null
+                            + (versions.backup() == null
                                     ? " etcd keeps none, but its continuous backup does: add --backup LOCATION."
                                     : ""));
         }
+        advice.forEach(call::note);
+        return exitCode;
     }
 
-    private void print(Action action) {
+    /** Returns whether all of the backup that it needs could be read. */
+    private boolean print(Stretch stretch, boolean deletionsFirst) {
+        ActionSearch search = ActionFlags.search(stretch.versions(), flags.prefix);
+        Predicate<Action> first = action -> !deletionsFirst || action.count().deleted() > 0;
+        int room = limit - shown.size();
+        ActionSearch.Listing found =
+                search.latest(
+                        flags.filter,
+                        stretch.versions().span(),
+                        actions -> actions.stream().filter(first).count() > room);
+        List<Action> rows =
+                Stream.of(first, first.negate())
+                        .flatMap(part -> found.wanted().stream().filter(part).limit(room))
+                        .toList();
+        stretch.announce();
+        if (!rows.isEmpty() && call.output().isSimple()) {
+            call.output().line(COLUMNS.formatted("ACTION", "TIME", "WHAT"));
+        }
+        rows.forEach(action -> print(action, stretch.versions(), search));
+        if (shown.isEmpty() && !rows.isEmpty()) {
+            advise(rows.get(0), stretch.versions(), search, deletionsFirst);
+        }
+        shown.addAll(rows);
+        if (rows.size() < found.wanted().size()) {
+            more = "There are older actions; --limit shows more.";
+        } else if (!found.whole()) {
+            more = "There may be older actions; --since shows all from a time on.";
+        }
+        long oldest = more.isEmpty() ? 0 : rows.stream().mapToLong(Action::name).min().orElse(0);
+        for (VersionReader.Gap gap : stretch.missing(found.coverage().gaps())) {
+            if (gap.upTo() > oldest) {
+                noteMissing(gap, stretch.versions());
+            }
+        }
+        return !found.coverage().damaged();
+    }
+
+    private void advise(
+            Action latest, Versions source, ActionSearch search, boolean deletionsFirst) {
+        if (!versions.hasCluster()) {
+            advice.add(
+                    "To restore the cluster to just before action %d, give the restore: --before %d --timeline %d"
+                            .formatted(latest.name(), latest.name(), source.timeline()));
+            return;
+        }
+        advice.add(
+                "To take back action %d and nothing else, run: %s"
+                        .formatted(latest.name(), ActionFlags.commandFor(source, latest, search)));
+        if (deletionsFirst && search.apiPrefix().isEmpty() && source.hasCluster()) {
+            advice.add(
+                    "To take back all changes since then too, repeat this command and add: --before "
+                            + latest.name());
+        }
+    }
+
+    private void noteMissing(VersionReader.Gap gap, Versions source) {
+        String which =
+                gap.after() == 0 || source.backup() == null
+                        ? "up to"
+                        : "from revision %d to".formatted(gap.after() + 1);
+        boolean backupIsOfAnother = source.backup() == null && versions.backup() != null;
+        String remedy =
+                backupIsOfAnother || !source.hasCluster()
+                        ? ""
+                        : " " + new History(call, flags.prefix, source.backup()).backupAdvice();
+        String why = (source.hasCluster() ? "are compacted." : "are not in the backup.") + remedy;
+        call.note("The changes %s revision %d %s".formatted(which, gap.upTo(), why));
+    }
+
+    private void print(Action action, Versions source, ActionSearch search) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("type", action.count().deleted() > 0 ? "delete" : "put");
         fields.put("revision", action.name());
@@ -139,7 +177,7 @@ public final class ActionList {
         fields.put("changed", action.count().changed());
         fields.put("created", action.count().created());
         fields.put("namespaces", String.join(",", action.namespaces()));
-        fields.put("command", ActionFlags.commandFor(call, action, search));
+        fields.put("command", ActionFlags.commandFor(source, action, search));
         call.print(new LineAnswer(line(action), ByteString.EMPTY, fields));
     }
 

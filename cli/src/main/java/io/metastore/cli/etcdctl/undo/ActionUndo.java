@@ -55,10 +55,12 @@ final class ActionUndo {
 
     private final Invocation call;
     private final @Nullable Backups backups;
+    private final Versions versions;
 
     ActionUndo(Invocation call, @Nullable Backups backups) {
         this.call = call;
         this.backups = backups;
+        this.versions = new Versions(call, backups);
     }
 
     /** Whether the flags name what is taken back. */
@@ -114,7 +116,7 @@ final class ActionUndo {
         }
         long first = Collections.min(pins.keySet());
         ByteString prefix = prefixAround(pins.keySet());
-        ActionSearch search = ActionFlags.search(call, prefix, backups);
+        ActionSearch search = ActionFlags.search(versions, prefix);
         ActionSearch.Listing found = search.named(pins, call.arguments().isOn("housekeeping"));
         for (Action action : Lists.reverse(found.wanted())) {
             call.note("Action " + ActionList.line(action).strip());
@@ -158,7 +160,7 @@ final class ActionUndo {
         Revisions revisions =
                 parse("revisions", String.join(",", call.arguments().texts("revisions")));
         ByteString prefix = prefixAround(List.of(revisions.first(), revisions.last()));
-        ActionSearch search = ActionFlags.search(call, prefix, backups);
+        ActionSearch search = ActionFlags.search(versions, prefix);
         return takeBack(
                 search.reversalOf(
                         new Choice(revisions, key -> key.startsWith(prefix)), revisions.first()),
@@ -172,22 +174,19 @@ final class ActionUndo {
         if (points.size() != 1) {
             throw CommandFailure.arguments("undo needs one time, or one revision above 0");
         }
-        ActionFlags flags = ActionFlags.of(call, backups);
-        long first = Versions.revisionOf(call, points.get(0), backups) + 1;
-        long last =
-                Versions.until(call)
-                        .map(point -> Versions.revisionOf(call, point, backups))
-                        .orElse(Long.MAX_VALUE);
+        ActionFlags flags = ActionFlags.of(versions);
+        long first = versions.revisionOf(points.get(0)) + 1;
+        long last = Versions.until(call).map(versions::revisionOf).orElse(Long.MAX_VALUE);
         if (first < 2 || last < first) {
             throw CommandFailure.arguments(
                     "the changes must begin after revision 1, and --until must not be before them");
         }
-        ActionSearch search = ActionFlags.search(call, flags.prefix, backups);
+        ActionSearch search = ActionFlags.search(versions, flags.prefix);
         boolean onlyDeleted = call.arguments().isOn("only-deleted");
         Filter filter = onlyDeleted ? flags.filter.and(Filter::deletes) : flags.filter;
         if (onlyDeleted && !call.arguments().isGiven(Versions.UNTIL.name())) {
             ActionsSince.requireOne(
-                    call,
+                    versions,
                     search,
                     search.since(filter, new VersionSpan(first - 1, 0, last), change -> {})
                             .wanted());
@@ -215,7 +214,7 @@ final class ActionUndo {
             return call.arguments().prefix();
         }
         var store = new ClusterStore(call);
-        var names = new ObjectArguments(call, backups);
+        var names = new ObjectArguments(versions);
         try {
             Set<ByteString> folders =
                     revisions.stream()

@@ -2,7 +2,7 @@ package io.metastore.cli.etcdctl.undo;
 
 import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
-import io.metastore.cli.command.Invocation;
+import io.metastore.cli.etcdctl.versions.Versions;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.text.ControlCharacters;
 import io.metastore.undo.actions.Action;
@@ -35,7 +35,7 @@ final class ActionsSince {
      * @param single whether to refuse a plan that brings back the deletions of several
      */
     static Function<ByteString, String> headings(
-            Invocation call,
+            Versions versions,
             ActionSearch search,
             VersionSpan span,
             Plan plan,
@@ -69,7 +69,7 @@ final class ActionsSince {
                         .all();
         if (single) {
             requireOne(
-                    call,
+                    versions,
                     search,
                     all.stream()
                             .filter(
@@ -94,7 +94,7 @@ final class ActionsSince {
     }
 
     /** Whoever takes back an accident must not bring back what was deleted on purpose since. */
-    static void requireOne(Invocation call, ActionSearch search, List<Action> deleting) {
+    static void requireOne(Versions versions, ActionSearch search, List<Action> deleting) {
         if (deleting.size() > 1) {
             String commands =
                     Lists.reverse(deleting).stream()
@@ -104,7 +104,7 @@ final class ActionsSince {
                                             "  %s  # %s%n"
                                                     .formatted(
                                                             ActionFlags.commandFor(
-                                                                    call, action, search),
+                                                                    versions, action, search),
                                                             ControlCharacters.escaped(
                                                                     action.what())))
                             .collect(Collectors.joining());

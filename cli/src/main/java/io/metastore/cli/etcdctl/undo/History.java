@@ -86,13 +86,8 @@ final class History {
             ByteString key, VersionSpan span, @Nullable BackupVersions source) {
         var deletions = new Deletions();
         ofOtherLineage =
-                !Versions.read(
-                                call,
-                                source,
-                                KeyChoice.only(key),
-                                span,
-                                /* dated= */ false,
-                                deletions::add)
+                !new Versions(call, source)
+                        .read(KeyChoice.only(key), span, /* dated= */ false, deletions::add)
                         .includesCluster();
         return deletions.last().filter(deletion -> deletion.intactUntil() > 0);
     }

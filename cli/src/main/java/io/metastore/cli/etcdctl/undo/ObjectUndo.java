@@ -7,8 +7,8 @@ import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.Point;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
 import io.metastore.cli.etcdctl.objects.ObjectArguments;
+import io.metastore.cli.etcdctl.versions.Versions;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.tool.BackupFlags;
 import io.metastore.text.ControlCharacters;
 import io.metastore.text.ShellWord;
 import io.metastore.undo.kubectl.ObjectContent;
@@ -104,7 +104,7 @@ final class ObjectUndo {
             throw new CommandFailure(
                     "nothing was changed, because its namespace is deleted. First run: undo "
                             + argumentsOf(object.namespaceKey())
-                            + BackupFlags.toRepeat(call.arguments()));
+                            + RepeatedFlags.of(call));
         }
         requireOwner(then);
         var ownership = new Ownership(object, past);
@@ -187,7 +187,10 @@ final class ObjectUndo {
         ObjectName deleted = null;
         for (JsonNode reference :
                 ObjectContent.of(then.getValue()).json().at("/metadata/ownerReferences")) {
-            ObjectName owner = new ObjectArguments(call, backups).ofOwner(reference).orElse(null);
+            ObjectName owner =
+                    new ObjectArguments(new Versions(call, backups))
+                            .ofOwner(reference)
+                            .orElse(null);
             if (owner == null || mayLiveAs(owner, reference.path("uid").asText())) {
                 call.terminal()
                         .alert(
@@ -201,7 +204,7 @@ final class ObjectUndo {
             throw new CommandFailure(
                     "nothing was changed, because its owner is deleted, and Kubernetes would delete it again (--override owner). Run: undo "
                             + ControlCharacters.escaped(deleted.arguments())
-                            + BackupFlags.toRepeat(call.arguments()));
+                            + RepeatedFlags.of(call));
         }
     }
 

@@ -224,11 +224,12 @@ If the quota is full, raise it and run metastore alarm disarm.""";
                             ? "--revisions " + made
                             : "--before %d --until %d".formatted(made.first(), made.last());
             call.note(
-                    "To take this back, run: undo %s %s"
+                    "To take this back, run: undo %s %s%s"
                             .formatted(
                                     ControlCharacters.escaped(
                                             ShellWord.quote(prefix.toStringUtf8())),
-                                    which));
+                                    which,
+                                    RepeatedFlags.of(call)));
         }
     }
 

@@ -65,7 +65,7 @@ Neither does a deleted object, such as deployment/web. It comes back with what i
     private UndoCommand(Invocation call, @Nullable Backups backups) {
         this.call = call;
         this.backups = backups;
-        var names = new ObjectArguments(call, this.backups);
+        var names = new ObjectArguments(new Versions(call, backups));
 
         ObjectName named = names.unlessKey().orElse(null);
         if (named != null) {
@@ -168,7 +168,7 @@ Neither does a deleted object, such as deployment/web. It comes back with what i
             throw CommandFailure.arguments(
                     "--yes needs --action, or --before with a time or a revision");
         }
-        return new ActionList(call, backups).print(/* deletionsFirst= */ true);
+        return new ActionList(Versions.evenIfLost(call, backups)).print(/* deletionsFirst= */ true);
     }
 
     private int run() {
@@ -299,8 +299,9 @@ Neither does a deleted object, such as deployment/web. It comes back with what i
         boolean single =
                 call.arguments().isOn("only-deleted")
                         && !call.arguments().isGiven(Versions.UNTIL.name());
+        var versions = new Versions(call, backups);
         return ActionsSince.headings(
-                call, ActionFlags.search(call, prefix, backups), since, plan, scope, single);
+                versions, ActionFlags.search(versions, prefix), since, plan, scope, single);
     }
 
     private boolean isBack(ByteString key, Past past) {

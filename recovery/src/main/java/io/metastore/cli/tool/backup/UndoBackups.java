@@ -1,5 +1,6 @@
 package io.metastore.cli.tool.backup;
 
+import com.google.common.collect.Iterables;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.admin.AdminGrpc;
@@ -10,11 +11,13 @@ import io.metastore.api.etcdserverpb.MemberListRequest;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.Point;
 import io.metastore.cli.etcdctl.undo.Backups;
+import io.metastore.cli.etcdctl.versions.BackupVersions.Timeline;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.snapshot.LocationOptions;
 import io.metastore.cli.tool.snapshot.WorkOption;
 import io.metastore.continuous.Catalog;
+import io.metastore.continuous.PointSearch;
 import io.metastore.continuous.Replay;
 import io.metastore.continuous.RestorePoint;
 import io.metastore.continuous.WorkDirectory;
@@ -25,13 +28,19 @@ import io.metastore.undo.store.Past;
 import io.metastore.undo.versions.VersionReader;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 
 /** The continuous backup of {@code undo} and {@code history}. */
 public final class UndoBackups implements Backups {
 
     private boolean noted;
+    private @Nullable List<Timeline> timelines;
+    private @Nullable Boolean continued;
 
     private <T> T use(Invocation call, LocationOptions.Reading<T> use) {
         var options = new LocationOptions(call.arguments());
@@ -48,19 +57,86 @@ public final class UndoBackups implements Backups {
     }
 
     @Override
-    public void readVersions(Invocation call, VersionReader reader) {
+    public void readVersions(Invocation call, long timeline, VersionReader reader) {
         var unused =
                 use(
                         call,
                         catalog -> {
-                            new VersionScan(call, reader).read(catalog, isOwn(call));
+                            long number =
+                                    new PointSearch(catalog, timeline)
+                                            .newest()
+                                            .chapter()
+                                            .getTimeline();
+                            if (reader.includesCluster()
+                                    && (number != catalog.head().header().getTimeline()
+                                            || !isContinued(call))) {
+                                reader.leaveClusterOut();
+                                call.terminal()
+                                        .alert(
+                                                "Only the backup is read, because it is of another cluster or tenant, or of this one before it was restored.");
+                            }
+                            if (reader.needsBackup()) {
+                                new VersionScan(call, reader).read(catalog, number);
+                            }
                             return true;
                         });
     }
 
     @Override
-    public long revisionAt(Invocation call, Instant second) {
-        var wanted = new PointOptions(new Point(0, second), call.arguments().number("timeline"));
+    public List<Timeline> timelines(Invocation call) {
+        if (timelines == null) {
+            timelines = use(call, UndoBackups::timelinesOf);
+        }
+        return timelines;
+    }
+
+    private static List<Timeline> timelinesOf(Catalog catalog) {
+        // It explains why there is none.
+        var unused = new PointSearch(catalog, 0);
+        Map<Long, Timeline> all = new TreeMap<>();
+        for (SegmentHeader chapter : catalog.chapters()) {
+            var own =
+                    new Timeline(
+                            chapter.getTimeline(),
+                            chapter.getBase().getRevision(),
+                            RestorePoint.secondOf(chapter.getFirstMark().getTimeMillis()),
+                            RestorePoint.secondOf(chapter.getLastMark().getTimeMillis()));
+            all.merge(
+                    own.number(),
+                    own,
+                    (earlier, later) ->
+                            new Timeline(
+                                    own.number(),
+                                    earlier.firstRevision(),
+                                    earlier.first(),
+                                    later.last()));
+        }
+        return List.copyOf(all.values());
+    }
+
+    @Override
+    public boolean isContinued(Invocation call) {
+        if (continued == null) {
+            continued =
+                    use(
+                            call,
+                            catalog -> {
+                                SegmentHeader newest =
+                                        Iterables.getLast(
+                                                catalog.chapters(),
+                                                SegmentHeader.getDefaultInstance());
+                                return newest.getTimeline() == catalog.head().header().getTimeline()
+                                        && isOwn(call).test(newest)
+                                        && newest.getPosition().getRevision()
+                                                <= call.client().status().getHeader().getRevision();
+                            });
+        }
+        return continued;
+    }
+
+    @Override
+    public long revisionAt(Invocation call, long timeline, Instant second) {
+        var wanted = new PointOptions(new Point(0, second), timeline);
         return use(call, catalog -> wanted.find(catalog, call.context().terminal()).revision());
     }
 

@@ -6,7 +6,6 @@ import io.metastore.cli.command.Invocation;
 import io.metastore.cli.tool.snapshot.WorkOption;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.KeyScan;
-import io.metastore.continuous.PointSearch;
 import io.metastore.continuous.WorkDirectory;
 import io.metastore.feed.Base;
 import io.metastore.feed.SegmentHeader;
@@ -15,7 +14,6 @@ import io.metastore.undo.versions.VersionSpan;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
-import java.util.function.Predicate;
 
 /**
  * Gives a {@link VersionReader} what a backup has, from the last base before its span on. Used
@@ -33,18 +31,7 @@ final class VersionScan implements KeyScan.Findings {
         this.span = reader.span();
     }
 
-    void read(Catalog catalog, Predicate<SegmentHeader> isOwn) throws IOException {
-        SegmentHeader newest =
-                new PointSearch(catalog, call.arguments().number("timeline")).newest().chapter();
-        long timeline = newest.getTimeline();
-        if (!isOwn.test(newest)
-                || timeline != catalog.head().header().getTimeline()
-                || newest.getPosition().getRevision() > reader.currentRevision()) {
-            reader.leaveClusterOut();
-            call.terminal()
-                    .alert(
-                            "Only the backup is read, because it is of another cluster or tenant, or of this one before it was restored.");
-        }
+    void read(Catalog catalog, long timeline) throws IOException {
         List<SegmentHeader> chapters =
                 catalog.chapters().stream()
                         .filter(chapter -> chapter.getTimeline() == timeline)
@@ -61,15 +48,16 @@ final class VersionScan implements KeyScan.Findings {
                 coversStart = true;
             }
         }
-        if (!coversStart && catalog.chapters().get(0).getTimeline() < timeline) {
-            call.note(
-                    "This is timeline %d of the backup; --timeline chooses an earlier one."
-                            .formatted(timeline));
-        }
+
         try (WorkDirectory room = WorkOption.open(call.arguments())) {
             new KeyScan(catalog.location(), reader::wants, room.path(), this)
                     .read(chapters.subList(first, chapters.size()), span.to());
         }
+    }
+
+    @Override
+    public KeyValue kept(KeyValue version) {
+        return reader.kept(version);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.metastore.benchmarks;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.Event;
 import io.metastore.api.mvccpb.KeyValue;
@@ -17,6 +19,7 @@ import io.metastore.feed.Changes;
 import io.metastore.feed.Position;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.mvcc.WriteTxn;
+import io.metastore.undo.objects.StoredObject;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -25,32 +28,40 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.zip.GZIPInputStream;
 
 /**
- * Writes a day of a continuous backup with the agent's own classes and a simulated clock, for
- * backup-history.sh. At scale 1, the base has 2,000 recorded pods, each segment of five seconds one
- * more version, and the deployment shop/web changes each hour.
+ * Writes a continuous backup of recorded pods with the agent's own classes and a simulated clock,
+ * for backup-history.sh.
  */
-public final class DayOfBackup {
+public final class MadeUpBackup {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
     private static final int SEGMENTS = 17_280;
     private static final int SEGMENTS_PER_HOUR = 720;
+    private static final int VERSIONS_PER_LIFE = 10;
+    private static final int BUSY_PODS = 20_000;
+    private static final int BUSY_CHANGES_PER_SECOND = 50;
+    private static final int APPLIED_OBJECTS = 28;
 
     private final MemoryEngine engine = new MemoryEngine();
     private final Map<String, KeyValue> latest = new HashMap<>();
-    private final Instant start = Instant.now().minus(Duration.ofDays(1));
+
     private final List<ByteString> recorded = new ArrayList<>();
     private final Path work;
     private final Location location;
     private final SegmentWriter writer;
     private long revision;
 
-    private DayOfBackup(Path work, Path recording) throws IOException {
+    private MadeUpBackup(Path work, Path recording) throws IOException {
         this.work = work;
         location =
                 Location.create(
@@ -71,14 +82,79 @@ public final class DayOfBackup {
     }
 
     /**
-     * Takes the directory that has the key and gets the backup, the recorded pods, and the scale.
+     * Takes the directory that has the key and gets the backup, the recorded pods, and "day SCALE"
+     * or "busy MINUTES".
      */
     public static void main(String[] arguments) throws IOException {
-        new DayOfBackup(Path.of(arguments[0]), Path.of(arguments[1]))
-                .write(Integer.parseInt(arguments[2]));
+        var backup = new MadeUpBackup(Path.of(arguments[0]), Path.of(arguments[1]));
+        int size = Integer.parseInt(arguments[3]);
+        if (arguments[2].equals("day")) {
+            backup.writeDay(size);
+        } else {
+            backup.writeBusy(Duration.ofMinutes(size));
+        }
     }
 
-    private void write(int scale) throws IOException {
+    /**
+     * Each change is the next version of a pod, or its deletion, after which another takes its
+     * place. Every ten minutes, somebody applies some deployments.
+     */
+    private void writeBusy(Duration length) throws IOException {
+        Instant start = Instant.now().minus(length);
+        List<String> uids =
+                recorded.stream()
+                        .map(pod -> Objects.requireNonNull(StoredObject.of(pod, 0)).uid())
+                        .toList();
+        writeBase(BUSY_PODS);
+        long baseRevision = revision;
+        long[] pods = LongStream.range(0, BUSY_PODS).toArray();
+        int[] ages =
+                IntStream.range(0, BUSY_PODS).map(place -> place % VERSIONS_PER_LIFE).toArray();
+        var chance = new Random(1);
+        for (long second = 0; second < length.toSeconds(); second++) {
+            add(Changes.newBuilder().setTimeMillis(start.plusSeconds(second).toEpochMilli()));
+            for (int i = 0; i < BUSY_CHANGES_PER_SECOND; i++) {
+                int place = chance.nextInt(BUSY_PODS);
+                if (++ages[place] == VERSIONS_PER_LIFE) {
+                    delete(podKey(pods[place]));
+                    pods[place] += BUSY_PODS;
+                    ages[place] = -1;
+                } else {
+                    int version =
+                            (int)
+                                    ((pods[place] * VERSIONS_PER_LIFE + ages[place])
+                                            % recorded.size());
+                    String value =
+                            recorded.get(version)
+                                    .toString(ISO_8859_1)
+                                    .replace(
+                                            uids.get(version), new UUID(0, pods[place]).toString());
+                    put(podKey(pods[place]), ByteString.copyFrom(value, ISO_8859_1));
+                }
+            }
+            for (int i = 0; second % 600 == 300 && i < APPLIED_OBJECTS; i++) {
+                String applied =
+"""
+{"apiVersion":"apps/v1","kind":"Deployment","metadata":{"uid":"web-%d","managedFields":[{"manager":"kubectl","time":"%s"}]},"spec":{"replicas":%d}}""";
+                put(
+                        "/registry/deployments/shop/web-" + i,
+                        ByteString.copyFromUtf8(
+                                applied.formatted(
+                                        i,
+                                        start.plusSeconds(second).truncatedTo(ChronoUnit.SECONDS),
+                                        second)));
+            }
+        }
+        add(Changes.newBuilder().setTimeMillis(start.plus(length).toEpochMilli()));
+        System.out.printf("%d keys in the base, %d changes%n", BUSY_PODS, revision - baseRevision);
+    }
+
+    /**
+     * At scale 1, the base has 2,000 pods, each segment of five seconds one more version, and the
+     * deployment shop/web changes each hour.
+     */
+    private void writeDay(int scale) throws IOException {
+        Instant start = Instant.now().minus(Duration.ofDays(1));
         int pods = 2_000 * scale;
         writeBase(pods);
         long baseRevision = revision;
@@ -152,6 +228,17 @@ public final class DayOfBackup {
                         .build();
         latest.put(key, after);
         add(Changes.newBuilder().addEvents(Event.newBuilder().setKv(after)));
+    }
+
+    private void delete(String key) throws IOException {
+        latest.remove(key);
+        var gone =
+                KeyValue.newBuilder()
+                        .setKey(ByteString.copyFromUtf8(key))
+                        .setModRevision(++revision);
+        add(
+                Changes.newBuilder()
+                        .addEvents(Event.newBuilder().setType(Event.EventType.DELETE).setKv(gone)));
     }
 
     private void add(Changes.Builder step) throws IOException {
