@@ -21,14 +21,14 @@ class OnCall:
     def __init__(self, options, cases):
         self.options = options
         self.cases = cases
-        listed = self.metastore("list", "history", "-A", "--since=1h", "--write-out=json")
+        backup = [f"--backup={options.directory}/backup"] if options.backup else []
+        listed = self.metastore("list", "history", "-A", "--since=1h", "--write-out=json", *backup)
         if listed.returncode != 0:
             raise Failure(f"there is no list: {listed.stderr}")
         self.rows = [json.loads(line) for line in listed.stdout.splitlines()]
 
     def metastore(self, log, *arguments):
-        backup = [f"--backup={self.options.directory}/backup"] if self.options.backup else []
-        command = [self.options.launcher, *arguments, *backup]
+        command = [self.options.launcher, *arguments]
         result = subprocess.run(command, input="", capture_output=True, text=True, timeout=PATIENCE_SECONDS, check=False)
         with open(self.options.directory / f"{log}.log", "a") as file:
             file.write(f"$ {shlex.join(command)}\n{result.stdout}{result.stderr}")

@@ -13,7 +13,7 @@ public record Choice(Revisions revisions, Predicate<ByteString> keys) {
 
     /**
      * What the user is asked about some actions. A change that is certainly part of one is no
-     * question.
+     * question. Of several changes of a key, the last one tells what has become of it.
      */
     public static List<Answers.Question> questionsOf(List<Action> actions) {
         return doubtsOf(actions).stream()
@@ -21,7 +21,7 @@ public record Choice(Revisions revisions, Predicate<ByteString> keys) {
                         Collectors.toMap(
                                 doubt -> doubt.question().key(),
                                 Action.Doubt::question,
-                                (first, later) -> first,
+                                (first, later) -> later,
                                 LinkedHashMap::new))
                 .values()
                 .stream()

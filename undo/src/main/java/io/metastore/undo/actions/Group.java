@@ -7,12 +7,15 @@ import io.metastore.undo.plan.Answers;
 import io.metastore.undo.store.Revisions;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The deeds of one action, while {@link Groups} collects them. Used by one thread. */
@@ -39,6 +42,9 @@ final class Group {
     private When ended;
     private When settled;
 
+    /** Those at which its deeds began, as far as they count for these times. */
+    private final NavigableSet<Long> ownRevisions = new TreeSet<>();
+
     Group(String manager, HelmRuns.@Nullable Run helm, List<Deed> deeds) {
         this.manager = manager;
         this.helm = helm;
@@ -54,6 +60,7 @@ final class Group {
     }
 
     private void stretch(Deed deed) {
+        ownRevisions.add(deed.first.revision());
         begun = Collections.min(List.of(begun, deed.first));
         ended = Collections.max(List.of(ended, deed.first));
         settled = Collections.max(List.of(settled, deed.last));
@@ -89,6 +96,7 @@ final class Group {
         List<Deed> certain = deeds.stream().filter(deed -> !doubted.contains(deed)).toList();
         if (!certain.isEmpty()) {
             begun = ended = settled = certain.get(0).first;
+            ownRevisions.clear();
             certain.forEach(this::stretch);
         }
     }
@@ -108,9 +116,20 @@ final class Group {
         return isNear(deed) && When.Pause.OF_BURSTS.joins(deed.first, begun);
     }
 
-    /** Whether no pause at all lies between a deed and this group. */
-    boolean touches(Deed deed) {
-        return mayHave(deed) && When.Pause.OF_BURSTS.joins(ended, deed.first);
+    /**
+     * The nearest to a deed first, and of two the one before it. Unlike their sizes, that does not
+     * depend on how much of the history is read.
+     */
+    static Comparator<Group> byDistanceTo(Deed deed) {
+        long revision = deed.first.revision();
+        return Comparator.comparingLong(
+                group -> {
+                    Long before = group.ownRevisions.floor(revision);
+                    Long after = group.ownRevisions.ceiling(revision);
+                    return Math.min(
+                            before == null ? Long.MAX_VALUE : 2 * (revision - before),
+                            after == null ? Long.MAX_VALUE : 2 * (after - revision) + 1);
+                });
     }
 
     Action toAction(ByteString prefix, boolean housekeeping) {

@@ -86,7 +86,7 @@ final class Groups {
                         .filter(group -> group.helm == null && group.isNear(deletion))
                         .filter(group -> deletion.evidence.managers().contains(group.manager))
                         .filter(group -> group.deeds.stream().anyMatch(one -> leads(one, deletion)))
-                        .findFirst();
+                        .min(Group.byDistanceTo(deletion));
         apply.ifPresent(group -> group.add(deletion));
         return apply.isPresent();
     }
@@ -126,8 +126,8 @@ final class Groups {
     }
 
     /**
-     * What cannot be read, or names no manager, joins one action of its seconds, and is a doubt of
-     * each.
+     * What cannot be read, or names no manager, joins the nearest action of its seconds, and is a
+     * doubt of each.
      */
     private void placeUnknown(Deed deed) {
         List<Group> near = groups.stream().filter(group -> group.isNear(deed)).toList();
@@ -138,13 +138,8 @@ final class Groups {
                         () -> groups.add(new Group("", null, List.of(deed))));
     }
 
-    /** The largest one at the very time of a deed, or else the largest one that may have it. */
     private static Optional<Group> hostOf(Deed deed, Stream<Group> candidates) {
-        return candidates
-                .filter(group -> group.mayHave(deed))
-                .max(
-                        Comparator.comparing((Group group) -> group.touches(deed))
-                                .thenComparingLong(group -> group.weight));
+        return candidates.filter(group -> group.mayHave(deed)).min(Group.byDistanceTo(deed));
     }
 
     private void report(Group group, boolean housekeeping, BiConsumer<Action, Boolean> found) {

@@ -12,6 +12,7 @@ import io.metastore.undo.plan.Answers;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -110,6 +111,28 @@ final class ObjectActionsTest {
         assertThat(scene.search("").named(Map.of(name, 0L), false).wanted().get(0).doubts())
                 .singleElement()
                 .matches(doubt -> doubt.question().reason().contains("lacks the label app=shop"));
+    }
+
+    @Test
+    void the_action_of_an_encrypted_object_does_not_depend_on_how_much_is_read() {
+        scene.store.put(Scene.PREFIX + "secrets/a/card", Samples.encrypted("one"));
+        scene.create("configmaps/b/old", "colleague", "");
+        scene.later();
+        IntStream.range(0, 1_100).forEach(i -> scene.store.put("/other", "" + i));
+        scene.later();
+        long name = scene.create("configmaps/a/1", APPLY, "");
+        scene.store.put(Scene.PREFIX + "secrets/a/card", Samples.encrypted("one") + "marked");
+        scene.create("configmaps/b/1", "colleague", "");
+        scene.delete("secrets/a/card");
+
+        assertThat(scene.actionsAfter(1, Scene.PREFIX))
+                .extracting(Action::pin)
+                .endsWith(
+                        "%d..%d".formatted(name, name + 1), "%d..%d".formatted(name + 2, name + 3));
+        List<Action> named = scene.search("").named(Map.of(name, name + 1), false).wanted();
+        assertThat(Choice.questionsOf(named))
+                .singleElement()
+                .matches(question -> question.reason().startsWith("it was deleted"));
     }
 
     @Test
