@@ -45,7 +45,7 @@ if [[ ${1:-object} == object ]]; then
     done
 fi
 if [[ ${1:-actions} == actions ]]; then
-    store_kill 1
+    store_kill 0
     for minutes in 15 60 420; do
         # Writing takes minutes, in which the hour must not move on.
         since=$(date -u -d '1 hour ago' +%FT%TZ)

@@ -35,6 +35,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.UUID;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.zip.GZIPInputStream;
@@ -56,6 +58,7 @@ public final class MadeUpBackup {
     private final Map<String, KeyValue> latest = new HashMap<>();
 
     private final List<ByteString> recorded = new ArrayList<>();
+    private final Map<ByteString, String> uids = new HashMap<>();
     private final Path work;
     private final Location location;
     private final SegmentWriter writer;
@@ -101,11 +104,7 @@ public final class MadeUpBackup {
      */
     private void writeBusy(Duration length) throws IOException {
         Instant start = Instant.now().minus(length);
-        List<String> uids =
-                recorded.stream()
-                        .map(pod -> Objects.requireNonNull(StoredObject.of(pod, 0)).uid())
-                        .toList();
-        writeBase(BUSY_PODS);
+        writeBase(BUSY_PODS, place -> podWithOwnUid(place, place % VERSIONS_PER_LIFE));
         long baseRevision = revision;
         long[] pods = LongStream.range(0, BUSY_PODS).toArray();
         int[] ages =
@@ -120,16 +119,7 @@ public final class MadeUpBackup {
                     pods[place] += BUSY_PODS;
                     ages[place] = -1;
                 } else {
-                    int version =
-                            (int)
-                                    ((pods[place] * VERSIONS_PER_LIFE + ages[place])
-                                            % recorded.size());
-                    String value =
-                            recorded.get(version)
-                                    .toString(ISO_8859_1)
-                                    .replace(
-                                            uids.get(version), new UUID(0, pods[place]).toString());
-                    put(podKey(pods[place]), ByteString.copyFrom(value, ISO_8859_1));
+                    put(podKey(pods[place]), podWithOwnUid(pods[place], ages[place]));
                 }
             }
             for (int i = 0; second % 600 == 300 && i < APPLIED_OBJECTS; i++) {
@@ -156,7 +146,7 @@ public final class MadeUpBackup {
     private void writeDay(int scale) throws IOException {
         Instant start = Instant.now().minus(Duration.ofDays(1));
         int pods = 2_000 * scale;
-        writeBase(pods);
+        writeBase(pods, this::pod);
         long baseRevision = revision;
         for (int segment = 0; segment < SEGMENTS; segment++) {
             add(
@@ -178,12 +168,12 @@ public final class MadeUpBackup {
         System.out.printf("%d keys in the base, %d changes%n", pods, revision - baseRevision);
     }
 
-    private void writeBase(int pods) throws IOException {
+    private void writeBase(int pods, IntFunction<ByteString> values) throws IOException {
         var keys = new MvccStore(engine);
         for (int number = 0; number < pods; number++) {
             try (WriteBatch batch = engine.begin()) {
                 WriteTxn txn = keys.write(batch);
-                txn.put(ByteString.copyFromUtf8(podKey(number)), pod(number), 0);
+                txn.put(ByteString.copyFromUtf8(podKey(number)), values.apply(number), 0);
                 latest.put(podKey(number), txn.changes().get(0).kv());
                 txn.end();
                 batch.commit();
@@ -205,6 +195,15 @@ public final class MadeUpBackup {
 
     private static String podKey(long number) {
         return "/registry/pods/shop/pod-" + number;
+    }
+
+    private ByteString podWithOwnUid(long number, int age) {
+        ByteString pod = pod(number * VERSIONS_PER_LIFE + age);
+        String uid =
+                uids.computeIfAbsent(
+                        pod, value -> Objects.requireNonNull(StoredObject.of(value, 0)).uid());
+        return ByteString.copyFrom(
+                pod.toString(ISO_8859_1).replace(uid, new UUID(0, number).toString()), ISO_8859_1);
     }
 
     private ByteString pod(long number) {

@@ -13,8 +13,10 @@ import io.metastore.undo.objects.LivingObjects;
 import io.metastore.undo.objects.StoredObject;
 import io.metastore.undo.store.Workspace;
 import io.metastore.undo.versions.KeyChange;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -75,6 +77,13 @@ final class Causes {
     /** By the UID of an owner, deletions of its dependents that have no cause yet. */
     private final Map<String, List<Deed>> beforeOwner = new HashMap<>();
 
+    private record Uncaused(Deed deletion, String uid, List<String> owners) {}
+
+    /** The same, the oldest first. A cluster replaces pods all day, so they are forgotten soon. */
+    private final Deque<Uncaused> uncaused = new ArrayDeque<>();
+
+    private int mostUncaused;
+
     /**
      * The last deed. An API server writes one object in a revision, but other programs write more.
      */
@@ -87,6 +96,7 @@ final class Causes {
 
     /** With {@code inBulk}, its revision has several objects. */
     void add(ObjectName object, KeyChange change, boolean inBulk) {
+        forgetUncaused(When.of(change));
         KeyValue before = change.before();
         KeyValue after = change.after();
         Verb verb =
@@ -128,6 +138,25 @@ final class Causes {
         }
         if (deed != null) {
             remember(deed, uid, verb, change);
+        }
+    }
+
+    private void forgetUncaused(When now) {
+        while (!uncaused.isEmpty()
+                && !When.Pause.OF_CONTROLLERS.joins(uncaused.element().deletion.first, now)) {
+            Uncaused old = uncaused.remove();
+            old.owners.forEach(
+                    owner ->
+                            beforeOwner.computeIfPresent(
+                                    owner,
+                                    (uid, waiting) ->
+                                            waiting.remove(old.deletion) && waiting.isEmpty()
+                                                    ? null
+                                                    : waiting));
+            if (old.deletion.root().equals(old.deletion) && byUid.remove(old.uid, old.deletion)) {
+                deletedUids.remove(old.uid);
+                deleting.remove(old.deletion.object.key(), old.deletion);
+            }
         }
     }
 
@@ -231,9 +260,15 @@ final class Causes {
                         && !facts.owners().isEmpty()
                         && (!isVolume(object) || verb == Verb.CREATED);
         if (facts != null && owned && verb == Verb.DELETED) {
-            Deed deed = newDeed(object, verb, Deed.Evidence.NONE, change);
+            workspace.takeHeap(
+                    filter.housekeeping() || uncaused.size() >= mostUncaused ? DEED_BYTES : 0);
+            mostUncaused = Math.max(mostUncaused, uncaused.size() + 1);
+            Deed deed = deedOf(object, verb, Deed.Evidence.NONE, change);
             deed.housekeeping = true;
-            deeds.add(deed);
+            if (filter.housekeeping()) {
+                deeds.add(deed);
+            }
+            uncaused.add(new Uncaused(deed, facts.uid(), facts.owners()));
             facts.owners()
                     .forEach(
                             owner ->
@@ -328,6 +363,10 @@ final class Causes {
 
     private Deed newDeed(ObjectName object, Verb verb, Deed.Evidence evidence, KeyChange change) {
         workspace.takeHeap(DEED_BYTES);
+        return deedOf(object, verb, evidence, change);
+    }
+
+    private Deed deedOf(ObjectName object, Verb verb, Deed.Evidence evidence, KeyChange change) {
         var deed = new Deed(object, verb, evidence, When.of(change));
         deed.matches = filter.changes().test(change) && isWanted(evidence);
         return deed;
