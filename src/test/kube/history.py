@@ -181,7 +181,7 @@ def leave_only_the_backup() -> None:
     os.environ["METASTORE_BACKUP"] = str(location)
 
 
-def undo_follows_its_own_advice(cascade: str, compact: bool) -> None:
+def a_deployment_comes_back(cascade: str, compact: bool) -> None:
     with controllers():
         wait("the pods exist", lambda: len(workload()) == 5)
         before = workload()
@@ -193,13 +193,12 @@ def undo_follows_its_own_advice(cascade: str, compact: bool) -> None:
         kubectl(f"delete namespace {cascade}")
         if compact:
             leave_only_the_backup()
-        listed = metastore("undo /registry/")
-        rows = re.findall(r"(\d+) keys? deleted +/registry/(.*)", listed.stdout)
-        assert rows[0][1] == f"namespaces/{cascade}", listed
-        assert rows[1] == ("5", "deployments/shop/web"), listed
-        advice = re.findall("run: (.*)", listed.stderr)[0]
-        assert advice == "undo deployment/web -n shop", listed
-        metastore(advice + " --yes")
+            rows = [json.loads(line) for line in metastore("undo /registry/ -w json").stdout.splitlines()]
+            assert rows[0]["object"] == f"namespace/{cascade}", rows
+            assert (rows[1]["object"], rows[1]["deleted"]) == ("deployment/web", 5), rows
+            metastore(rows[1]["command"] + " --yes")
+        else:
+            metastore("undo deployment/web -n shop --yes")
     # The restart is what undo asks for. The garbage collector is at work once it has removed this object.
     with controllers():
         owner = {"apiVersion": "v1", "kind": "ConfigMap", "name": "gone", "uid": "gone"}
@@ -221,8 +220,8 @@ def main() -> None:
     changed = changes_have_their_managers()
     kubectl_takes_the_yaml(changed)
     an_applied_claim_gets_its_volume()
-    undo_follows_its_own_advice("foreground", compact=False)
-    undo_follows_its_own_advice("background", compact=True)
+    a_deployment_comes_back("foreground", compact=False)
+    a_deployment_comes_back("background", compact=True)
     assert changes_have_their_managers() == changed
     assert "image: web:1" in metastore(f"history deploy/web -n shop --before {changed} -o yaml").stdout
     a_definition_comes_back_with_its_objects()

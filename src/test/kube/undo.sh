@@ -95,7 +95,7 @@ for way in history backup; do
     kubectl -n shop2 create configmap shop
     kubectl delete namespace shop --timeout=180s
     kubectl -n shop2 delete configmap shop
-    says "undo /acme/ --namespace shop" undo || store_fail "the list does not name the namespace: $(undo)"
+    says "namespace/shop" undo || store_fail "the list does not name the namespace: $(undo)"
     from=()
     if [[ $way == backup ]]; then
         revision=$(metastore put later 1 --tenant acme -w json | grep -oP '"revision":\K\d+')

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.Event;
 import io.metastore.backup.BackupWriter;
@@ -131,9 +132,13 @@ class ContinuousBackupTest {
         }
 
         Changes.Builder write(String value) {
+            return write("k", value);
+        }
+
+        Changes.Builder write(String key, String value) {
             try (WriteBatch batch = engine.begin()) {
                 WriteTxn txn = keys.write(batch);
-                txn.put(ByteString.copyFromUtf8("k"), ByteString.copyFromUtf8(value), 0);
+                txn.put(ByteString.copyFromUtf8(key), ByteString.copyFromUtf8(value), 0);
                 Event event = Event.newBuilder().setKv(txn.changes().get(0).kv()).build();
                 txn.end();
                 batch.commit();
@@ -351,6 +356,7 @@ class ContinuousBackupTest {
                 ("history k --timeline=1 " + String.join(" ", flags)).strip());
     }
 
+    @CanIgnoreReturnValue
     private String run(String endpoint, int exitCode, String line) {
         var out = new ByteArrayOutputStream();
         var both = new PrintStream(out, true, UTF_8);
@@ -453,6 +459,28 @@ class ContinuousBackupTest {
         try (var server = new SoloServer(SoloMember.ofCluster(7))) {
             assertThat(seconds(run(server.endpoint(), 0, "history k --since=" + START)))
                     .containsExactly(1, 2, 3, 4, 61, 62);
+        }
+    }
+
+    @Test
+    void undo_finds_the_deletion_of_a_namespace_however_old_it_is() throws Exception {
+        var feed = new Feed(null);
+        String namespace = "{\"apiVersion\":\"v1\",\"metadata\":{%s\"uid\":\"shop\"}}";
+        feed.add(feed.write("/registry/namespaces/shop", namespace.formatted("")));
+        feed.mark();
+        feed.add(
+                feed.write(
+                        "/registry/namespaces/shop",
+                        namespace.formatted("\"deletionTimestamp\":\"now\",")));
+        feed.puts(2);
+        feed.base();
+        feed.puts(2);
+
+        try (var server = new SoloServer(SoloMember.ofCluster(7))) {
+            run(server.endpoint(), 0, "put other 1");
+            run(server.endpoint(), 0, "compaction 2");
+            assertThat(run(server.endpoint(), 0, "undo -n shop --dry-run"))
+                    .contains("began at revision 3", "+ /registry/namespaces/shop");
         }
     }
 
