@@ -100,6 +100,17 @@ final class UndoTest {
     }
 
     @Test
+    void a_plan_has_its_actions_in_the_order_of_their_revisions() {
+        for (int revision = 4; revision <= 10; revision++) {
+            ok("put /folder%d/key 1".formatted(revision));
+        }
+
+        ok("undo / --before 9 --dry-run");
+
+        assertThat(script.err()).containsSubsequence("Action 9 ", "Action 10 ");
+    }
+
+    @Test
     @Tag("real-time")
     void only_one_of_several_deletions_comes_back_unless_all_are_asked_for() {
         ok("put /other/a 1");

@@ -1,5 +1,6 @@
 package io.metastore.cli.etcdctl.undo;
 
+import com.google.common.base.Strings;
 import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
 import io.metastore.cli.command.Invocation;
@@ -15,18 +16,30 @@ import io.metastore.undo.plan.Change;
 import io.metastore.undo.plan.Plan;
 import io.metastore.undo.plan.RestoreCount;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** Shows a plan, and says which flags change it. */
 public record PlanPrinter(Invocation call, Plan plan) {
 
     /** So many keys whose leases have ended are named. */
     private static final int NAMED_MAX = 10;
+
+    private static final Pattern NUMBER = Pattern.compile("\\d+");
+
+    /** So that "Action 9" comes before "Action 10". */
+    private static final Comparator<String> IN_ORDER_OF_NUMBERS =
+            Comparator.comparing(
+                    text ->
+                            NUMBER.matcher(text)
+                                    .replaceFirst(
+                                            number -> Strings.padStart(number.group(), 19, '0')));
 
     /**
      * Prints a line for each key that is written.
@@ -41,7 +54,7 @@ public record PlanPrinter(Invocation call, Plan plan) {
                                     .formatted(RestoreCount.keys(plan.count().deleted())));
         }
         List<Change> changes = plan.changes();
-        Map<String, List<Integer>> groups = new TreeMap<>();
+        Map<String, List<Integer>> groups = new TreeMap<>(IN_ORDER_OF_NUMBERS);
         for (int i = 0; i < changes.size(); i++) {
             String heading = headings.apply(changes.get(i).key());
             if (heading.isEmpty()) {
