@@ -7,6 +7,7 @@ import io.metastore.undo.objects.StoredObject;
 import io.metastore.undo.store.Difference;
 import io.metastore.undo.store.Store;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,10 @@ final class Conflicts {
     private final RestoreChecks checks;
     final Map<ByteString, Plan.LeftOut> leftOut =
             new TreeMap<>(ByteString.unsignedLexicographicalComparator());
+
+    /** Where the plan's file has the changes that are left out because others changed an object. */
+    final Map<ByteString, Long> placesOfLiving = new HashMap<>();
+
     private final List<Service> services = new ArrayList<>();
 
     Conflicts(Store store, RestoreChecks checks) {

@@ -121,6 +121,12 @@ public final class Plan {
                 .map(step -> writes.file.read(step.place()));
     }
 
+    /** The same for an object that is left out because others have changed it. */
+    public Optional<Difference> ofLivingObject(LeftOut left) {
+        return Optional.ofNullable(writes.conflicts.placesOfLiving.get(left.change.key()))
+                .map(writes.file::read);
+    }
+
     /** In the order of their keys. */
     public Collection<LeftOut> leftOut() {
         return Collections.unmodifiableCollection(writes.conflicts.leftOut.values());

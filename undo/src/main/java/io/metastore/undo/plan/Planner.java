@@ -125,6 +125,9 @@ public final class Planner {
         if (then != null) {
             conflicts.skip(then, now);
         }
+        if (then != null && now != null && then.isMergeableWith(now)) {
+            conflicts.placesOfLiving.put(pair.key(), file.add(ofLiving(pair)));
+        }
     }
 
     /** Adds a key that keeps its present value. */

@@ -9,6 +9,8 @@ import io.metastore.kubernetes.Samples;
 import io.metastore.undo.kubectl.ObjectKind;
 import io.metastore.undo.objects.Advice;
 import io.metastore.undo.plan.Answers;
+import io.metastore.undo.plan.Plan;
+import io.metastore.undo.store.Difference;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -219,6 +221,21 @@ final class ObjectActionsTest {
                         "kubectl delete persistentvolumeclaim/new -n a");
         assertThat(scene.text(SET)).contains("first", "busy");
         assertThat(scene.text(CLAIM)).contains("StatefulSet");
+    }
+
+    @Test
+    void a_conflict_has_the_difference_that_overriding_it_would_make() {
+        scene.create("configmaps/a/taken", APPLY, "");
+        scene.later();
+        long name = scene.write("configmaps/a/taken", APPLY, "", "wrong");
+        scene.later();
+        scene.write("configmaps/a/taken", "colleague", "", "theirs");
+
+        Plan plan = scene.undo(name, Answers.NONE);
+
+        Difference pair = plan.ofLivingObject(plan.leftOut().iterator().next()).orElseThrow();
+        assertThat(pair.before().orElseThrow().getValue().toStringUtf8()).contains("first");
+        assertThat(pair.after().orElseThrow().getValue().toStringUtf8()).contains("theirs");
     }
 
     private long record(int version, String status, boolean encrypted) {

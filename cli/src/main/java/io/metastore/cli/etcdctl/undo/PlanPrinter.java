@@ -15,6 +15,7 @@ import io.metastore.undo.objects.Conflict;
 import io.metastore.undo.plan.Change;
 import io.metastore.undo.plan.Plan;
 import io.metastore.undo.plan.RestoreCount;
+import io.metastore.undo.store.Difference;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -70,27 +71,22 @@ public record PlanPrinter(Invocation call, Plan plan) {
                 });
     }
 
-    /** Scripts read the keys, so the difference of an object goes to standard error. */
     private void show(Change change, int index) {
         print(call, line(change.key(), change.type()));
-        plan.ofLivingObject(index)
-                .filter(pair -> call.output().isSimple())
-                .ifPresent(
-                        pair -> {
-                            ObjectContent now =
-                                    ObjectContent.of(pair.after().orElseThrow().getValue());
-                            ObjectContent then =
-                                    ObjectContent.of(pair.before().orElseThrow().getValue());
-                            if (!now.json().isEmpty() && !then.json().isEmpty()) {
-                                ObjectDiff.of(now, then, /* showSecrets= */ false)
-                                        .forEach(
-                                                text ->
-                                                        call.note(
-                                                                "    "
-                                                                        + ControlCharacters.escaped(
-                                                                                text)));
-                            }
-                        });
+        plan.ofLivingObject(index).ifPresent(this::showDifference);
+    }
+
+    /** Scripts read the keys, so the difference of an object goes to standard error. */
+    private void showDifference(Difference pair) {
+        if (!call.output().isSimple()) {
+            return;
+        }
+        ObjectContent now = ObjectContent.of(pair.after().orElseThrow().getValue());
+        ObjectContent then = ObjectContent.of(pair.before().orElseThrow().getValue());
+        if (!now.json().isEmpty() && !then.json().isEmpty()) {
+            ObjectDiff.of(now, then, /* showSecrets= */ false)
+                    .forEach(text -> call.note("    " + ControlCharacters.escaped(text)));
+        }
     }
 
     /** Names what an action has created and only Kubernetes may delete. */
@@ -190,6 +186,7 @@ public record PlanPrinter(Invocation call, Plan plan) {
                                     kind,
                                     "reason",
                                     reason)));
+            plan.ofLivingObject(left).ifPresent(this::showDifference);
         }
         plan.leftOut().stream()
                 .map(left -> left.conflict().kind())
@@ -237,7 +234,7 @@ public record PlanPrinter(Invocation call, Plan plan) {
             case STATUS ->
                     "A controller whose status goes back may do its work again, such as a job that has run. Set such an object back with kubectl, which keeps its status. --override status writes the whole earlier value.";
             case CHANGED ->
-                    "What somebody else has changed since stays as it is, and no fields are merged. To see those changes, use history. --override changed discards them.";
+                    "What somebody else has changed since stays as it is, and no fields are merged. history shows those changes. --override changed discards them, and makes the difference that is shown below an object.";
             case CONTROLLERS ->
                     "Kubernetes' controllers would replace or delete what comes back too late. Bring back an owner together with its claims, as undo --namespace NAME --before TIME --only-deleted does. If these are encrypted, stop kube-controller-manager, wait 30 seconds, and run this command again; with kubeadm, move its file out of /etc/kubernetes/manifests on each node of the control plane. --override controllers writes the objects anyway.";
         };
