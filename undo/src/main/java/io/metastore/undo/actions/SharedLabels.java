@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -19,6 +20,10 @@ import java.util.stream.Collectors;
  * command. So narrower labels count for more. Any thread.
  */
 final class SharedLabels {
+
+    /** These name an application, and so tell a person more than its stage or its team does. */
+    private static final Pattern OF_APPLICATION =
+            Pattern.compile("(.*/)?(app|k8s-app|name|instance|release|part-of)=.*");
 
     private SharedLabels() {}
 
@@ -47,7 +52,11 @@ final class SharedLabels {
     /** The narrowest label that at least half of some deeds have; empty if there is none. */
     static String narrowest(List<Deed> deeds) {
         return ofMost(deeds).entrySet().stream()
-                .min(Map.Entry.<String, Integer>comparingByValue().thenComparing(Map.Entry::getKey))
+                .min(
+                        Map.Entry.<String, Integer>comparingByValue()
+                                .thenComparing(
+                                        label -> !OF_APPLICATION.matcher(label.getKey()).matches())
+                                .thenComparing(Map.Entry::getKey))
                 .map(Map.Entry::getKey)
                 .orElse("");
     }

@@ -97,6 +97,15 @@ final class ObjectActionsTest {
     }
 
     @Test
+    void of_labels_that_all_its_objects_have_a_row_names_that_of_the_application() {
+        String[] keys = pair("shop", "env=prod", "part-of=shop", "team=web");
+        scene.later();
+
+        assertThat(scene.rowsAfter(scene.delete(keys) - 1))
+                .containsExactly("Label part-of=shop: 2 objects in 2 namespaces deleted");
+    }
+
+    @Test
     void a_doubt_draws_in_no_further_one_and_does_not_date_an_action_back() {
         String[] keys = pair("shop", "app=shop");
         Stream.of("early", "near", "far").forEach(name -> scene.create("roles/a/" + name, "x", ""));
