@@ -483,6 +483,10 @@ paths:
     post:
       operationId: planUndo
       summary: Makes the plan of an undo, as a job of this member.
+      description: >-
+        The plan of an action also has questions, which "with" and "without" answer in a new plan; removals, the commands for
+        what only Kubernetes may delete; beside, the other actions of its seconds; and mayBeCut, if it may have begun among
+        compacted changes. An item for a living object has earlierRevision, that of the version to which it returns.
       parameters:
         - { $ref: "#/components/parameters/UndoWait" }
       requestBody:
@@ -507,8 +511,8 @@ paths:
                 only: { $ref: "#/components/schemas/KeyList" }
                 action: { type: integer, minimum: 2, description: "In place of revision, the name of an action. Only prefix may say where it is." }
                 last: { type: integer, minimum: 0, description: The last revision that the action must have. }
-                with: { $ref: "#/components/schemas/KeyList" }
-                without: { $ref: "#/components/schemas/KeyList" }
+                with: { $ref: "#/components/schemas/KeyList", description: The keys of the plan's questions that belong to the action. }
+                without: { $ref: "#/components/schemas/KeyList", description: Keys of the action or of its questions that stay as they are. }
                 override: { type: string, pattern: "^((recreated|volume|address|encryption|owner|version|controllers|status|changed)(,|$))*$" }
                 leasedKeys: { type: boolean, description: "Also changes keys that have a lease now, and existing Leases of Kubernetes." }
                 endedLeases: { type: boolean, description: Also brings back keys whose lease has ended. They then never expire. }
@@ -522,6 +526,7 @@ paths:
   /api/v1/undo/{id}:
     get:
       operationId: getUndo
+      x-example-status: 404
       summary: The state of an undo, the beginning of its plan, and its progress or result.
       parameters:
         - { $ref: "#/components/parameters/UndoId" }
@@ -531,6 +536,7 @@ paths:
         default: { $ref: "#/components/responses/Problem" }
     delete:
       operationId: forgetUndo
+      x-example-status: 404
       summary: Stops an undo and forgets it. What it has written stays.
       parameters:
         - { $ref: "#/components/parameters/UndoId" }
@@ -540,6 +546,7 @@ paths:
   /api/v1/undo/{id}/run:
     post:
       operationId: runUndo
+      x-example-status: 404
       summary: Writes the plan of an undo. Repeating this does no harm.
       parameters:
         - { $ref: "#/components/parameters/UndoId" }
@@ -561,6 +568,7 @@ paths:
   /api/v1/undo/{id}/items:
     get:
       operationId: listUndoItems
+      x-example-status: 404
       summary: A page of the keys of a plan that is not written yet.
       parameters:
         - { $ref: "#/components/parameters/UndoId" }

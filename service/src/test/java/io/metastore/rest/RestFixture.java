@@ -2,10 +2,13 @@ package io.metastore.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.metastore.api.tenant.AddTenantRequest;
 import io.metastore.http.HttpFixture;
 import io.metastore.message.MessageWork;
 import io.metastore.node.Node;
 import io.metastore.node.SoloMember;
+import io.metastore.node.Tenant;
+import io.metastore.node.access.Caller;
 import io.metastore.node.kv.AmpleMemory;
 import io.metastore.node.tenancy.TenantService;
 import io.metastore.node.tenancy.TenantTrust;
@@ -88,6 +91,23 @@ public final class RestFixture implements BeforeAllCallback, AfterAllCallback {
                         List.of(),
                         new RestHandler.MemberFacts(1, false, () -> 1, WORK));
         return new HttpFixture(router -> router.route().handler(handler));
+    }
+
+    /** Adds a tenant without users, and serves its routes on another port. */
+    public HttpFixture serveTenant(String name) throws Exception {
+        var request = AddTenantRequest.newBuilder().setName(name).setOvercommit(true);
+        request.getSettingsBuilder().setOpen(true).getHostsBuilder().addValues(name + ".example");
+        tenants(node())
+                .add(request.build(), Caller.ofMember(Runnable::run))
+                .toCompletableFuture()
+                .join();
+        Tenant tenant =
+                node().tenants().all().stream()
+                        .filter(one -> one.name().equals(name))
+                        .findFirst()
+                        .orElseThrow();
+        RestRoutes own = routes.ofTenant(tenant, tenant.callers(), false);
+        return new HttpFixture(router -> router.route().handler(own.paths()));
     }
 
     public Node node() {

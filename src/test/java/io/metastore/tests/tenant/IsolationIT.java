@@ -91,7 +91,7 @@ final class IsolationIT {
                             + "|etcdserverpb\\.Maintenance/(Alarm|Status|Defragment|Hash|HashKV|Snapshot)"
                             + "|metastore\\.v1\\.Admin/(Version|Search|AddIndex|ListIndexes|RemoveIndex|Top|TopSpace|RevisionAt|RevisionTimes|History|StandbyStatus|ReportBackup)"
                             + "|(GET|PUT|DELETE) /(kv|store|status)(/\\{key})?"
-                            + "|\\w+ /api/v1/(keys|history|changes|time|find|indexes|restore|batch|txn|watch|leases|locks"
+                            + "|\\w+ /api/v1/(keys|history|changes|time|find|indexes|restore|actions|undo|batch|txn|watch|leases|locks"
                             + "|backup|alarms|authentication|compaction|recent/backups|roles|users|session|status|top)(/.*)?");
 
     private final SecureMember secure;

@@ -1,28 +1,29 @@
 package io.metastore.node.undo;
 
+import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
 import io.metastore.node.access.Caller;
 import io.metastore.undo.actions.Action;
 import io.metastore.undo.actions.ActionSearch;
 import io.metastore.undo.actions.Choice;
 import io.metastore.undo.actions.Reversal;
-import io.metastore.undo.kubectl.ObjectName;
 import io.metastore.undo.plan.Answers;
 import io.metastore.undo.plan.Permits;
 import io.metastore.undo.plan.Plan;
 import io.metastore.undo.plan.Planner;
 import io.metastore.undo.store.Store;
 import io.metastore.undo.store.StoreKeys;
-import io.metastore.undo.versions.ChangeLog;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Takes back one action.
  *
- * @param prefix some keys around it; null to look them up, which needs the permission to read all
- *     keys
+ * @param prefix some keys around it; null to look them up
  * @param last 0, or the last revision that it must have
  * @param seen as in {@link MomentPlanning}
  */
@@ -35,25 +36,19 @@ public record ActionPlanning(
         Permits permits)
         implements Planning {
 
-    static ActionSearch searchOf(ByteString prefix, Planner.Setting setting) {
-        return new ActionSearch(
-                new ChangeLog(setting.store(), null),
-                prefix,
-                ObjectName.USUAL_PREFIX,
-                setting.workspace());
-    }
-
     @Override
     public Planned plan(Planner.Setting setting, Caller caller) {
         Store store = setting.store();
-        ActionSearch search =
-                searchOf(prefix == null ? ActionSearch.folderOf(store, name) : prefix, setting);
+        var place = new ActionPlace(setting, caller);
+        ActionSearch search = place.of(name, prefix);
         ActionSearch.Listing found = search.named(Map.of(name, last), /* housekeeping= */ false);
         if (found.wanted().stream().anyMatch(Action::unfinished)) {
             throw new UndoRefusedException("Helm has not finished this action; wait until it has");
         }
         long compared = seen == 0 ? found.coverage().reached() : seen;
         Reversal reversal = search.reversalOf(Choice.of(found.wanted(), answers), name);
+        List<Answers.Question> questions = Choice.questionsOf(found.wanted());
+        requireKnownAnswers(reversal, questions);
         Plan plan =
                 reversal.plan(
                         setting,
@@ -65,16 +60,31 @@ public record ActionPlanning(
                         .anyMatch(change -> !Planning.mayWrite(caller, change.key()));
         var around =
                 new Around(
-                        answers.open(Choice.questionsOf(found.wanted())),
+                        answers.open(questions),
                         reversal.removals(),
-                        found.beside().stream().limit(PlanSummary.SHOWN_MAX).toList());
+                        found.beside().stream().limit(PlanSummary.SHOWN_MAX).toList(),
+                        found.wanted().stream()
+                                .anyMatch(action -> search.mayBeCut(action, found.coverage())));
         return new Planned(
                 plan,
                 reversal.revisionBefore(),
                 compared,
-                false,
+                !found.wanted().stream().map(Action::folder).allMatch(place::mayRead),
                 forbidden,
                 Optional.empty(),
                 around);
+    }
+
+    /** A misspelt key must not pass for one that is left out. */
+    private void requireKnownAnswers(Reversal reversal, List<Answers.Question> questions) {
+        Set<ByteString> asked =
+                questions.stream().map(Answers.Question::key).collect(Collectors.toSet());
+        for (ByteString key : Iterables.concat(answers.with(), answers.without())) {
+            if (!asked.contains(key) && !reversal.keys().contains(key)) {
+                throw new UndoRefusedException(
+                        "%s is not among the keys of this undo; give \"with\" and \"without\" keys as the plan shows them"
+                                .formatted(key.toStringUtf8()));
+            }
+        }
     }
 }

@@ -112,7 +112,7 @@ public record MomentPlanning(
         return new Scope.Named(named);
     }
 
-    private static Range rangeOf(KeyRange part) {
+    static Range rangeOf(KeyRange part) {
         byte[] end = part.to();
         return new Range(
                 ByteString.copyFrom(part.from()),

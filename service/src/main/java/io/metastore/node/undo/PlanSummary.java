@@ -7,7 +7,9 @@ import io.metastore.undo.objects.Conflict;
 import io.metastore.undo.plan.Change;
 import io.metastore.undo.plan.Plan;
 import io.metastore.undo.plan.RestoreCount;
+import io.metastore.undo.store.Difference;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +21,8 @@ import java.util.stream.Collectors;
  * The beginning of a plan, which outlives its file.
  *
  * @param changes deletions first
+ * @param earlier for the living objects among them, the revision of the version that each returns
+ *     to
  * @param marked an object that comes back although Kubernetes was deleting it
  */
 public record PlanSummary(
@@ -27,6 +31,7 @@ public record PlanSummary(
         boolean restricted,
         RestoreCount count,
         List<Change> changes,
+        Map<ByteString, Long> earlier,
         List<Plan.LeftOut> leftOut,
         Map<Conflict.Kind, Long> conflicts,
         List<Plan.LeftAlone> leftAlone,
@@ -47,16 +52,24 @@ public record PlanSummary(
                 .filter(deletes)
                 .limit(Math.min(SHOWN_MAX, plan.count().deleted()))
                 .forEach(changes::add);
-        plan.changes().stream()
-                .filter(deletes.negate())
-                .limit(SHOWN_MAX - changes.size())
-                .forEach(changes::add);
+        Map<ByteString, Long> earlier = new HashMap<>();
+        List<Change> all = plan.changes();
+        for (int index = 0; index < all.size() && changes.size() < SHOWN_MAX; index++) {
+            Change change = all.get(index);
+            if (!deletes.test(change)) {
+                changes.add(change);
+                plan.ofLivingObject(index)
+                        .flatMap(Difference::before)
+                        .ifPresent(version -> earlier.put(change.key(), version.getModRevision()));
+            }
+        }
         return new PlanSummary(
                 planned.revision(),
                 planned.seen(),
                 planned.restricted(),
                 plan.count(),
                 changes,
+                earlier,
                 plan.leftOut().stream().limit(SHOWN_MAX).toList(),
                 plan.leftOut().stream()
                         .collect(

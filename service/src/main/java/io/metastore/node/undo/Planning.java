@@ -42,9 +42,14 @@ public interface Planning {
      *
      * @param questions those without an answer
      * @param beside what else happened in its seconds
+     * @param mayBeCut whether it may have begun among compacted changes
      */
-    record Around(List<Answers.Question> questions, List<Removal> removals, List<Action> beside) {
-        static final Around NOTHING = new Around(List.of(), List.of(), List.of());
+    record Around(
+            List<Answers.Question> questions,
+            List<Removal> removals,
+            List<Action> beside,
+            boolean mayBeCut) {
+        static final Around NOTHING = new Around(List.of(), List.of(), List.of(), false);
     }
 
     static boolean mayWrite(Caller caller, ByteString key) {

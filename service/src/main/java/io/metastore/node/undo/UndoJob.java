@@ -97,6 +97,10 @@ public final class UndoJob {
                 && own.hasEntered() == other.hasEntered();
     }
 
+    boolean hasCallerOf(UndoJob other) {
+        return belongsTo(other.store.caller());
+    }
+
     /** With a consent, it goes on to write. */
     void plan(Planning planning, @Nullable Consent consent) {
         inThread(
@@ -195,6 +199,15 @@ public final class UndoJob {
     void discard() {
         store.stop();
         end(State.FAILED, new CancellationException());
+    }
+
+    /** The same, unless it has begun to write. */
+    synchronized boolean discardIfWaiting() {
+        boolean waiting = state == State.PLANNED;
+        if (waiting) {
+            discard();
+        }
+        return waiting;
     }
 
     private synchronized void end(State last, @Nullable Throwable cause) {

@@ -15,8 +15,8 @@ import io.metastore.undo.plan.Planner;
 import io.metastore.undo.plan.Progress;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HexFormat;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,25 +100,42 @@ public final class UndoJobs {
     }
 
     /**
-     * Plans that only wait give way, the oldest first: the caller's own early, and those of others
-     * when nothing else is left.
+     * Plans that only wait give way: the caller's own early, and those of others when nothing else
+     * is left.
      */
     private synchronized JobSpace newSpace(Caller caller) {
-        discardWaiting(job -> job.belongsTo(caller), limits.memory().limit() / 2);
-        discardWaiting(job -> true, 2 * JobSpace.BASE_BYTES);
+        for (UndoJob job = nextToGiveWay(caller); job != null; job = nextToGiveWay(caller)) {
+            long freeBytes =
+                    job.belongsTo(caller)
+                            ? Math.max(limits.memory().limit() / 2, 2 * JobSpace.BASE_BYTES)
+                            : 2 * JobSpace.BASE_BYTES;
+            if (limits.jobs().free() >= 1 && limits.memory().free() >= freeBytes) {
+                break;
+            }
+            if (job.discardIfWaiting()) {
+                jobs.remove(job.view().id());
+            }
+        }
         return new JobSpace(limits);
     }
 
-    private void discardWaiting(Predicate<UndoJob> which, long freeBytes) {
-        for (Iterator<Kept> waiting = jobs.values().iterator();
-                waiting.hasNext()
-                        && (limits.jobs().free() < 1 || limits.memory().free() < freeBytes); ) {
-            UndoJob job = waiting.next().job;
-            if (which.test(job) && job.state() == UndoJob.State.PLANNED) {
-                job.discard();
-                waiting.remove();
-            }
-        }
+    /**
+     * The oldest waiting plan of the user who has the most; the caller's if that is a tie. So one
+     * user's forgotten plans do not cost another user the plan that is being read.
+     */
+    private @Nullable UndoJob nextToGiveWay(Caller caller) {
+        List<UndoJob> waiting =
+                jobs.values().stream()
+                        .map(Kept::job)
+                        .filter(job -> job.state() == UndoJob.State.PLANNED)
+                        .toList();
+        Comparator<UndoJob> order =
+                Comparator.comparingLong(
+                                (UndoJob job) -> waiting.stream().filter(job::hasCallerOf).count())
+                        .thenComparing(job -> job.belongsTo(caller));
+        return waiting.stream()
+                .reduce((older, newer) -> order.compare(newer, older) > 0 ? newer : older)
+                .orElse(null);
     }
 
     private MemberStore storeOf(Caller caller) {
@@ -188,7 +204,7 @@ public final class UndoJobs {
         return work(
                 Permits.NONE,
                 caller,
-                (setting, own) -> search.apply(ActionPlanning.searchOf(prefix, setting)));
+                (setting, own) -> search.apply(new ActionPlace(setting, own).around(prefix)));
     }
 
     /** Runs work within the limits of a job, and completes on the caller's executor. */

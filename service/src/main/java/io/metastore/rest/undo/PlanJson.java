@@ -139,7 +139,17 @@ final class PlanJson {
         json.writeNumberField("revision", plan.revision());
         json.writeNumberField("seen", plan.seen());
         count(json, plan.count());
-        list(json, "items", plan.changes(), PlanJson::change);
+        list(
+                json,
+                "items",
+                plan.changes(),
+                (item, change) -> {
+                    change(item, change);
+                    Long earlier = plan.earlier().get(change.key());
+                    if (earlier != null) {
+                        item.writeNumberField("earlierRevision", earlier);
+                    }
+                });
         list(json, "leftOut", plan.leftOut(), PlanJson::leftOut);
         json.writeNumberField(
                 "leftOutCount",
@@ -157,6 +167,7 @@ final class PlanJson {
         list(json, "questions", plan.around().questions(), PlanJson::question);
         list(json, "removals", plan.around().removals(), PlanJson::removal);
         list(json, "beside", plan.around().beside(), PlanJson::action);
+        flag(json, "mayBeCut", plan.around().mayBeCut());
         flag(json, "restricted", plan.restricted());
         if (plan.marked().isPresent()) {
             BytesFormat.TEXT.write(json, "beingDeleted", plan.marked().get());

@@ -11,6 +11,7 @@ import io.metastore.rest.problem.ProblemCode;
 import io.metastore.undo.objects.Conflict;
 import io.metastore.undo.plan.Answers;
 import io.metastore.undo.plan.Permits;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -83,6 +84,10 @@ record UndoInput(
                     "\"action\" must be a name from /api/v1/actions");
         }
         var answers = new Answers(named("with"), named("without"), null);
+        if (!Collections.disjoint(answers.with(), answers.without())) {
+            throw ProblemCode.INVALID_ARGUMENT.exception(
+                    "\"with\" and \"without\" name the same key");
+        }
         return new ActionPlanning(
                 bytes.apply("prefix"),
                 name,
