@@ -7,7 +7,7 @@ import {basename} from 'node:path';
 /** Files that share a process. Together, they take about as long as those that are not named here. */
 const GROUPS = [
   ['access', 'maintenance', 'members', 'names', 'outage', 'session', 'types', 'ways'],
-  ['changes', 'frame', 'import', 'key', 'leases', 'locks', 'top', 'writers'],
+  ['actions', 'changes', 'frame', 'import', 'key', 'leases', 'locks', 'top', 'writers'],
 ];
 
 const files = (await readdir(import.meta.dirname, {recursive: true}))

@@ -1,4 +1,5 @@
 // Accidents in a folder, and the store after each is taken back. ways.test.js runs them through the command, REST and the console.
+import {endAction} from './store.js';
 
 /**
  * @typedef {{put: (name: string, value: string|object, lease?: string) => Promise<void>, del: (name: string) => Promise<void>,
@@ -7,6 +8,7 @@
  * @property {string} name
  * @property {(folder: Folder) => Promise<any>} before makes the state to which the undo returns
  * @property {(folder: Folder, made: any) => Promise<void>} accident gets what `before` has returned
+ * @property {string} [action] what the list says about the action that is taken back; without it, the folder goes back to a moment
  * @property {(folder: Folder) => Promise<void>} [afterPlan] what another client writes while the user reads the plan
  * @property {'leasedKeys'|'endedLeases'|'recreated'} [choice] what the user includes
  * @property {boolean} [incomplete] whether the user must be told that not everything is back
@@ -119,5 +121,38 @@ export const SCENARIOS = [
   {
     name: 'an object whose name is taken comes back on request', ...nameIsTaken, choice: 'recreated',
     store: {'configmaps/shop/a': configMap('a'), 'configmaps/shop/b': configMap('b')},
+  },
+  {
+    name: 'a deletion in several steps comes back, and the work of another writer stays',
+    before: folder => putAll(folder, {'a/1': 'good', 'a/2': 'good', 'b/1': 'good', revoked: 'old', theirs: 'old'}),
+    accident: async folder => {
+      await folder.del('a/1');
+      await folder.put('theirs', 'new');
+      await folder.del('a/2');
+      await folder.put('b/new', 'new');
+      await folder.del('b/1');
+      await endAction();
+      await folder.del('revoked');
+    },
+    action: '3 keys deleted',
+    afterPlan: folder => folder.put('later', 'new'),
+    store: {'a/1': 'good', 'a/2': 'good', 'b/1': 'good', 'b/new': 'new', later: 'new', theirs: 'new'},
+  },
+  {
+    name: 'the writes of an action are taken back, unless another writer has changed their keys since',
+    before: async folder => {
+      await putAll(folder, {a: 'good', b: 'good', revoked: 'old'});
+      await endAction();
+    },
+    accident: async folder => {
+      await folder.put('a', 'bad');
+      await folder.del('revoked');
+      await putAll(folder, {b: 'bad', new: 'bad'});
+      await endAction();
+      await folder.put('b', 'theirs');
+    },
+    action: '2 keys changed, 1 created',
+    incomplete: true,
+    store: {a: 'good', b: 'theirs'},
   },
 ];

@@ -7,7 +7,7 @@ import {Store, base64 as base64url} from './store.js';
 
 const PASSWORD = 'correct horse';
 
-/** A member on which alice may read and write below /app/ alone. Carol may also do so below /web/. */
+/** A member on which alice may read and write below /app/ alone. Carol may also do so below /web/shop/. */
 const cluster = share(async () => {
   const started = await startCluster();
   const store = new Store(started.members[0].url);
@@ -18,7 +18,7 @@ const cluster = share(async () => {
   const range = {permType: 'READWRITE', key: base64('/app/'), range_end: base64('/app0')};
   await auth('role/grant', {name: 'deploy', perm: range});
   await auth('role/add', {name: 'web'});
-  for (const perm of [range, {...range, key: base64('/web/'), range_end: base64('/web0')}, {permType: 'READ', key: base64('/shared')}]) {
+  for (const perm of [range, {...range, key: base64('/web/shop/'), range_end: base64('/web/shop0')}, {permType: 'READ', key: base64('/shared')}]) {
     await auth('role/grant', {name: 'web', perm});
   }
   for (const [name, role] of [['root', 'root'], ['alice', 'deploy'], ['carol', 'web']]) {
@@ -189,18 +189,18 @@ test('a user undoes the part of a deletion that the roles allow, and a compactio
   const url = await guarded();
   const {page} = await openConsole(t, {url});
   const root = new Store(url, {Authorization: `Basic ${btoa(`root:${PASSWORD}`)}`});
-  const keys = ['/app/gone', '/secret', '/shared', '/web/gone'];
+  const keys = ['/web/shop/deep/gone', '/web/secret', '/shared', '/web/shop/gone'];
   const object = metadata => JSON.stringify({apiVersion: 'v1', metadata: {uid: 'a', ...metadata}});
   await root.putAll(keys, object());
   await root.post('/api/v1/batch', {operations: keys.map(key => ({op: 'delete', key}))});
-  await page.goto(`${url}/console/#/changes?prefix64=${base64url('/app/')}&from=${(await root.status()).revision}`);
+  await page.goto(`${url}/console/#/changes?prefix64=${base64url('/web/shop/deep/')}&from=${(await root.status()).revision}`);
   await signIn(page, 'carol');
-  await page.locator('.change', {hasText: '/app/gone'}).click();
+  await page.locator('.change', {hasText: keys[0]}).click();
   await page.getByRole('button', {name: 'Undo', exact: true}).click();
   await page.getByText('only keys that you can read and write').waitFor();
   await page.getByRole('button', {name: 'Put back 2 keys'}).click();
-  await until('the object is back', () => root.get('/web/gone'));
-  await root.compact(await root.put('/web/gone', object({deletionTimestamp: '2020-01-05T09:41:03Z'})));
-  await page.getByRole('listitem').filter({hasText: 'gone again'}).getByText('/web/gone').waitFor();
+  await until('the object is back', () => root.get(keys[3]));
+  await root.compact(await root.put(keys[3], object({deletionTimestamp: '2020-01-05T09:41:03Z'})));
+  await page.getByRole('listitem').filter({hasText: 'gone again'}).getByText(keys[3]).waitFor();
   assert.deepEqual(await Promise.all(keys.slice(0, 3).map(key => root.get(key))), [object(), null, null]);
 });

@@ -1,9 +1,13 @@
 // A client of a member beside the console: the second writer, and the judge of what the console did.
+import {setTimeout as pause} from 'node:timers/promises';
 import {runCommand} from './members.js';
 
 const JSON_TYPE = {'Content-Type': 'application/json'};
 
 export const base64 = text => Buffer.from(text).toString('base64url');
+
+/** Waits so long that the next change begins another action. Objects of Kubernetes need the longer pause. */
+export const endAction = (ofObjects = false) => pause(ofObjects ? 6100 : 3100);
 
 /** What a member says that had too little time. Everything here may be sent again. */
 const BUSY = [503, 504];
@@ -44,6 +48,11 @@ export class Store {
   async entries(prefix) {
     const response = await this.#send(`/api/v1/keys?prefix64=${base64(prefix)}`, {headers: {Accept: 'application/x-ndjson'}});
     return (await response.text()).trim().split('\n').map(line => JSON.parse(line)).filter(({end}) => !end);
+  }
+
+  /** @returns {Promise<{action: number, last: number, what: string}[]>} the newest first */
+  async actions(prefix) {
+    return (await (await this.#send(`/api/v1/actions?prefix64=${base64(prefix)}`)).json()).data.items;
   }
 
   /** The values in a folder by the rest of their keys. */

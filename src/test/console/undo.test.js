@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import {answer, checkAccessibility, closeResult, envelope, openConsole, test} from './harness.js';
 import {until} from './members.js';
+import {endAction} from './store.js';
 
 const timeOf = async (store, revision) =>
   (await (await fetch(`${store.url}/api/v1/time?revision=${revision}`)).json()).data.time;
@@ -18,7 +19,7 @@ async function deleteFolder(store, folder) {
 
 const values = (store, folder) => Promise.all(['a', 'b'].map(name => store.get(folder + name)));
 
-test('a change has an undo, for its series of deletions, its key or its folder', async t => {
+test('a change has an undo, for its action, its key or its folder', async t => {
   const {page, store, open} = await openConsole(t);
   const revision = await deleteFolder(store, '/undo/');
   await open('changes', null, `?from=${revision}`);
@@ -66,6 +67,7 @@ test('one click undoes one whole deletion, and no later change', async t => {
   await store.putAll(keys, 'old');
   const revision = await store.put('/whole/b2', 'old') + 1;
   await store.post('/api/v1/batch', {operations: keys.map(key => ({op: 'delete', key}))});
+  await endAction();
   await store.del('/whole/b2');
   await store.putAll(['/whole/b', '/whole/b3'], 'new');
   const dialog = await openUndo({page, open}, revision, '/whole/deep/c');
@@ -266,7 +268,7 @@ test('an undo whose answer is lost says so, and is completed although its job is
 test('a shortage of room needs a choice, and a job that fails says how far it has come', async t => {
   const {page, store, open} = await openConsole(t);
   const plan = {revision: 1, seen: 2, restored: 2, deleted: 0, items: [], leftOut: [], leftOutCount: 0, conflicts: {}, leftAlone: [],
-    held: 0, leaseEnded: 0, advice: [], shortage: {neededBytes: 3 << 20, quotaBytes: 2 << 20}};
+    held: 0, leaseEnded: 0, advice: [], questions: [], removals: [], beside: [], shortage: {neededBytes: 3 << 20, quotaBytes: 2 << 20}};
   await answer(page, /\/undo\?/, 200, envelope({id: 'a', state: 'planned', plan}));
   const result = {restored: 1, deleted: 0, setbacks: [], setbackCount: 0};
   await page.route(/\/run\?/, route => route.fulfill({json: envelope({id: 'a', state: 'failed', plan, result,

@@ -4,6 +4,7 @@ import {setTimeout as pause} from 'node:timers/promises';
 import {openConsole, test} from './harness.js';
 import {answerCommand} from './members.js';
 import {SCENARIOS, leased} from './scenarios.js';
+import {base64} from './store.js';
 
 const WRITER_PAUSE_MILLIS = 20;
 
@@ -13,26 +14,41 @@ const CHOICES = {
   recreated: {flag: '--override=recreated', body: {override: 'recreated'}, label: 'Replace or delete what was created again'},
 };
 
+/** The name that the command's list has for an action. */
+async function listedName(store, prefix, what) {
+  const {stdout, stderr} = await store.command('undo', '--prefix', prefix);
+  const [, name] = new RegExp(`^ *(\\d+) .*${what}`, 'm').exec(stdout + stderr) ?? assert.fail(stdout + stderr);
+  return name;
+}
+
 /** Each gets a plan, calls `afterPlan`, confirms, and returns whether it has told the user that all is back. */
 const WAYS = {
-  async command({store}, {prefix, revision, choice, afterPlan}) {
-    const words = [`--endpoints=${store.url}`, '--command-timeout=60s', 'undo', '--prefix', prefix, `--rev=${revision}`, choice?.flag ?? []];
+  async command({store}, {prefix, revision, action, choice, afterPlan}) {
+    const target = action ? `--action=${await listedName(store, prefix, action)}` : `--rev=${revision}`;
+    const words = [`--endpoints=${store.url}`, '--command-timeout=60s', 'undo', '--prefix', prefix, target, choice?.flag ?? []];
     const {code, output} = await answerCommand(words.flat(), afterPlan);
     assert.ok(output.includes('[y/N]') && code <= 1, output);
     return code === 0;
   },
 
-  async rest({store}, {prefix, revision, choice, afterPlan}) {
-    const {data: {id}} = await store.post('/api/v1/undo?wait=60s', {prefix, revision, ...choice?.body});
+  async rest({store}, {prefix, revision, action, choice, afterPlan}) {
+    const listed = action && (await store.actions(prefix)).find(({what}) => what.endsWith(action));
+    const target = action ? {action: listed.action, last: listed.last} : {revision};
+    const {data: {id}} = await store.post('/api/v1/undo?wait=60s', {prefix, ...target, ...choice?.body});
     await afterPlan();
     const {data: job} = await store.post(`/api/v1/undo/${id}/run?wait=60s`, {partial: true});
     assert.match(job.state, /^(done|incomplete)$/, JSON.stringify(job));
     return job.state === 'done';
   },
 
-  async console({page, open}, {prefix, revision, choice, afterPlan}) {
-    await open('keys', prefix, `?revision=${revision}`);
-    await page.getByRole('button', {name: 'Put back to this revision'}).click();
+  async console({page, open}, {prefix, revision, action, choice, afterPlan}) {
+    if (action) {
+      await open('changes', null, `?prefix64=${base64(prefix)}`);
+      await page.getByRole('row', {name: action}).getByRole('button', {name: 'Undo'}).click();
+    } else {
+      await open('keys', prefix, `?revision=${revision}`);
+      await page.getByRole('button', {name: 'Put back to this revision'}).click();
+    }
     const dialog = page.getByRole('dialog');
     if (choice) await dialog.getByLabel(choice.label).check();
     const confirm = dialog.getByRole('button', {name: /^Put back \d/});
@@ -54,14 +70,16 @@ const folderOf = (store, prefix) => ({
   revoke: lease => store.revoke(lease),
 });
 
-/** Runs a scenario in a folder of its own, and returns what has come of it. */
+/** Runs a scenario in a topmost folder of its own, which no action leaves, and returns what has come of it. */
 async function outcome(session, way, scenario, prefix) {
   const {store} = session;
   const folder = folderOf(store, prefix);
   const made = await scenario.before(folder);
   const {revision} = await store.status();
   await scenario.accident(folder, made);
-  const complete = await way(session, {prefix, revision, choice: CHOICES[scenario.choice], afterPlan: async () => scenario.afterPlan?.(folder)});
+  const complete = await way(session, {
+    prefix, revision, action: scenario.action, choice: CHOICES[scenario.choice], afterPlan: async () => scenario.afterPlan?.(folder),
+  });
   const entries = (await store.entries(prefix)).map(({key, value, lease}) =>
     [key.slice(prefix.length), lease ? leased(value) : value.startsWith('{') ? JSON.parse(value) : value]);
   return {complete, store: Object.fromEntries(entries)};
@@ -84,7 +102,7 @@ async function besideWriter(store, key, work) {
 for (const [number, scenario] of SCENARIOS.entries()) {
   test(`${scenario.name}, by the command, REST and the console`, async t => {
     const session = await openConsole(t);
-    const runs = Object.entries(WAYS).map(async ([name, way]) => [name, await outcome(session, way, scenario, `/ways/${number}/${name}/`)]);
+    const runs = Object.entries(WAYS).map(async ([name, way]) => [name, await outcome(session, way, scenario, `/ways-${number}-${name}/`)]);
     const outcomes = await besideWriter(session.store, `/ways/${number}/counter`, Promise.all(runs));
     const expected = {complete: !scenario.incomplete, store: scenario.store};
     assert.deepEqual(Object.fromEntries(outcomes), {command: expected, rest: expected, console: expected});

@@ -12,13 +12,14 @@ import {Empty, State, useResource} from '../parts/state.js';
 import {OtherTenantsHint} from '../parts/tenant-switcher.js';
 import {link} from '../routes.js';
 import {argument} from './keys/place.js';
+import {ActionList} from './changes/actions.js';
 import {Filters} from './changes/filters.js';
 import {ChangeList} from './changes/list.js';
 import {RangeForm} from './changes/range-form.js';
 import {Periods, firstRevision, usualStart} from './changes/since.js';
 import {useLog} from './changes/use-log.js';
 
-/** The latest changes, and further ones as they happen. With `from=now`, only those. */
+/** The latest actions and changes, and further ones as they happen. With `from=now`, only those. */
 export default function Changes({params}) {
   const range = params.key ? {key: params.key} : {prefix: params.prefix ?? new Uint8Array()};
   // Another range is another log.
@@ -56,6 +57,10 @@ function Log({range, from, since, cut}) {
     ${compactedBefore > 0 && html`<${Notice} title=${t('changes.cut', {revision: compactedBefore})}>${inBackup}<//>`}
     ${log.droppedUpTo > 0 && html`<${Notice} tone="warn"
       title=${t('changes.dropped', {count: rows.length, revision: log.droppedUpTo})}><p>${t('changes.droppedHint')}</p><//>`}
+    ${range.prefix && log.unfiltered.total > 0 && html`
+      <${ActionList} key=${log.unfiltered.first} prefix=${range.prefix} from=${log.unfiltered.first} changes=${log.unfiltered.total}
+        paused=${log.paused} />
+      <h2 class="keys-heading">${t('page.keys')}</h2>`}
     <div class="list-status">
       <${Filters} filter=${filter} onChange=${setFilter} />
       <span role="status">${t(log.reading ? 'changes.soFar' : 'changes.total', {count: total})}</span>

@@ -87,6 +87,11 @@ export class ChangeLog {
     }
   }
 
+  /** The number of all changes that it has got. */
+  get total() {
+    return this.#total;
+  }
+
   /** Notes that all revisions before one have come. @param {number} next */
   reach(next) {
     this.first ||= next;

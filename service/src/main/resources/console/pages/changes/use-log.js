@@ -44,7 +44,8 @@ export function useLog(range, from, typed) {
   if (!paused) {
     const view = log.view();
     const seen = Math.max(log.next - 1, view.rows[0]?.last.revision ?? 0);
-    shown.current = {...view, first: log.first, seen, reading: log.next > 0, ...progress.get(log)};
+    const unfiltered = {first: all.first, total: all.total};
+    shown.current = {...view, first: log.first, seen, unfiltered, reading: log.next > 0, ...progress.get(log)};
   }
   return {...shown.current, filtered: log !== all, paused, pause, clear: () => setAll(logFrom(all.next))};
 }

@@ -2,6 +2,7 @@ import {html} from '../../lib.js';
 import {t} from '../../i18n/text.js';
 import {CommandText} from '../../parts/command.js';
 import {Notice} from '../../parts/controls.js';
+import {escaped} from '../../parts/unseen.js';
 
 /**
  * What a user must know or do about Kubernetes' controllers.
@@ -14,4 +15,16 @@ export function AdviceList({advice}) {
       ${manager && html`<p>${t(`undo.manager.${manager}`)}</p>`}
       ${command && html`<${CommandText} text=${command} />`}
     <//>`);
+}
+
+/**
+ * The commands for what an action has created, and only Kubernetes may delete.
+ *
+ * @param {{removals: import('./job.js').Removal[]}} props
+ */
+export function Removals({removals}) {
+  return removals.length > 0 && html`<${Notice} tone="warn" title=${t('undo.removals', {count: removals.length})}>
+    ${removals.map(({command, destroys}) => html`<div class="removal">
+      <${CommandText} text=${command} /><p lang="en">${`This ${escaped(destroys)}.`}</p></div>`)}
+  <//>`;
 }

@@ -4,12 +4,16 @@ import {toEntry} from '../../parts/bytes.js';
 
 /**
  * @typedef {{prefix: Uint8Array}|{key: Uint8Array}|{start: Uint8Array, end: Uint8Array}} Range
- * @typedef {{range: Range, revision: number, seen?: number, deletedBy?: number}} Request `seen` is the revision that the user
- *   has looked at. A key that has changed since is not overwritten
- * @typedef {{override: string[], leasedKeys?: boolean, endedLeases?: boolean}} Choices
+ * @typedef {{range: Range, revision?: number, seen?: number, action?: number, last?: number}} Request it has a revision to go
+ *   back to, or an action. `seen` is the revision that the user has looked at. A key that has changed since is not overwritten
+ * @typedef {{key: Uint8Array, reason: string, answer?: 'with'|'without'}} Question
+ * @typedef {{override: string[], leasedKeys?: boolean, endedLeases?: boolean, questions?: Question[]}} Choices
  * @typedef {{key?: string, key64?: string}} Named
  * @typedef {{type: string, key: string, manager?: string, command?: string}} Advice
- * @typedef {{revision: number, seen: number, restored: number, deleted: number, items: (Named & {type: string, leaseEnded?: boolean})[],
+ * @typedef {Named & {command: string, destroys: string}} Removal
+ * @typedef {{revision: number, seen: number, restored: number, deleted: number,
+ *   items: (Named & {type: string, leaseEnded?: boolean, earlierRevision?: number})[],
+ *   questions: (Named & {reason: string})[], removals: Removal[], beside: import('./action.js').Action[], mayBeCut?: boolean,
  *   leftOut: (Named & {conflict: string, reason: string})[], leftOutCount: number, conflicts: Record<string, number>,
  *   leftAlone: (Named & {reason: string})[], held: number, leaseEnded: number, advice: Advice[], restricted?: boolean,
  *   beingDeleted?: string, beingDeleted64?: string, shortage?: {neededBytes: number, quotaBytes: number}}} Plan its lists have
@@ -55,6 +59,12 @@ async function follow(first, again, onState) {
   }
 }
 
+/** The same choices as flags of `metastore undo`. @param {Choices} choices */
+export const flagsOf = ({override, leasedKeys, endedLeases, questions = []}) => [
+  ...override.flatMap(kind => ['--override', kind]), ...leasedKeys ? ['--leased-keys'] : [], ...endedLeases ? ['--ended-leases'] : [],
+  ...questions.flatMap(({key, answer}) => (answer ? [`--${answer}`, key] : [])),
+];
+
 /** A job that has its plan. */
 export class Job {
   #body;
@@ -76,9 +86,12 @@ export class Job {
    * @param {Choices} choices
    * @param {AbortSignal} signal makes the member forget the job, unless that is writing
    */
-  static async planned({range, ...rest}, {override, ...permits}, signal) {
+  static async planned({range, ...rest}, {override, questions = [], ...permits}, signal) {
     const keys = Object.entries(range).map(([name, bytes]) => toEntry(bytes, name));
     const body = Object.assign({}, ...keys, rest, permits, {override: override.join(',') || undefined});
+    for (const {key, answer} of questions) {
+      if (answer) (body[answer] ??= []).push(toEntry(key));
+    }
     signal.throwIfAborted();
     // No request is aborted, because its answer has the ID that is to be forgotten.
     const ended = await follow(post(PATH, body, {query: FOLLOW}), body, ({id}) => {

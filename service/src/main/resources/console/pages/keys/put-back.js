@@ -5,6 +5,7 @@ import {InBackup} from '../../parts/continuous-backup.js';
 import {Button, Field, Notice} from '../../parts/controls.js';
 import {KeyName} from '../../parts/key-name.js';
 import {revisionOf, RevisionTime} from '../../parts/revision-time.js';
+import {flagsOf} from './job.js';
 import {argument} from './place.js';
 import {TYPING_MILLIS} from './use-plan.js';
 import {WayBack, useWayBack} from './way-back.js';
@@ -43,8 +44,7 @@ export function PutBack({place, onClose, onDone}) {
     event.preventDefault();
     if (problem) way.renew();
   };
-  const command = ['undo', '--prefix', argument(prefix), ...choices.override.flatMap(kind => ['--override', kind]),
-    ...choices.leasedKeys ? ['--leased-keys'] : [], ...choices.endedLeases ? ['--ended-leases'] : [],
+  const command = ['undo', '--prefix', argument(prefix), ...flagsOf(choices),
     ...planned ? ['--rev', planned.request.revision] : [/^\d*$/.test(given) ? '--rev' : '--at', given || 0, '--dry-run']];
   return html`<${WayBack} title=${t('keys.restore')} way=${way} command=${command} onDone=${onDone} onClose=${onClose}>
     <p>${prefix.length > 0 ? html`<${KeyName} bytes=${prefix} />` : t('keys.all')}</p>

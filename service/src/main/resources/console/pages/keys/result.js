@@ -5,7 +5,7 @@ import {fromEntry} from '../../parts/bytes.js';
 import {Button, Notice} from '../../parts/controls.js';
 import {Dialog} from '../../parts/dialog.js';
 import {ProblemNotice} from '../../parts/problem-notice.js';
-import {AdviceList} from './advice.js';
+import {AdviceList, Removals} from './advice.js';
 import {KeyList} from './key-list.js';
 import {LeftAlone, LeftOut} from './left-keys.js';
 
@@ -25,14 +25,17 @@ export function Result({ended: {state, plan, result, error}, onAgain, onClose}) 
     ({key: fromEntry(named), word: t(`undo.setback.${type}`), tone: type === 'consumed' ? 'quiet' : 'bad', reason}));
   const title = t('undo.setbacks', {count: setbackCount});
   const restarts = result?.restored || error ? plan?.advice.filter(({type}) => type === 'restart') ?? [] : [];
+  const removals = plan?.removals ?? [];
+  const stepLeft = done && restarts.length + removals.length > 0;
   const footer = html`
     ${!done && html`<${Button} onClick=${onAgain}>${t('undo.again')}<//>`}
     <${Button} kind="primary" autofocus onClick=${onClose}>${t('undo.ok')}<//>`;
-  return html`<${Dialog} title=${t(done && restarts.length > 0 ? 'undo.stepLeft' : `undo.ended.${state}`)} wide footer=${footer}
+  return html`<${Dialog} title=${t(stepLeft ? 'undo.stepLeft' : `undo.ended.${state}`)} wide footer=${footer}
       onClose=${onClose}>
     <${Notice} tone=${done ? 'good' : 'bad'} title=${writtenText(result)}>${error && html`<p>${t('undo.halfDone')}</p>`}<//>
     ${error && html`<${ProblemNotice} problem=${new Problem(error)} />`}
     <${AdviceList} advice=${restarts} />
+    <${Removals} removals=${removals} />
     <${KeyList} label=${title} lines=${lines} count=${setbackCount}><p><strong>${title}</strong></p><//>
     ${plan && html`<${LeftOut} plan=${plan} /><${LeftAlone} plan=${plan} />`}
   <//>`;

@@ -7,7 +7,8 @@ import {Confirm} from '../../parts/dialog.js';
 import {ProblemNotice} from '../../parts/problem-notice.js';
 import {Job} from './job.js';
 import {Inclusions} from './left-keys.js';
-import {actionOf, Plan} from './plan.js';
+import {Plan, confirmText} from './plan.js';
+import {Questions} from './questions.js';
 import {Result, writtenText} from './result.js';
 import {UnseenChanges, unseenChanges} from './unseen-changes.js';
 import {usePlan} from './use-plan.js';
@@ -53,9 +54,10 @@ export function useWayBack(ask, subject, pauseMillis) {
  * Every way back: shows the plan, has the member write it, and says what has come of it.
  *
  * @param {{title: string, way: ReturnType<typeof useWayBack>, command?: any[], onDone?: () => void, onClose: () => void,
- *   children?: any}} props the command has the arguments of `metastore`, and the children choose what is taken back
+ *   children?: any, below?: any}} props the command has the arguments of `metastore`, the children choose what is taken back,
+ *   and `below` follows the plan
  */
-export function WayBack({title, way, command, onDone, onClose, children}) {
+export function WayBack({title, way, command, onDone, onClose, children, below}) {
   const session = useSession();
   const {job, request, unseen = []} = way.planned ?? /** @type {Partial<Planned>} */ ({});
   const plan = job?.plan;
@@ -80,19 +82,21 @@ export function WayBack({title, way, command, onDone, onClose, children}) {
   };
   if (started && run.ended) return html`<${Result} ended=${run.state} onAgain=${way.toPresent} onClose=${onClose} />`;
   const useless = !plan || plan.restored + plan.deleted === 0 || (unseen.length > 0 && 'key' in (request?.range ?? {}));
-  return html`<${Confirm} title=${title} wide uninterruptible stay action=${actionOf(plan)}
+  return html`<${Confirm} title=${title} wide uninterruptible stay action=${confirmText(plan)}
       danger=${Boolean(plan?.deleted) || way.choices.override.length > 0}
-      disabled=${useless || !canDelete() || (plan.shortage && forced !== job)} onConfirm=${write} onClose=${onClose}>
+      disabled=${useless || plan.questions.length > 0 || !canDelete() || (plan.shortage && forced !== job)} onConfirm=${write} onClose=${onClose}>
     <fieldset disabled=${started && run.busy}>
       ${children}
+      <${Questions} plan=${plan} choices=${way.choices} onChange=${way.choose} />
       ${way.looking && html`<p class="quiet" role="status">${t('keys.restoreLook')}</p>`}
       ${way.problem && html`<${ProblemNotice} problem=${way.problem} retry=${way.renew} />`}
       <${UnseenChanges} keys=${unseen} onInclude=${way.toPresent} />
-      ${plan && html`<${Plan} key=${job} plan=${plan} />`}
+      ${plan && html`<${Plan} key=${job} plan=${plan} ofAction=${'action' in request} />`}
       <${Inclusions} plan=${plan} choices=${way.choices} onChange=${way.choose} />
       ${plan?.shortage && html`<${Notice} tone="bad"
           title=${t('undo.shortage', {needed: bytes(plan.shortage.neededBytes), quota: bytes(plan.shortage.quotaBytes)})} />
         <${Check} label=${t('undo.force')} checked=${forced === job} onChange=${(/** @type {boolean} */ on) => force(on ? job : undefined)} />`}
+      ${below}
     </fieldset>
     ${plan && session.reason === 'console' && html`<p class="quiet">${t('health.readOnly.console')}</p>`}
     ${started && (run.busy ? html`<${Notice} title=${t('undo.writing')}><p>${writtenText(run.state?.result)}</p><//>`

@@ -1,0 +1,176 @@
+// The page Changes lists what commands did, and takes one of them back.
+import assert from 'node:assert/strict';
+import {checkAccessibility, closeResult, openConsole, test} from './harness.js';
+import {base64, endAction} from './store.js';
+
+const openChanges = (open, prefix) => open('changes', null, `?prefix64=${base64(prefix)}`);
+const actionRow = (page, what) => page.getByRole('table', {name: 'Actions'}).getByRole('row', {name: what});
+
+async function undoAction(page, what) {
+  await actionRow(page, what).getByRole('button', {name: 'Undo'}).click();
+  return page.getByRole('dialog');
+}
+
+const deletePrefix = (store, prefix) => store.post('/api/v1/txn', {success: [{op: 'delete', prefix}]});
+
+/** Ways to delete 200 keys in ten subfolders. */
+const DELETIONS = {
+  'four transactions': async (store, keys) => {
+    for (let at = 0; at < 200; at += 50) {
+      await store.post('/api/v1/batch', {operations: keys.slice(at, at + 50).map(key => ({op: 'delete', key}))});
+    }
+  },
+  'a request for each subfolder': async (store, keys, folder) => {
+    for (let sub = 0; sub < 10; sub++) await deletePrefix(store, `${folder}${sub}/`);
+  },
+  'a request for each key, while a sibling is written': async (store, keys, folder) => {
+    for (const [at, key] of keys.entries()) {
+      await store.del(key);
+      if (at % 50 === 24) await store.put(`${folder}1/sibling`, String(at));
+    }
+  },
+};
+
+for (const [number, [way, deleteAll]] of Object.entries(DELETIONS).entries()) {
+  test(`the undo of one key covers a whole deletion by ${way}`, async t => {
+    const {page, store, open} = await openConsole(t);
+    const folder = `/wide-${number}/`;
+    const keys = Array.from({length: 200}, (_, at) => `${folder}${Math.floor(at / 20)}/${at}`);
+    await store.putAll(keys, 'old');
+    await deleteAll(store, keys, folder);
+    const before = await store.below(folder);
+    await open('keys', `${folder}7/`);
+    await page.getByRole('button', {name: 'Show deleted'}).click();
+    await page.getByRole('button', {name: 'Undo', exact: true}).first().click();
+    await page.getByText(`${folder}: 200 keys deleted`).waitFor();
+    await page.getByRole('button', {name: 'Put back 200 keys'}).click();
+    await closeResult(page);
+    assert.deepEqual(await store.below(folder), {...before, ...Object.fromEntries(keys.map(key => [key.slice(folder.length), 'old']))});
+  });
+}
+
+test('the steps in which the console deletes many keys are one action', async t => {
+  const {page, store, open} = await openConsole(t);
+  await store.putAll(Array.from({length: 10_500}, (_, at) => `/stepwise/${at}`));
+  await open('keys', '/stepwise/');
+  await page.getByText('More', {exact: true}).click();
+  await page.getByText('Delete all keys here').click();
+  await page.getByRole('dialog').getByRole('textbox').fill('/stepwise/');
+  await page.keyboard.press('Enter');
+  await page.getByRole('dialog').waitFor({state: 'detached'});
+  await openChanges(open, '/stepwise/');
+  const dialog = await undoAction(page, '10500 keys deleted');
+  await dialog.getByRole('button', {name: 'Put back 10,500 keys'}).click();
+  await closeResult(page);
+  assert.equal((await store.entries('/stepwise/')).length, 10_500);
+});
+
+test('the list follows new actions, and a plan says that its action has gone on', async t => {
+  const {page, store, open} = await openConsole(t);
+  await store.putAll(['/listed/a', '/listed/b', '/listed/c'], 'old');
+  await openChanges(open, '/listed/');
+  await actionRow(page, '3 keys created').waitFor();
+  assert.match(await actionRow(page, '3 keys created').innerText(), /^\d+\s+\d\d:\d\d:\d\d\s+\/listed\/: 3 keys created.*\s3\s+Undo$/s);
+
+  await endAction();
+  // An action goes on for as long as its writer does.
+  let writing = true;
+  const writer = (async () => {
+    while (writing) await Promise.all([store.put('/listed/busy/key', 'x'), page.waitForTimeout(200)]);
+  })();
+  await actionRow(page, /busy.* May continue/).waitFor();
+  await page.getByRole('button', {name: 'Pause', exact: true}).click();
+  const dialog = await undoAction(page, 'busy');
+  await dialog.getByText('still grows').waitFor();
+  writing = false;
+  await writer;
+  await dialog.getByRole('button', {name: 'Try again'}).click();
+  await dialog.getByText('has gone on since the list showed it').waitFor();
+  await dialog.getByRole('button', {name: 'Delete 1 key'}).waitFor();
+});
+
+test('a key that belongs to no action is taken back alone', async t => {
+  const {page, store, open} = await openConsole(t);
+  await store.put('/no-action/lock', 'mine', `&lease=${await store.grant()}`);
+  await store.del('/no-action/lock');
+  await openChanges(open, '/no-action/');
+  await page.getByText('No action has begun in this time.').waitFor();
+  await page.locator('.change').click();
+  await page.getByRole('button', {name: 'Undo', exact: true}).click();
+  await page.getByText('This change belongs to no action').waitFor();
+  await page.getByRole('button', {name: 'Put back 1 key'}).click();
+  await closeResult(page);
+  assert.equal(await store.get('/no-action/lock'), 'mine');
+});
+
+/** Writes objects as an API server with this prefix does. */
+async function apiServer(store, prefix) {
+  const write = (name, manager, spec, {labels, status} = {}) => store.put(prefix + name, JSON.stringify({
+    apiVersion: 'v1',
+    metadata: {uid: name, labels, managedFields: [{manager, time: new Date().toISOString().replace(/\.\d+/, ''), fieldsV1: spec}]},
+    spec, status,
+  }));
+  await write('namespaces/kube-system', 'kube-apiserver', {});
+  return {write, read: async name => JSON.parse(await store.get(prefix + name))};
+}
+
+test('each question of a plan needs its own answer', async t => {
+  const {page, store, open} = await openConsole(t);
+  const {write} = await apiServer(store, '/asked/');
+  const names = ['a', 'b', 'meant', 'revoked'];
+  for (const name of names) await write(`configmaps/shop/${name}`, 'setup', {}, {labels: name.length === 1 ? {app: 'shop'} : undefined});
+  await endAction(true);
+  for (const name of names) await store.del(`/asked/configmaps/shop/${name}`);
+  await openChanges(open, '/asked/');
+  const dialog = await undoAction(page, 'Label app=shop: 4 objects in shop deleted');
+  await dialog.getByText('2 keys may belong to this action').waitFor();
+  await checkAccessibility(page);
+  await dialog.getByRole('radiogroup', {name: 'meant'}).getByLabel('Take back').check();
+  assert.ok(await dialog.getByRole('button', {name: 'Put back 3 keys'}).isDisabled());
+  await dialog.getByRole('radiogroup', {name: 'revoked'}).getByLabel('Leave').check();
+  await dialog.getByRole('button', {name: 'Put back 3 keys', disabled: false}).waitFor();
+  await dialog.getByRole('button', {name: 'command'}).click();
+  assert.match(await page.locator('.command pre').innerText(),
+    /undo --prefix \/asked\/ --action=\d+\.\.\d+ --with \S+\/meant --without \S+\/revoked$/);
+  await page.keyboard.press('Escape');
+  await dialog.getByRole('button', {name: 'Put back 3 keys'}).click();
+  await closeResult(page);
+  assert.deepEqual(Object.keys(await store.below('/asked/configmaps/shop/')), ['a', 'b', 'meant']);
+});
+
+test('the plan of a wrong apply has differences, conflicts, commands for kubectl, and what else happened', async t => {
+  const {page, store, open} = await openConsole(t);
+  const {write, read} = await apiServer(store, '/applied/');
+  const [web, api, claim] = ['deployments/shop/web', 'deployments/shop/api', 'persistentvolumeclaims/shop/data'];
+  for (const name of [web, api]) await write(name, 'setup', {image: 'good'}, {status: {ready: 'before'}});
+  await endAction(true);
+  for (const name of [web, api]) await write(name, 'kubectl', {image: 'bad'}, {status: {ready: 'after'}});
+  await write('configmaps/blog/theme', 'designer', {color: 'blue'});
+  await write(claim, 'kubectl', {size: '1Gi'});
+  await write(api, 'operator', {image: 'mended'});
+  await openChanges(open, '/applied/');
+  await actionRow(page, 'designer').waitFor();
+  await checkAccessibility(page);
+  const dialog = await undoAction(page, 'kubectl: 2 objects in shop changed, 1 created');
+  await dialog.locator('.diff .added', {hasText: 'image: good'}).waitFor();
+  assert.doesNotMatch(await dialog.locator('.diff').innerText(), /ready|manager/);
+  await dialog.getByRole('listitem').filter({hasText: api}).getByText('somebody else has changed it since').waitFor();
+  await dialog.getByText('erases its volume').waitFor();
+  await dialog.getByRole('list', {name: 'in the same seconds'}).getByText('designer').waitFor();
+  await checkAccessibility(page);
+  await dialog.getByLabel('Overwrite what somebody else has changed').check();
+  await dialog.locator('.diff .removed', {hasText: 'image: mended'}).waitFor();
+  await dialog.getByRole('button', {name: 'Put back 2 keys'}).click();
+  await dialog.getByRole('button', {name: 'OK', exact: true}).waitFor();
+  assert.match(await dialog.locator('.removal pre').innerText(), /^kubectl delete \S+\/data -n shop$/);
+  await closeResult(page, 'The objects are back. One step is left');
+  const {spec, status} = await read(web);
+  assert.deepEqual([spec, status, (await read(claim)).spec], [{image: 'good'}, {ready: 'after'}, {size: '1Gi'}]);
+  assert.deepEqual((await read('configmaps/blog/theme')).spec, {color: 'blue'});
+
+  await undoAction(page, 'operator');
+  await dialog.getByRole('listitem').filter({hasText: 'designer'}).getByRole('button', {name: 'Undo'}).click();
+  await dialog.getByRole('button', {name: 'Delete 1 key'}).click();
+  await closeResult(page);
+  assert.equal(await read('configmaps/blog/theme'), null);
+});
