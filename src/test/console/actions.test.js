@@ -151,7 +151,7 @@ test('the plan of a wrong apply has differences, conflicts, commands for kubectl
   await openChanges(open, '/applied/');
   await actionRow(page, 'designer').waitFor();
   await checkAccessibility(page);
-  const dialog = await undoAction(page, 'kubectl: 2 objects in shop changed, 1 created');
+  const dialog = await undoAction(page, 'kubectl: 2 objects changed, 1 created in shop');
   await dialog.locator('.diff .added', {hasText: 'image: good'}).waitFor();
   assert.doesNotMatch(await dialog.locator('.diff').innerText(), /ready|manager/);
   await dialog.getByRole('listitem').filter({hasText: api}).getByText('somebody else has changed it since').waitFor();
