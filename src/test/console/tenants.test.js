@@ -61,9 +61,9 @@ test('the administrator works in the tenant that was entered, and in no other', 
   await page.getByRole('link', {name: 'Enter acme'}).click();
   await page.getByRole('heading', {name: 'Load and limits'}).waitFor();
   await page.evaluate(() => { location.hash = '#/changes?from=1'; });
-  await page.getByText('/tenants/a').waitFor();
+  await page.getByRole('table', {name: 'Actions'}).getByText('/tenants/a: 1 key created').waitFor();
   await acme.store.put('/tenants/watched', 'x');
-  await page.getByText('/tenants/watched').waitFor();
+  await page.locator('.change', {hasText: '/tenants/watched'}).waitFor();
 
   await page.evaluate(hash => { location.hash = hash; }, keyPath('key', '/tenants/a'));
   await page.reload();
