@@ -486,7 +486,7 @@ paths:
       description: >-
         The plan of an action also has questions, which "with" and "without" answer in a new plan; removals, the commands for
         what only Kubernetes may delete; beside, the other actions of its seconds; and mayBeCut, if it may have begun among
-        compacted changes. An item for a living object has earlierRevision, that of the version to which it returns.
+        compacted changes. A living object in items or leftOut has earlierRevision, that of the version to which it would return.
       parameters:
         - { $ref: "#/components/parameters/UndoWait" }
       requestBody:

@@ -446,6 +446,7 @@ export default {
   'undo.answer.with': 'Take back',
   'undo.answer.without': 'Leave',
   'undo.differences': 'What changes in objects. They keep their status.',
+  'undo.conflictDifferences': 'Overwriting them would make these changes:',
   'undo.removals.one': '{count} object that the action created stays, because only Kubernetes may delete it:',
   'undo.removals.other': '{count} objects that the action created stay, because only Kubernetes may delete them:',
   'undo.beside': 'These happened in the same seconds, and stay:',

@@ -420,6 +420,7 @@ export default {
   'undo.answer.with': '一并撤销',
   'undo.answer.without': '保持不变',
   'undo.differences': '对象中的更改如下。其状态保持不变。',
+  'undo.conflictDifferences': '如果覆盖，将产生以下更改：',
   'undo.removals.other': '该操作创建的 {count} 个对象将保留，因为只有 Kubernetes 才能删除它们。如需删除，请运行：',
   'undo.beside': '以下操作发生在同一时段，将保持不变：',
   'keys.restoreKeys': '将变更的键',

@@ -14,7 +14,7 @@ import {toEntry} from '../../parts/bytes.js';
  * @typedef {{revision: number, seen: number, restored: number, deleted: number,
  *   items: (Named & {type: string, leaseEnded?: boolean, earlierRevision?: number})[],
  *   questions: (Named & {reason: string})[], removals: Removal[], beside: import('./action.js').Action[], mayBeCut?: boolean,
- *   leftOut: (Named & {conflict: string, reason: string})[], leftOutCount: number, conflicts: Record<string, number>,
+ *   leftOut: (Named & {conflict: string, reason: string, earlierRevision?: number})[], leftOutCount: number, conflicts: Record<string, number>,
  *   leftAlone: (Named & {reason: string})[], held: number, leaseEnded: number, advice: Advice[], restricted?: boolean,
  *   beingDeleted?: string, beingDeleted64?: string, shortage?: {neededBytes: number, quotaBytes: number}}} Plan its lists have
  *   only their first keys

@@ -8,7 +8,10 @@ import {State, useResource} from '../../parts/state.js';
 import {formatted} from '../key/formats.js';
 import {comparable, readVersion} from '../key/versions.js';
 
-/** @typedef {import('./job.js').Plan} Plan */
+/**
+ * @typedef {import('./job.js').Plan} Plan
+ * @typedef {import('./job.js').Named & {earlierRevision?: number}} Living
+ */
 
 /** Each difference takes requests, so further ones are read when they are opened. */
 const OPEN_MAX = 5;
@@ -23,13 +26,22 @@ export function PlanValues({plan}) {
   if (objects.length === 0) {
     return plan.restored + plan.deleted === 1 && html`<${ValueChange} keyBytes=${fromEntry(plan.items[0])} plan=${plan} />`;
   }
-  return html`<div class="differences">
-    <p>${t('undo.differences')}</p>
+  return html`<${ObjectChanges} title=${t('undo.differences')} objects=${objects} plan=${plan} />`;
+}
+
+/** What the user would discard by overwriting the objects that others have changed. @param {{plan: Plan}} props */
+export const ConflictValues = ({plan}) => html`<${ObjectChanges} title=${t('undo.conflictDifferences')}
+  objects=${plan.leftOut.filter(item => item.earlierRevision)} plan=${plan} />`;
+
+/** @param {{title: string, objects: Living[], plan: Plan}} props */
+function ObjectChanges({title, objects, plan}) {
+  return objects.length > 0 && html`<div class="differences">
+    <p>${title}</p>
     ${objects.map((item, at) => html`<${ObjectChange} item=${item} plan=${plan} early=${at < OPEN_MAX} />`)}
   </div>`;
 }
 
-/** A Secret appears only on request. @param {{item: Plan['items'][0], plan: Plan, early: boolean}} props */
+/** A Secret appears only on request. @param {{item: Living, plan: Plan, early: boolean}} props */
 function ObjectChange({item, plan, early}) {
   const key = fromEntry(item);
   const [open, setOpen] = useState(early && !nameText(key).includes('/secrets/'));
@@ -64,7 +76,7 @@ function withoutKept(version) {
   if (!json) return version;
   // A number keeps its digits, however many it has.
   const {rawJSON} = /** @type {any} */ (JSON);
-  const object = JSON.parse(json, (_, value, /** @type {{source: string}} */ context = undefined) =>
+  const object = JSON.parse(json, (_, value, /** @type {{source: string}|undefined} */ context = undefined) =>
     (typeof value === 'number' && context ? rawJSON(context.source) : value));
   delete object.status;
   for (const field of ['managedFields', 'generation', 'resourceVersion']) delete object.metadata?.[field];

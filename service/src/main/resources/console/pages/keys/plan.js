@@ -6,7 +6,7 @@ import {nameText} from '../../parts/key-name.js';
 import {AdviceList, Removals} from './advice.js';
 import {KeyList} from './key-list.js';
 import {LeftAlone, LeftOut} from './left-keys.js';
-import {PlanValues} from './plan-values.js';
+import {ConflictValues, PlanValues} from './plan-values.js';
 
 /** @typedef {import('./job.js').Plan} Planned */
 
@@ -39,5 +39,6 @@ export function Plan({plan, ofAction}) {
     <${Removals} removals=${plan.removals} />
     <${AdviceList} advice=${plan.advice} />
     <${LeftOut} plan=${plan} />
+    <${ConflictValues} plan=${plan} />
     <${LeftAlone} plan=${plan} />`;
 }

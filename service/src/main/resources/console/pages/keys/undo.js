@@ -73,7 +73,7 @@ function Question({keyBytes: key, revision, deletion, seen, listed, onDone, onCl
       ${' '}${t(`undo.scope.${one}`)} ${one === 'folder' && html`<${KeyName} bytes=${folder} />`}</label></p>`)}</div>`}
     ${action && html`<p class="action-line"><${ActionLine} action=${action} /></p>`}
     ${action === null && !way.problem && html`<p>${t('undo.noAction')}</p>`}
-    ${listed && action.last !== listed.last && html`<${Notice} tone="warn" title=${t('undo.grown')} />`}
+    ${listed && action?.last !== listed.last && html`<${Notice} tone="warn" title=${t('undo.grown')} />`}
   <//>`;
 }
 

@@ -91,7 +91,7 @@ export function WayBack({title, way, command, onDone, onClose, children, below})
       ${way.looking && html`<p class="quiet" role="status">${t('keys.restoreLook')}</p>`}
       ${way.problem && html`<${ProblemNotice} problem=${way.problem} retry=${way.renew} />`}
       <${UnseenChanges} keys=${unseen} onInclude=${way.toPresent} />
-      ${plan && html`<${Plan} key=${job} plan=${plan} ofAction=${'action' in request} />`}
+      ${plan && html`<${Plan} key=${job} plan=${plan} ofAction=${Boolean(request?.action)} />`}
       <${Inclusions} plan=${plan} choices=${way.choices} onChange=${way.choose} />
       ${plan?.shortage && html`<${Notice} tone="bad"
           title=${t('undo.shortage', {needed: bytes(plan.shortage.neededBytes), quota: bytes(plan.shortage.quotaBytes)})} />

@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
  * The beginning of a plan, which outlives its file.
  *
  * @param changes deletions first
- * @param earlier for the living objects among them, the revision of the version that each returns
- *     to
+ * @param earlier for the living objects among them and among those left out, the revision of the
+ *     version that each returns to
  * @param marked an object that comes back although Kubernetes was deleting it
  */
 public record PlanSummary(
@@ -63,6 +63,13 @@ public record PlanSummary(
                         .ifPresent(version -> earlier.put(change.key(), version.getModRevision()));
             }
         }
+        List<Plan.LeftOut> leftOut = plan.leftOut().stream().limit(SHOWN_MAX).toList();
+        for (Plan.LeftOut left : leftOut) {
+            plan.ofLivingObject(left)
+                    .flatMap(Difference::before)
+                    .ifPresent(
+                            version -> earlier.put(left.change().key(), version.getModRevision()));
+        }
         return new PlanSummary(
                 planned.revision(),
                 planned.seen(),
@@ -70,7 +77,7 @@ public record PlanSummary(
                 plan.count(),
                 changes,
                 earlier,
-                plan.leftOut().stream().limit(SHOWN_MAX).toList(),
+                leftOut,
                 plan.leftOut().stream()
                         .collect(
                                 Collectors.groupingBy(

@@ -135,6 +135,14 @@ final class PlanJson {
         }
     }
 
+    private static void earlier(JsonGenerator json, PlanSummary plan, Change change)
+            throws IOException {
+        Long revision = plan.earlier().get(change.key());
+        if (revision != null) {
+            json.writeNumberField("earlierRevision", revision);
+        }
+    }
+
     static void summary(JsonGenerator json, PlanSummary plan) throws IOException {
         json.writeNumberField("revision", plan.revision());
         json.writeNumberField("seen", plan.seen());
@@ -145,12 +153,16 @@ final class PlanJson {
                 plan.changes(),
                 (item, change) -> {
                     change(item, change);
-                    Long earlier = plan.earlier().get(change.key());
-                    if (earlier != null) {
-                        item.writeNumberField("earlierRevision", earlier);
-                    }
+                    earlier(item, plan, change);
                 });
-        list(json, "leftOut", plan.leftOut(), PlanJson::leftOut);
+        list(
+                json,
+                "leftOut",
+                plan.leftOut(),
+                (item, left) -> {
+                    leftOut(item, left);
+                    earlier(item, plan, left.change());
+                });
         json.writeNumberField(
                 "leftOutCount",
                 plan.conflicts().values().stream().mapToLong(Long::longValue).sum());
