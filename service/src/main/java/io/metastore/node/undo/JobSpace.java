@@ -58,7 +58,7 @@ final class JobSpace implements Workspace, AutoCloseable {
         if (closed) {
             throw new CancellationException();
         }
-        if (shared.free() < bytes) {
+        if (bytes > 0 && shared.free() < bytes) {
             warning.reached();
             boolean passes = own + bytes <= shared.limit();
             throw new UndoLimitException(

@@ -66,6 +66,7 @@ public final class ActionSearch {
     private final ChangeLog log;
     private final Store store;
     private final Workspace workspace;
+    private final Workspace.Part ofLastPass;
     private final @Nullable String apiPrefix;
     private final Range range;
 
@@ -77,6 +78,7 @@ public final class ActionSearch {
         this.log = log;
         this.store = log.store();
         this.workspace = workspace;
+        ofLastPass = new Workspace.Part(workspace);
         String path = prefix.toStringUtf8() + "/";
         apiPrefix =
                 Stream.concat(
@@ -205,7 +207,9 @@ public final class ActionSearch {
 
     private Listing since(
             Filter filter, VersionSpan span, long after, Consumer<KeyChange> observer) {
-        var finder = new ActionFinder(apiPrefix, filter, workspace);
+        // Each pass takes the place of the one before.
+        ofLastPass.giveHeapBack();
+        var finder = new ActionFinder(apiPrefix, filter, ofLastPass);
         ChangeLog.Coverage coverage =
                 read(after, span.sinceSecond(), observer.andThen(finder::add));
         ActionFinder.Found found = finder.finish();

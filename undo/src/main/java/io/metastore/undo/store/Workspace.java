@@ -10,9 +10,41 @@ public interface Workspace {
 
     Path directory();
 
+    /** A negative number gives back what was taken. */
     void takeHeap(long bytes);
 
     void takeDisk(long bytes);
+
+    /** For work whose memory is dropped before the undo ends. Used by one thread. */
+    final class Part implements Workspace {
+        private final Workspace whole;
+        private long heapBytes;
+
+        public Part(Workspace whole) {
+            this.whole = whole;
+        }
+
+        /** Gives back the heap that was taken through this part so far. */
+        public void giveHeapBack() {
+            takeHeap(-heapBytes);
+        }
+
+        @Override
+        public Path directory() {
+            return whole.directory();
+        }
+
+        @Override
+        public void takeHeap(long bytes) {
+            whole.takeHeap(bytes);
+            heapBytes += bytes;
+        }
+
+        @Override
+        public void takeDisk(long bytes) {
+            whole.takeDisk(bytes);
+        }
+    }
 
     /** Without limits. */
     static Workspace in(Path directory) {
