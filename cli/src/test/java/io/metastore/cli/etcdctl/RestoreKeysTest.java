@@ -25,6 +25,8 @@ class RestoreKeysTest {
     private static final String WARNING =
             "\u001b[1;31mThis deletes 2 keys that did not exist then.\u001b[0m\n";
 
+    private static final String WAY_BACK = "To take this back, run: undo / --revisions 6\n";
+
     /** The keys at each revision. */
     private static final Map<Long, List<String>> KEYS =
             Map.of(
@@ -71,6 +73,7 @@ class RestoreKeysTest {
                 return;
             }
             var response = TxnResponse.newBuilder().setSucceeded(!losesResponse);
+            response.getHeaderBuilder().setRevision(6);
             response.addResponsesBuilder().getResponseRangeBuilder().addKvsBuilder();
             to.onNext(response.build());
             to.onCompleted();
@@ -89,7 +92,10 @@ class RestoreKeysTest {
         assertThat(restore("", "--rev 3")).isZero();
 
         assertThat(etcdctl.err())
-                .isEqualTo("\"/a\" was written, and then deleted again\n1 key restored\n");
+                .isEqualTo(
+                        "\"/a\" was written, and then deleted again\n"
+                                + WAY_BACK
+                                + "1 key restored\n");
     }
 
     @Test
@@ -99,7 +105,9 @@ class RestoreKeysTest {
         assertThat(restore("", "--rev 3")).isZero();
 
         assertThat(changes).containsExactly("put /a", "put /a");
-        assertThat(etcdctl.err()).isEqualTo("1 key restored\n");
+        assertThat(etcdctl.err())
+                .startsWith("Some writes had no answer")
+                .endsWith("\n1 key restored\n");
     }
 
     @Test
@@ -140,7 +148,8 @@ class RestoreKeysTest {
 
         assertThat(changes).containsExactly("del /b", "del /c");
         assertThat(etcdctl.out()).isEqualTo("- /b\n- /c\n");
-        assertThat(etcdctl.err()).isEqualTo(WARNING + "Delete 2 keys? [y/N] 2 keys deleted\n");
+        assertThat(etcdctl.err())
+                .isEqualTo(WARNING + "Delete 2 keys? [y/N] " + WAY_BACK + "2 keys deleted\n");
     }
 
     @Test
@@ -148,7 +157,7 @@ class RestoreKeysTest {
         assertThat(restore("", "--rev 3")).isZero();
 
         assertThat(changes).containsExactly("put /a");
-        assertThat(etcdctl.err()).isEqualTo("1 key restored\n");
+        assertThat(etcdctl.err()).isEqualTo(WAY_BACK + "1 key restored\n");
     }
 
     @Test
@@ -156,7 +165,8 @@ class RestoreKeysTest {
         assertThat(restore("", "--rev 2 --yes")).isZero();
 
         assertThat(changes).containsExactly("put /a", "del /b", "del /c");
-        assertThat(etcdctl.err()).isEqualTo(WARNING + "1 key restored, 2 keys deleted\n");
+        assertThat(etcdctl.err())
+                .isEqualTo(WARNING + WAY_BACK + "1 key restored, 2 keys deleted\n");
     }
 
     @Test

@@ -46,8 +46,8 @@ public record ActionPlanning(
             throw new UndoRefusedException("Helm has not finished this action; wait until it has");
         }
         long compared = seen == 0 ? found.coverage().reached() : seen;
-        Reversal reversal = search.reversalOf(Choice.of(found.wanted(), answers), name);
-        List<Answers.Question> questions = Choice.questionsOf(found.wanted());
+        Reversal reversal = search.reversalOf(Choice.of(found.wanted()).after(answers), name);
+        List<Answers.Question> questions = Choice.of(found.wanted()).questions();
         requireKnownAnswers(reversal, questions);
         Plan plan =
                 reversal.plan(

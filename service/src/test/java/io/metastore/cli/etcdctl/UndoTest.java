@@ -100,6 +100,29 @@ final class UndoTest {
     }
 
     @Test
+    @Tag("real-time")
+    void the_way_back_has_all_keys_of_an_action_and_revisions_without_keys_are_an_error() {
+        ok("del --prefix /config/");
+        ok("undo /config/a --action 4 -y");
+
+        assertThat(script.err()).contains("To take this back, run: undo /config/ --revisions 5\n");
+        assertThat(run("undo /other/ --revisions 5 -y")).isOne();
+        assertThat(script.err()).contains("have changed no key");
+    }
+
+    @Test
+    @Tag("real-time")
+    void an_action_that_may_have_begun_among_compacted_changes_needs_force() {
+        ok("del /config/a");
+        ok("del /config/b");
+        ok("compaction 4");
+
+        assertThat(run("undo /config/ --action 5 -y")).isOne();
+        assertThat(script.err()).contains("nothing was changed", "add --force");
+        assertThat(ok("undo /config/ --action 5 -y --force")).isEqualTo("+ /config/b\n");
+    }
+
+    @Test
     void a_plan_has_its_actions_in_the_order_of_their_revisions() {
         for (int revision = 4; revision <= 10; revision++) {
             ok("put /folder%d/key 1".formatted(revision));

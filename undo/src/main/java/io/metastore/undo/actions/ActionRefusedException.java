@@ -1,5 +1,7 @@
 package io.metastore.undo.actions;
 
+import io.metastore.undo.versions.ChangeLog;
+import io.metastore.undo.versions.VersionReader;
 import java.io.Serial;
 
 /** An action is not taken back. Nothing has changed. */
@@ -21,6 +23,18 @@ public final class ActionRefusedException extends RuntimeException {
     ActionRefusedException(Kind kind, String message) {
         super(message, null, false, false);
         this.kind = kind;
+    }
+
+    /** Throws one if a reading has missed any change from one revision to another. */
+    static void unlessKnown(ChangeLog.Coverage coverage, long first, long last) {
+        for (VersionReader.Gap gap : coverage.gaps()) {
+            if (gap.upTo() >= first && gap.after() < last) {
+                throw new ActionRefusedException(
+                        Kind.COMPACTED,
+                        "the changes from revision %d to %d have been compacted"
+                                .formatted(Math.max(first, gap.after() + 1), gap.upTo()));
+            }
+        }
     }
 
     public Kind kind() {

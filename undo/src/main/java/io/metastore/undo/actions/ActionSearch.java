@@ -1,9 +1,12 @@
 package io.metastore.undo.actions;
 
 import com.google.protobuf.ByteString;
+import io.metastore.api.mvccpb.Event;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.input.Range;
-import io.metastore.undo.objects.KeyLayout;
+import io.metastore.kubernetes.KubernetesValues;
+import io.metastore.undo.kubectl.ObjectName;
+import io.metastore.undo.plan.Answers;
 import io.metastore.undo.store.Fault;
 import io.metastore.undo.store.NoStore;
 import io.metastore.undo.store.Revisions;
@@ -13,18 +16,17 @@ import io.metastore.undo.versions.ChangeLog;
 import io.metastore.undo.versions.KeyChange;
 import io.metastore.undo.versions.VersionReader;
 import io.metastore.undo.versions.VersionSpan;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +70,7 @@ public final class ActionSearch {
     private final Workspace workspace;
     private final Workspace.Part ofLastPass;
     private final @Nullable String apiPrefix;
+    private final ByteString folder;
     private final Range range;
 
     /**
@@ -80,73 +83,62 @@ public final class ActionSearch {
         this.workspace = workspace;
         ofLastPass = new Workspace.Part(workspace);
         String path = prefix.toStringUtf8() + "/";
-        apiPrefix =
-                Stream.concat(
-                                Stream.of(usualApiPrefix)
-                                        .filter(usual -> usual.startsWith(prefix.toStringUtf8())),
-                                IntStream.range(0, path.length())
-                                        .filter(
-                                                at ->
-                                                        path.startsWith("/")
-                                                                && path.charAt(at) == '/')
-                                        .mapToObj(at -> path.substring(0, at + 1)))
-                        .filter(
-                                folder ->
-                                        store instanceof NoStore
-                                                ? folder.equals(usualApiPrefix)
-                                                : isReadable(
-                                                        Range.ofKey(
-                                                                ByteString.copyFromUtf8(
-                                                                        folder
-                                                                                + KeyLayout
-                                                                                        .SYSTEM_NAMESPACE)),
-                                                        Iterator::hasNext))
-                        .findFirst()
-                        .orElse(null);
-        ByteString top = KeyRuns.topFolder(prefix);
-        Range wide =
-                Range.ofPrefix(
-                        apiPrefix != null && path.startsWith(apiPrefix)
-                                ? ByteString.copyFromUtf8(apiPrefix)
-                                : top);
-        range =
-                isReadable(
-                                wide,
-                                keys -> {
-                                    var unused = keys.hasNext();
-                                    return true;
-                                })
-                        ? wide
-                        : Range.ofPrefix(prefix);
+        boolean mayBeUsual = usualApiPrefix.startsWith(prefix.toStringUtf8());
+        if (store instanceof NoStore) {
+            apiPrefix = mayBeUsual || path.startsWith(usualApiPrefix) ? usualApiPrefix : null;
+        } else {
+            var servers = new ApiServers(store);
+            apiPrefix =
+                    mayBeUsual && servers.hasPrefix(usualApiPrefix)
+                            ? usualApiPrefix
+                            : servers.above(path).orElse(null);
+        }
+        ByteString wide =
+                apiPrefix != null && path.startsWith(apiPrefix)
+                        ? ByteString.copyFromUtf8(apiPrefix)
+                        : KeyRuns.topFolder(prefix);
+        folder = isReadable(wide) ? wide : prefix;
+        range = Range.ofPrefix(folder);
     }
 
     /** The folder that has the changes of a revision, for a user who has named none. */
     public static ByteString folderOf(Store store, long revision) {
-        Set<ByteString> folders = new HashSet<>();
-        if (revision <= store.probe(Range.ALL.key(), 0)) {
-            var unused =
-                    store.changes(
-                            Range.ALL,
-                            revision,
-                            revision,
-                            false,
-                            events ->
-                                    events.forEach(
-                                            event ->
-                                                    folders.add(
-                                                            KeyRuns.topFolder(
-                                                                    event.getKv().getKey()))));
-        }
-        return folders.size() == 1 ? folders.iterator().next() : ByteString.EMPTY;
+        var one = new Revisions();
+        one.add(revision);
+        return folderOf(store, one);
     }
 
-    private boolean isReadable(Range keys, Predicate<Iterator<KeyValue>> test) {
+    /** The same for several revisions; empty unless one folder has all their changes. */
+    public static ByteString folderOf(Store store, Revisions revisions) {
+        Set<ByteString> folders = new HashSet<>();
+        long last = Math.min(revisions.last(), store.probe(Range.ALL.key(), 0));
+        Consumer<List<Event>> collect =
+                events ->
+                        events.stream()
+                                .map(Event::getKv)
+                                .filter(version -> revisions.contains(version.getModRevision()))
+                                .forEach(
+                                        version ->
+                                                folders.add(KeyRuns.topFolder(version.getKey())));
+        boolean whole =
+                revisions.first() <= last
+                        && store.changes(Range.ALL, revisions.first(), last, false, collect) == 0;
+        return whole && folders.size() == 1 ? folders.iterator().next() : ByteString.EMPTY;
+    }
+
+    private boolean isReadable(ByteString prefix) {
         try {
-            return test.test(store.keys(keys, 0, false));
+            var unused = store.keys(Range.ofPrefix(prefix), 0, false).hasNext();
+            return true;
         } catch (RuntimeException e) {
             Fault.DENIED.expect(e);
             return false;
         }
+    }
+
+    /** The prefix of all keys that it reads. */
+    public ByteString folder() {
+        return folder;
     }
 
     public Optional<String> apiPrefix() {
@@ -310,23 +302,27 @@ public final class ActionSearch {
         return found;
     }
 
-    /**
-     * Whether an action follows so closely on unknown changes that it may have begun among them.
-     */
+    /** Whether an action lies so close to unknown changes that some of these may belong to it. */
     public boolean mayBeCut(Action action, ChangeLog.Coverage coverage) {
+        When.Pause pause = pauseOf(action);
         return coverage.gaps().stream()
-                .filter(gap -> gap.upTo() < action.name())
                 .anyMatch(
-                        gap -> {
-                            long second =
-                                    coverage.foreign()
-                                            ? 0
-                                            : store.secondsOf(List.of(gap.upTo()))
-                                                    .orElse(List.of(0L))
-                                                    .get(0);
-                            return pauseOf(action)
-                                    .joins(new When(gap.upTo(), second), action.first());
-                        });
+                        gap ->
+                                gap.upTo() < action.name()
+                                        ? pause.joins(endOf(gap, coverage), action.first())
+                                        : pause.joins(action.last(), new When(gap.after() + 1, 0)));
+    }
+
+    /** With the latest second that it may have, if any is known. */
+    private When endOf(VersionReader.Gap gap, ChangeLog.Coverage coverage) {
+        long second =
+                coverage.foreign()
+                        ? 0
+                        : store.secondsOf(List.of(gap.upTo())).orElse(List.of(0L)).get(0);
+        VersionReader.Backup backup = log.backup();
+        return new When(
+                gap.upTo(),
+                second == 0 && gap.after() == 0 && backup != null ? backup.firstSecond() : second);
     }
 
     private When.Pause pauseOf(Action action) {
@@ -392,30 +388,63 @@ public final class ActionSearch {
                 true);
     }
 
-    /** The changes between two revisions that a filter wants, with what followed from them. */
-    public Choice between(Filter filter, long first, long last) {
+    /**
+     * The changes between two revisions that a filter wants, with what followed from them.
+     *
+     * @param unjudged which encrypted changes the filter might want if it could read them
+     * @throws ActionRefusedException if some changes between them are not known
+     */
+    public Choice between(Filter filter, Predicate<KeyChange> unjudged, long first, long last) {
         var finder = new ActionFinder(apiPrefix, filter, workspace);
         var revisions = new Revisions();
         Set<ByteString> plain = new HashSet<>();
-        var unused =
+        List<Action.Doubt> doubts = new ArrayList<>();
+        Consumer<KeyChange> within =
+                change -> {
+                    if (isOfApiServer(change.key())) {
+                        if (isEncryptedObject(change) && unjudged.test(change)) {
+                            doubts.add(doubtOf(change));
+                        }
+                    } else if (filter.manager().isEmpty() && filter.changes().test(change)) {
+                        workspace.takeHeap(100L + change.key().size());
+                        revisions.add(change.revision());
+                        plain.add(change.key());
+                    }
+                };
+        ChangeLog.Coverage coverage =
                 read(
                         leadOf(first - 1, LEAD),
                         0,
                         change -> {
                             finder.add(change);
-                            if (!isOfApiServer(change.key())
-                                    && change.revision() >= first
-                                    && change.revision() <= last
-                                    && filter.manager().isEmpty()
-                                    && filter.changes().test(change)) {
-                                workspace.takeHeap(100L + change.key().size());
-                                revisions.add(change.revision());
-                                plain.add(change.key());
+                            if (change.revision() >= first && change.revision() <= last) {
+                                within.accept(change);
                             }
                         });
-        var unusedActions = finder.finish();
+        ActionRefusedException.unlessKnown(coverage, first, last);
+        var unused = finder.finish();
         revisions.addAll(finder.ofWantedDeeds(first, last));
-        return new Choice(revisions, key -> isOfApiServer(key) || plain.contains(key));
+        doubts.removeIf(doubt -> doubt.revisions().overlaps(revisions));
+        return new Choice(revisions, key -> isOfApiServer(key) || plain.contains(key), doubts);
+    }
+
+    private boolean isEncryptedObject(KeyChange change) {
+        KeyValue version =
+                Objects.requireNonNull(change.after() == null ? change.before() : change.after());
+        return KubernetesValues.isEncrypted(version.getValue())
+                && ObjectName.ofKey(Objects.requireNonNull(apiPrefix), change.key())
+                        .filter(name -> !name.kind().isRoutine())
+                        .isPresent();
+    }
+
+    private static Action.Doubt doubtOf(KeyChange change) {
+        var revision = new Revisions();
+        revision.add(change.revision());
+        String reason =
+                "it was %s at revision %d, and is encrypted, so its labels and its manager are not known"
+                        .formatted(
+                                change.after() == null ? "deleted" : "written", change.revision());
+        return new Action.Doubt(new Answers.Question(change.key(), reason), revision);
     }
 
     private boolean isOfApiServer(ByteString key) {

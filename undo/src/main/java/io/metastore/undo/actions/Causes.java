@@ -61,6 +61,9 @@ final class Causes {
     /** Those of Helm's commands are in {@link #helm}. */
     final List<Deed> deeds = new ArrayList<>();
 
+    /** Deletions of claims and volumes that have an owner. No controller brings their data back. */
+    final List<Deed> ofOwnedData = new ArrayList<>();
+
     final HelmRuns helm = new HelmRuns();
 
     private final Filter filter;
@@ -267,6 +270,10 @@ final class Causes {
             deed.housekeeping = true;
             if (filter.housekeeping()) {
                 deeds.add(deed);
+            }
+            if (object.kind().holdsData()) {
+                workspace.takeHeap(DEED_BYTES);
+                ofOwnedData.add(deed);
             }
             uncaused.add(new Uncaused(deed, facts.uid(), facts.owners()));
             facts.owners()

@@ -190,7 +190,9 @@ final class Group {
 
     private Action.Doubt doubtOf(Deed deed) {
         String why = "and only the time ties it to the rest";
-        if (!deed.evidence.legible()) {
+        if (deed.housekeeping) {
+            why = "in the same seconds, but its owner was not";
+        } else if (!deed.evidence.legible()) {
             why = "in the same seconds, and is encrypted";
         } else if (!label.isEmpty() && !deed.evidence.labels().contains(label)) {
             why = "in the same seconds, but lacks the label %s of the others".formatted(label);

@@ -63,6 +63,9 @@ final class Groups {
         groups.forEach(Group::doubtBeyondLabel);
         placeDeletions(lone);
         unknown.forEach(this::placeUnknown);
+        causes.ofOwnedData.stream()
+                .filter(deed -> deed.root().equals(deed))
+                .forEach(this::doubtBesideDeletions);
         groups.forEach(group -> report(group, false, found));
         if (housekeeping) {
             byChains(deeds.stream().filter(deed -> deed.housekeeping), deed -> deed.object)
@@ -136,6 +139,12 @@ final class Groups {
                 .ifPresentOrElse(
                         host -> host.addDoubted(deed),
                         () -> groups.add(new Group("", null, List.of(deed))));
+    }
+
+    private void doubtBesideDeletions(Deed deed) {
+        groups.stream()
+                .filter(group -> group.isNear(deed) && group.deletes())
+                .forEach(group -> group.doubt(deed));
     }
 
     private static Optional<Group> hostOf(Deed deed, Stream<Group> candidates) {

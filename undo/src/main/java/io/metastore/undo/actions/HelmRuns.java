@@ -44,14 +44,13 @@ final class HelmRuns {
         }
 
         boolean isUnfinished() {
-            return status.startsWith("pending") || status.equals("uninstalling");
+            return (status.isEmpty() && awaited != null)
+                    || status.startsWith("pending")
+                    || status.equals("uninstalling");
         }
 
         private boolean goesOnAt(When when) {
-            return (isUnfinished() || (status.isEmpty() && awaited != null)
-                            ? When.Pause.OF_HELM
-                            : When.Pause.OF_OBJECTS)
-                    .joins(last, when);
+            return (isUnfinished() ? When.Pause.OF_HELM : When.Pause.OF_OBJECTS).joins(last, when);
         }
 
         private boolean takesObjectsAt(When when) {

@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.regex.Pattern;
 
 /**
  * Finds the actions among keys that are no objects. A run has the deletions, or the writes, of one
@@ -26,9 +25,6 @@ import java.util.regex.Pattern;
  * an accident beside it. It keeps nothing for each key. Used once.
  */
 final class KeyRuns {
-
-    /** etcd's locks and elections name each key after its lease. */
-    private static final Pattern LOCK = Pattern.compile(".*/[0-9a-f]{15,16}");
 
     /** Runs of different sorts are never one action. */
     private record Sort(ByteString top, boolean deletes, boolean leased) {}
@@ -107,10 +103,7 @@ final class KeyRuns {
         }
         KeyValue after = change.after();
         ByteString key = change.key();
-        boolean hasLease =
-                after == null
-                        ? leased.remove(key) || LOCK.matcher(key.toStringUtf8()).matches()
-                        : after.getLease() != 0;
+        boolean hasLease = after == null ? leased.remove(key) : after.getLease() != 0;
         if (after != null && hasLease && leased.add(key)) {
             workspace.takeHeap(64L + key.size());
         } else if (after != null && !hasLease) {

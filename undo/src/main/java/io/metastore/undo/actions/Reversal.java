@@ -47,6 +47,8 @@ public final class Reversal {
             new Conflict(Conflict.Kind.CHANGED, "somebody else has changed it since");
     private static final Conflict DELETED =
             new Conflict(Conflict.Kind.CHANGED, "somebody else has deleted it since");
+    private static final Conflict INTERLEAVED =
+            new Conflict(Conflict.Kind.CHANGED, "somebody else has changed it in between");
     private static final long KEY_BYTES = 200;
 
     /** What has happened to one key. */
@@ -65,6 +67,12 @@ public final class Reversal {
 
         /** The last version that others have written after a chosen deletion. */
         @Nullable KeyValue successor;
+
+        /** Whether others have changed it since its last chosen change so far. */
+        boolean touched;
+
+        /** Whether a change of others lies between two of its chosen ones. */
+        boolean interleaved;
 
         /** Where the file has the version that it should get; negative if it should have none. */
         long place = -1;
@@ -107,10 +115,13 @@ public final class Reversal {
         Track track = tracks.get(change.key());
         if (choice.revisions().contains(change.revision()) && choice.keys().test(change.key())) {
             addChosen(change, track);
-        } else if (track != null && track.left == null && !Filter.deletes(change)) {
-            track.successor = kept(after, track.successor);
-        } else if (track == null
-                && change.revision() < choice.revisions().last()
+        } else if (track != null) {
+            track.touched |=
+                    change.revision() < choice.revisions().last() && isOfOthers(change, track.left);
+            if (track.left == null && !Filter.deletes(change)) {
+                track.successor = kept(after, track.successor);
+            }
+        } else if (change.revision() < choice.revisions().last()
                 && choice.keys().test(change.key())) {
             meanwhile.put(
                     change.key(),
@@ -121,6 +132,17 @@ public final class Reversal {
                                             .getOrDefault(change.key(), Optional.empty())
                                             .orElse(null))));
         }
+    }
+
+    /** Whether a change is more than Kubernetes' own work on a version, or on a deleted key. */
+    private static boolean isOfOthers(KeyChange change, @Nullable KeyValue left) {
+        KeyValue after = change.after();
+        if (after == null || Filter.deletes(change)) {
+            return left != null;
+        }
+        StoredObject object = StoredObject.of(after);
+        return (object == null || object.owners().isEmpty())
+                && (left == null || !LivingObjects.meanTheSame(left.getValue(), after.getValue()));
     }
 
     private void addChosen(KeyChange change, @Nullable Track known) {
@@ -135,6 +157,7 @@ public final class Reversal {
         KeyValue after = change.after();
         track.left = Filter.deletes(change) ? null : kept(after, track.left);
         track.successor = null;
+        track.interleaved |= track.touched;
         if (after != null
                 && after.getCreateRevision() == change.revision()
                 && nameOf(change.key()) != null) {
@@ -155,16 +178,7 @@ public final class Reversal {
 
     void covers(ChangeLog.Coverage coverage) {
         foreign = coverage.foreign();
-        coverage.gaps().stream()
-                .filter(gap -> gap.after() < choice.revisions().last())
-                .findFirst()
-                .ifPresent(
-                        gap -> {
-                            throw new ActionRefusedException(
-                                    ActionRefusedException.Kind.COMPACTED,
-                                    "the changes from revision %d to %d have been compacted"
-                                            .formatted(gap.after() + 1, gap.upTo()));
-                        });
+        ActionRefusedException.unlessKnown(coverage, revisionBefore + 1, choice.revisions().last());
     }
 
     /** The revision whose keys {@link #plan} needs. */
@@ -195,6 +209,7 @@ public final class Reversal {
         PeekingIterator<KeyValue> earlier =
                 Iterators.peekingIterator(before.getAll(tracks.keySet()));
         tracks.forEach((key, track) -> remember(track, nextIf(earlier, key), file));
+        requireNoOtherApiServer(new ApiServers(setting.store()));
         tracks.keySet().removeAll(leftToOthers(without));
         Function<Track, Optional<KeyValue>> wanted =
                 track -> track.place < 0 ? Optional.empty() : file.read(track.place).before();
@@ -229,6 +244,22 @@ public final class Reversal {
                     }
                 });
         return planner.finish(new Scope.Named(tracks.navigableKeySet()));
+    }
+
+    /** As plain keys, objects would be divided into other actions, and pods be removed. */
+    private void requireNoOtherApiServer(ApiServers servers) {
+        tracks.entrySet().stream()
+                .filter(entry -> entry.getValue().object != null && nameOf(entry.getKey()) == null)
+                .flatMap(entry -> servers.above(entry.getKey().toStringUtf8()).stream())
+                .filter(prefix -> !prefix.equals(apiPrefix))
+                .findFirst()
+                .ifPresent(
+                        prefix -> {
+                            throw new ActionRefusedException(
+                                    ActionRefusedException.Kind.UNKNOWN,
+                                    "these keys are objects of an API server, whose actions are only found with its prefix "
+                                            + prefix);
+                        });
     }
 
     private static @Nullable KeyValue nextIf(PeekingIterator<KeyValue> versions, ByteString key) {
@@ -333,10 +364,12 @@ public final class Reversal {
         KeyValue left = track.left;
         if (wanted == null) {
             if (left != null && now != null && !StoredObject.isMarked(now)) {
-                judgeCreated(left, pair, planner, permits);
+                judgeCreated(track, left, pair, planner, permits);
             }
         } else if (now != null && LivingObjects.meanTheSame(wanted.getValue(), now.getValue())) {
             planner.keep(pair);
+        } else if (track.interleaved) {
+            planner.wantDespite(pair, INTERLEAVED);
         } else if (left == null) {
             judgeDeleted(track, wanted, pair, planner);
         } else if (now == null) {
@@ -406,13 +439,14 @@ public final class Reversal {
         }
     }
 
-    private void judgeCreated(KeyValue left, Difference pair, Planner planner, Permits permits) {
+    private void judgeCreated(
+            Track track, KeyValue left, Difference pair, Planner planner, Permits permits) {
         KeyValue now = pair.after().orElseThrow();
         ObjectName name = nameOf(pair.key());
         StoredObject object = name == null ? null : StoredObject.of(now);
-        if (!LivingObjects.meanTheSame(left.getValue(), now.getValue())
+        if ((track.interleaved || !LivingObjects.meanTheSame(left.getValue(), now.getValue()))
                 && !permits.overridden().contains(Conflict.Kind.CHANGED)) {
-            planner.wantDespite(pair, CHANGED);
+            planner.wantDespite(pair, track.interleaved ? INTERLEAVED : CHANGED);
         } else if (name != null && object != null) {
             Removal.of(name, object, withDependents.contains(object.uid()))
                     .ifPresentOrElse(removals::add, () -> planner.want(pair));

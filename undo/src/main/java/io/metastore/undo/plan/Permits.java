@@ -18,17 +18,19 @@ public record Permits(Set<Conflict.Kind> overridden, boolean leasedKeys, EndedLe
     /** Which keys come back although their lease has ended. They then never expire. */
     public enum EndedLeases {
         NONE,
-        /** etcd's locks and elections name each key after its lease. */
+
         EXCEPT_LOCKS,
         ALL;
 
         boolean include(KeyValue key) {
-            return this == ALL
-                    || (this == EXCEPT_LOCKS
-                            && !key.getKey()
-                                    .endsWith(
-                                            ByteString.copyFromUtf8(
-                                                    "/" + Long.toHexString(key.getLease()))));
+            return this == ALL || (this == EXCEPT_LOCKS && !isLock(key));
         }
+    }
+
+    /** etcd's locks and elections name each key after its lease. */
+    static boolean isLock(KeyValue key) {
+        return key.getLease() != 0
+                && key.getKey()
+                        .endsWith(ByteString.copyFromUtf8("/" + Long.toHexString(key.getLease())));
     }
 }

@@ -217,6 +217,9 @@ final class PlanWriter {
                 if (fault == Fault.LEASE_ENDED || (fault == Fault.TOO_LARGE && batch.size() > 1)) {
                     return Attempt.REFUSED;
                 }
+                if (fault == Fault.UNAVAILABLE) {
+                    progress.missedAnswer();
+                }
                 boolean patient = store.now().isBefore(end);
                 if (patient && fault == Fault.UNAVAILABLE) {
                     store.reconnect();

@@ -101,7 +101,12 @@ public final class Planner {
             leaveAlone(change, Plan.LeftAlone.Reason.HELD);
             keep(pair);
         } else if (old.getLease() == 0 || leases.computeIfAbsent(old.getLease(), this::hasLease)) {
-            add(change, false);
+            // Its program has released it, and would block all others without knowing.
+            if (Permits.isLock(old) && !permits.leasedKeys()) {
+                leaveAlone(change, Plan.LeftAlone.Reason.HELD);
+            } else {
+                add(change, false);
+            }
         } else if (!change.hasOneValue() && permits.endedLeases().include(old)) {
             add(
                     new Difference(

@@ -45,6 +45,7 @@ public final class Progress {
     final Listener listener;
     private final Map<ByteString, Setback> setbacks = new LinkedHashMap<>();
     private final Revisions revisions = new Revisions();
+    private volatile boolean unconfirmed;
     private volatile RestoreCount done = RestoreCount.NONE;
 
     public Progress(Listener listener) {
@@ -76,6 +77,17 @@ public final class Progress {
         var copy = new Revisions();
         copy.addAll(revisions);
         return copy;
+    }
+
+    /**
+     * Whether a write had no answer, and so may have made a revision that {@link #revisions} lacks.
+     */
+    public boolean hasUnconfirmed() {
+        return unconfirmed;
+    }
+
+    void missedAnswer() {
+        unconfirmed = true;
     }
 
     synchronized void wrote(long revision) {

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.metastore.undo.plan.Answers;
+import io.metastore.undo.plan.Plan;
 import io.metastore.undo.store.MemoryStore;
+import io.metastore.undo.store.Revisions;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -95,5 +98,44 @@ final class KeyActionsTest {
         store.delete("/locks/a");
 
         assertThat(scene.rowsAfter(1)).isEmpty();
+    }
+
+    @Test
+    void a_change_of_others_between_two_chosen_ones_is_a_conflict() {
+        Stream.of("/a/shared", "/a/own").forEach(key -> store.put(key, "old"));
+        var chosen = new Revisions();
+        Stream.of("/a/shared", "/a/own", "/a/new")
+                .forEach(key -> chosen.add(store.put(key, "wrong")));
+        Stream.of("/a/shared", "/a/new").forEach(key -> store.put(key, "theirs"));
+        Stream.of("/a/shared", "/a/own", "/a/new")
+                .forEach(key -> chosen.add(store.put(key, "worse")));
+
+        assertThat(
+                        Scene.lines(
+                                scene.undo(
+                                        new Choice(chosen, key -> true, List.of()), Answers.NONE)))
+                .containsExactly("~ /a/own", "! /a/new changed", "! /a/shared changed");
+    }
+
+    @Test
+    void keys_with_names_like_those_of_locks_make_rows() {
+        store.put("/users/0123456789abcdef", "ann");
+        scene.later();
+
+        assertThat(scene.rowsAfter(store.delete("/users/0123456789abcdef") - 1)).hasSize(1);
+    }
+
+    @Test
+    void a_released_lock_does_not_come_back() {
+        store.leases.add(0xabcL);
+        store.put("/locks/a/abc", ByteString.EMPTY, 0xabc);
+        store.put("/locks/service", ByteString.EMPTY, 0xabc);
+        var chosen = new Revisions();
+        chosen.add(store.delete("/locks/a/abc", "/locks/service"));
+
+        Plan plan = scene.undo(new Choice(chosen, key -> true, List.of()), Answers.NONE);
+
+        assertThat(Scene.lines(plan)).containsExactly("+ /locks/service");
+        assertThat(plan.leftAlone()).hasSize(1);
     }
 }

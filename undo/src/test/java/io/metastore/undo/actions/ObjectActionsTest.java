@@ -141,7 +141,7 @@ final class ObjectActionsTest {
                 .endsWith(
                         "%d..%d".formatted(name, name + 1), "%d..%d".formatted(name + 2, name + 3));
         List<Action> named = scene.search("").named(Map.of(name, name + 1), false).wanted();
-        assertThat(Choice.questionsOf(named))
+        assertThat(Choice.of(named).questions())
                 .singleElement()
                 .matches(question -> question.reason().startsWith("it was deleted"));
     }
@@ -300,5 +300,31 @@ final class ObjectActionsTest {
                 name, new Answers(Set.of(bytes(Scene.PREFIX + "secrets/a/card")), Set.of(), null));
         assertThat(scene.text("secrets/a/card")).isNotEmpty();
         assertThat(scene.text("configmaps/b/1")).isNotEmpty();
+    }
+
+    @Test
+    void a_claim_that_is_deleted_without_its_owner_is_a_question() {
+        addSet(APPLY, "");
+        String[] keys = pair("shop", "app=shop");
+        scene.later();
+        long name = scene.delete(keys);
+        scene.delete(POD, CLAIM);
+
+        assertThat(scene.questions(name)).containsExactly(CLAIM);
+        scene.undo(name, new Answers(Set.of(), Set.of(), true));
+        assertThat(scene.text(CLAIM)).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_command_of_helm_is_unfinished_until_it_has_written_its_record_again(boolean encrypted) {
+        long name = record(1, "pending-install", encrypted);
+        scene.later();
+        assertThat(scene.actionsAfter(name - 1, "")).singleElement().matches(Action::unfinished);
+
+        var unused = record(1, "deployed", encrypted);
+        assertThat(scene.actionsAfter(name - 1, ""))
+                .singleElement()
+                .matches(action -> !action.unfinished());
     }
 }

@@ -107,7 +107,7 @@ final class Scene {
     }
 
     List<String> questions(long name) {
-        return Choice.questionsOf(search("").named(Map.of(name, 0L), false).wanted()).stream()
+        return Choice.of(search("").named(Map.of(name, 0L), false).wanted()).questions().stream()
                 .map(one -> one.key().toStringUtf8().substring(PREFIX.length()))
                 .toList();
     }
@@ -115,10 +115,12 @@ final class Scene {
     /** Writes the plan, and returns it. */
     @CanIgnoreReturnValue
     Plan undo(long name, Answers answers) {
-        ActionSearch search = search("");
-        reversal =
-                search.reversalOf(
-                        Choice.of(search.named(Map.of(name, 0L), false).wanted(), answers), name);
+        return undo(Choice.of(search("").named(Map.of(name, 0L), false).wanted()), answers);
+    }
+
+    @CanIgnoreReturnValue
+    Plan undo(Choice choice, Answers answers) {
+        reversal = search("").reversalOf(choice.after(answers), store.revision());
         var setting = new Planner.Setting(store, Permits.NONE, workspace, new PlanFile(workspace));
         Plan plan =
                 reversal.plan(
@@ -134,7 +136,10 @@ final class Scene {
 
     /** The lines of the plan that it has written. */
     List<String> undo(long name) {
-        Plan plan = undo(name, Answers.NONE);
+        return lines(undo(name, Answers.NONE));
+    }
+
+    static List<String> lines(Plan plan) {
         Function<Change, String> key = change -> change.key().toStringUtf8().replace(PREFIX, "");
         return Stream.concat(
                         plan.changes().stream()

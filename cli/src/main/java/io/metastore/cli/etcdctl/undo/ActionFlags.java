@@ -49,7 +49,11 @@ public final class ActionFlags {
     final ByteString prefix;
     final Filter filter;
 
-    private ActionFlags(ByteString prefix, Filter filter) {
+    /** The changes that the filter might want if they were not encrypted. */
+    final Predicate<KeyChange> unjudged;
+
+    private ActionFlags(ByteString prefix, Filter filter, Predicate<KeyChange> unjudged) {
+        this.unjudged = unjudged;
         this.prefix = prefix;
         this.filter = filter;
     }
@@ -112,9 +116,14 @@ public final class ActionFlags {
                                                                     && isAmong(object, objects))
                                             .isPresent());
         }
+        boolean labelled = given.isGiven("selector");
+        // A deletion has no manager.
+        Predicate<KeyChange> unreadable =
+                change -> given.isGiven("manager") ? change.after() != null : labelled;
         return new ActionFlags(
                 prefix,
-                given.isGiven("selector") ? filter.and(labelled(given.text("selector"))) : filter);
+                labelled ? filter.and(labelled(given.text("selector"))) : filter,
+                filter.changes().and(unreadable));
     }
 
     /** With {@code named}, an object counts that is in no namespace. */

@@ -25,15 +25,11 @@ import io.metastore.undo.plan.Plan;
 import io.metastore.undo.store.Past;
 import io.metastore.undo.store.Revisions;
 import io.metastore.undo.versions.VersionSpan;
-import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.ToIntFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -110,12 +106,14 @@ final class ActionUndo {
 
     private int ofActions() {
         Map<Long, Long> pins = new HashMap<>();
+        var names = new Revisions();
         for (String text : String.join(",", call.arguments().texts("action")).split(",", -1)) {
             Revisions pin = parse("action", text);
+            names.add(pin.first());
             pins.put(pin.first(), text.contains("..") ? pin.last() : 0);
         }
-        long first = Collections.min(pins.keySet());
-        ByteString prefix = prefixAround(pins.keySet());
+
+        ByteString prefix = prefixAround(names);
         ActionSearch search = ActionFlags.search(versions, prefix);
         ActionSearch.Listing found = search.named(pins, call.arguments().isOn("housekeeping"));
         for (Action action : Lists.reverse(found.wanted())) {
@@ -125,20 +123,23 @@ final class ActionUndo {
                         "nothing was changed, because Helm has not finished this action. Wait until it has. If Helm no longer runs, add --force");
             }
             if (search.mayBeCut(action, found.coverage())) {
-                call.terminal()
-                        .alert(
-                                "It follows closely on compacted changes, and may have begun among them. "
-                                        + new History(call, prefix, backups).backupAdvice());
+                requireForce(new History(call, prefix, backups).backupAdvice());
             }
         }
-        List<Answers.Question> questions = Choice.questionsOf(found.wanted());
         noteBeside(found.beside());
-        Answers answers = Questions.settle(call, questions);
-        return takeBack(
-                search.reversalOf(Choice.of(found.wanted(), answers), first),
-                prefix,
-                answers,
-                questions);
+        return takeBack(search, Choice.of(found.wanted()), names.first());
+    }
+
+    private void requireForce(String advice) {
+        String cut = "it lies close to compacted changes, and some of these may belong to it. ";
+        if (!call.arguments().isOn("force") && !call.arguments().isOn("dry-run")) {
+            throw new CommandFailure(
+                    "nothing was changed, because "
+                            + cut
+                            + advice
+                            + "\nTo take back the part that is known, add --force");
+        }
+        call.terminal().alert("This may be only a part of the action: " + cut + advice);
     }
 
     private void noteBeside(List<Action> beside) {
@@ -159,14 +160,11 @@ final class ActionUndo {
     private int ofRevisions() {
         Revisions revisions =
                 parse("revisions", String.join(",", call.arguments().texts("revisions")));
-        ByteString prefix = prefixAround(List.of(revisions.first(), revisions.last()));
-        ActionSearch search = ActionFlags.search(versions, prefix);
+        ByteString prefix = prefixAround(revisions);
         return takeBack(
-                search.reversalOf(
-                        new Choice(revisions, key -> key.startsWith(prefix)), revisions.first()),
-                prefix,
-                Questions.given(call),
-                List.of());
+                ActionFlags.search(versions, prefix),
+                new Choice(revisions, key -> key.startsWith(prefix), List.of()),
+                revisions.first());
     }
 
     private int ofFlags() {
@@ -191,13 +189,17 @@ final class ActionUndo {
                     search.since(filter, new VersionSpan(first - 1, 0, last), change -> {})
                             .wanted());
         }
-        Choice choice = search.between(filter, first, last);
-        if (choice.revisions().isEmpty()) {
+        Choice choice =
+                search.between(
+                        filter,
+                        onlyDeleted ? flags.unjudged.and(Filter::deletes) : flags.unjudged,
+                        first,
+                        last);
+        if (choice.revisions().isEmpty() && choice.doubts().isEmpty()) {
             throw new CommandFailure(
                     "nothing was changed, because no change in that time matches; the same flags for history list what does");
         }
-        return takeBack(
-                search.reversalOf(choice, first), flags.prefix, Questions.given(call), List.of());
+        return takeBack(search, choice, first);
     }
 
     private static Revisions parse(String flag, String text) {
@@ -209,18 +211,14 @@ final class ActionUndo {
     }
 
     /** The prefix that the user has given, or else the folder of some revisions. */
-    private ByteString prefixAround(Collection<Long> revisions) {
+    private ByteString prefixAround(Revisions revisions) {
         if (!call.arguments().prefix().isEmpty()) {
             return call.arguments().prefix();
         }
         var store = new ClusterStore(call);
         var names = new ObjectArguments(versions);
         try {
-            Set<ByteString> folders =
-                    revisions.stream()
-                            .map(revision -> ActionSearch.folderOf(store, revision))
-                            .collect(Collectors.toSet());
-            return folders.size() == 1 ? folders.iterator().next() : ByteString.EMPTY;
+            return ActionSearch.folderOf(store, revisions);
         } catch (StatusRuntimeException | CommandFailure e) {
             if (names.hasApiServer(names.prefix())) {
                 return Numbers.bytes(names.prefix());
@@ -231,17 +229,20 @@ final class ActionUndo {
         }
     }
 
-    private int takeBack(
-            Reversal reversal,
-            ByteString prefix,
-            Answers answers,
-            List<Answers.Question> questions) {
+    private int takeBack(ActionSearch search, Choice choice, long first) {
+        List<Answers.Question> questions = choice.questions();
+        Answers answers = Questions.settle(call, questions);
+        Reversal reversal = search.reversalOf(choice.after(answers), first);
+        if (reversal.keys().isEmpty() && questions.isEmpty()) {
+            throw new CommandFailure(
+                    "nothing was changed, because these revisions have changed no key with that prefix; history lists those that have");
+        }
         Questions.requireKnown(
                 call,
                 key ->
                         reversal.keys().contains(key)
                                 || questions.stream().anyMatch(one -> one.key().equals(key)));
-        var history = new History(call, prefix, backups);
+        var history = new History(call, search.folder(), backups);
         ToIntFunction<Past> use =
                 past ->
                         PlanRun.with(

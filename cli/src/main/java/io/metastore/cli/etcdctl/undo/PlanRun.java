@@ -58,7 +58,7 @@ public final class PlanRun implements Progress.Listener {
                             "Also change or delete keys that have a lease now, and existing Leases of Kubernetes. Two programs may then hold one lock."),
                     Flag.bool(
                             "force",
-                            "Begin although the quota seems too small, the namespace is still being deleted, or Helm has not finished."),
+                            "Begin although the quota seems too small, the namespace is still being deleted, Helm has not finished, or a part of the action may be compacted."),
                     OVERRIDE,
                     BackupFlags.WORK_DIR);
 
@@ -67,9 +67,6 @@ public final class PlanRun implements Progress.Listener {
 %s
 Some keys are not back yet. Do not compact: the history may have their only copy.
 If the quota is full, raise it and run metastore alarm disarm.""";
-
-    /** A longer list of revisions is given as its span. */
-    private static final int REVISIONS_LENGTH_MAX = 2_000;
 
     /**
      * What is said around a plan.
@@ -219,17 +216,18 @@ If the quota is full, raise it and run metastore alarm disarm.""";
     private void noteWayBack(ByteString prefix) {
         Revisions made = progress.revisions();
         if (!made.isEmpty()) {
-            String which =
-                    made.toString().length() <= REVISIONS_LENGTH_MAX
-                            ? "--revisions " + made
-                            : "--before %d --until %d".formatted(made.first(), made.last());
+
             call.note(
-                    "To take this back, run: undo %s %s%s"
+                    "To take this back, run: undo %s --revisions %s%s"
                             .formatted(
                                     ControlCharacters.escaped(
                                             ShellWord.quote(prefix.toStringUtf8())),
-                                    which,
-                                    RepeatedFlags.of(call)));
+                                    made,
+                                    RepeatedFlags.ofConnection(call)));
+        }
+        if (progress.hasUnconfirmed()) {
+            call.note(
+                    "Some writes had no answer, so their revisions may be missing from the way back; history shows them");
         }
     }
 

@@ -30,6 +30,11 @@ final class RepeatedFlags {
 
     /** Each has a space before it. A password is left out, and is asked for again. */
     static String of(Invocation call) {
+        return ofConnection(call) + BackupFlags.toRepeat(call.arguments());
+    }
+
+    /** Without the backup, for revisions that the cluster has only just made. */
+    static String ofConnection(Invocation call) {
         Arguments given = call.arguments();
         String connection =
                 OF_CONNECTION.stream()
@@ -48,6 +53,6 @@ final class RepeatedFlags {
                         ? " --user="
                                 + ShellWord.quote(given.text("user").replaceFirst("(?s):.*", ""))
                         : "";
-        return connection + user + BackupFlags.toRepeat(given);
+        return connection + user;
     }
 }
