@@ -17,6 +17,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -221,7 +222,17 @@ public final class UndoJob {
         planned = null;
         space.close();
         settled.complete(null);
-        file.close();
+        closeFile();
+    }
+
+    /** Closing waits for the disk, which neither the event loop nor this job's lock may do. */
+    private void closeFile() {
+        try {
+            threads.execute(file::close);
+        } catch (RejectedExecutionException e) {
+            // The member stops.
+            file.close();
+        }
     }
 
     synchronized boolean hasEnded() {
