@@ -3,6 +3,7 @@ package io.metastore.node.undo;
 import com.google.common.collect.AbstractIterator;
 import com.google.common.collect.Iterators;
 import com.google.protobuf.ByteString;
+import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdException;
 import io.metastore.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.metastore.api.etcdserverpb.RangeRequest;
@@ -10,7 +11,9 @@ import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.etcdserverpb.TxnResponse;
 import io.metastore.api.mvccpb.Event;
 import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.auth.PermissionCheck;
 import io.metastore.input.Range;
+import io.metastore.mvcc.row.Revision;
 import io.metastore.node.access.Caller;
 import io.metastore.node.browse.PastReader;
 import io.metastore.node.kv.KvService;
@@ -194,6 +197,12 @@ public final class MemberStore implements Store {
     private <T> T await(Supplier<CompletionStage<T>> call) {
         if (stopped.isDone()) {
             throw new CancellationException();
+        }
+        // The tenant's services let an administrator do everything, since each request has proved
+        // the role root anew. A job outlives that proof.
+        EtcdError refusal = caller.hasEntered() ? caller.refusal(PermissionCheck::root) : null;
+        if (refusal != null) {
+            throw refusal.exception();
         }
         try {
             return call.get().toCompletableFuture().get();
