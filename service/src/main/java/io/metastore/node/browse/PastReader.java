@@ -9,10 +9,15 @@ import io.metastore.mvcc.HistoryPage;
 import io.metastore.mvcc.HistoryReader;
 import io.metastore.mvcc.HistoryRequest;
 import io.metastore.mvcc.KeyWalk;
+import io.metastore.mvcc.PieceBudget;
 import io.metastore.mvcc.PreviousVersions;
+import io.metastore.mvcc.ReadTxn;
+import io.metastore.mvcc.RevisionEvents;
 import io.metastore.mvcc.row.KeyRange;
+import io.metastore.mvcc.row.Revision;
 import io.metastore.node.access.Caller;
 import io.metastore.node.traffic.Target;
+import java.io.Serial;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -72,17 +77,18 @@ public record PastReader(StateReader reader, HistoryReader history) {
     }
 
     /**
-     * Some changes in order.
+     * Some changes in order. Those of a large revision are divided over several pages.
      *
-     * @param next the revision at which the next page begins
+     * @param next where the next page begins
      * @param compactRevision not 0 if the first revision has been compacted
      */
-    public record Events(List<Event> events, long next, long compactRevision) {}
+    public record Events(List<Event> events, Revision next, long compactRevision) {}
 
+    /** Fails with COMPACTED if the rest of a revision is gone whose beginning has been read. */
     public CompletionStage<Events> changes(
             ByteString key,
             ByteString end,
-            long from,
+            Revision from,
             long to,
             boolean withPrevious,
             Caller caller) {
@@ -93,26 +99,108 @@ public record PastReader(StateReader reader, HistoryReader history) {
                 caller,
                 (txn, room) -> {
                     ReadAccess.requireAll(range, caller);
-                    if (from < txn.compactRevision()) {
-                        return new Events(List.of(), from, txn.compactRevision());
+                    var replay = new Replay(txn, room, range, from, withPrevious);
+                    if (from.sub() > 0) {
+                        return replay.piece();
                     }
-                    var request =
-                            new HistoryRequest(
-                                    range,
-                                    from,
-                                    to,
-                                    withPrevious,
-                                    ChangeReader.REVISIONS_MAX,
-                                    PAGE_BYTES);
-                    HistoryPage page =
-                            history.read(request, new PreviousVersions(change -> true, room));
-                    List<Event> events = new ArrayList<>();
-                    for (Change change : page.changes()) {
-                        room.take(change.kv().getSerializedSize() + AnswerRoom.VERSION_BYTES);
-                        events.add(change.event(withPrevious));
-                    }
-                    return new Events(events, page.nextRevision(), 0);
+                    return from.main() < txn.compactRevision()
+                            ? replay.compacted()
+                            : replay.page(history, Math.min(to, txn.revision()));
                 });
+    }
+
+    /** The reading of one page of changes. */
+    private record Replay(
+            ReadTxn txn, AnswerRoom room, KeyRange range, Revision from, boolean withPrevious) {
+
+        /** The revisions before the first large one, or else the beginning of that. */
+        Events page(HistoryReader history, long to) {
+            try {
+                return wholeRevisions(history, to);
+            } catch (LargeRevisionException large) {
+                if (large.revision > from.main()) {
+                    return page(history, large.revision - 1);
+                }
+                // A piece needs the state before its revision.
+                return from.main() == txn.compactRevision() ? compacted() : piece();
+            }
+        }
+
+        private Events wholeRevisions(HistoryReader history, long to) {
+            // Only a replay with previous versions shows each change before it keeps it.
+            var request =
+                    new HistoryRequest(
+                            range, from.main(), to, true, ChangeReader.REVISIONS_MAX, PAGE_BYTES);
+            var deletions = new DeletionLimit();
+            var previous =
+                    new PreviousVersions(
+                            change -> {
+                                deletions.count(change);
+                                return withPrevious;
+                            },
+                            bytes -> {
+                                throw new LargeRevisionException(from.main());
+                            });
+            HistoryPage page = history.read(request, previous);
+            List<Event> events = new ArrayList<>();
+            for (Change change : page.changes()) {
+                Event event = change.event(withPrevious);
+                room.take(event.getSerializedSize() + AnswerRoom.VERSION_BYTES);
+                events.add(event);
+            }
+            return new Events(events, new Revision(page.nextRevision(), 0), 0);
+        }
+
+        Events piece() {
+            RevisionEvents.Piece piece =
+                    new RevisionEvents(from.main(), range, type -> true)
+                            .read(txn, from.sub(), new PieceBudget(room, PAGE_BYTES));
+            return new Events(
+                    piece.events().stream()
+                            .map(one -> withPrevious ? one : one.toBuilder().clearPrevKv().build())
+                            .toList(),
+                    piece.isLast()
+                            ? new Revision(from.main() + 1, 0)
+                            : new Revision(from.main(), piece.nextSub()),
+                    0);
+        }
+
+        Events compacted() {
+            return new Events(List.of(), from, txn.compactRevision());
+        }
+    }
+
+    /**
+     * Ends a replay in a revision whose deletions are more than a page. The size of a request
+     * limits what it puts, but it may delete all keys.
+     */
+    private static final class DeletionLimit {
+        private long revision;
+        private long bytes;
+
+        void count(Change change) {
+            if (change.revision() != revision) {
+                revision = change.revision();
+                bytes = 0;
+            }
+            if (change.type() == Event.EventType.DELETE) {
+                bytes += change.kv().getSerializedSize() + AnswerRoom.VERSION_BYTES;
+            }
+            if (bytes > PAGE_BYTES) {
+                throw new LargeRevisionException(revision);
+            }
+        }
+    }
+
+    private static final class LargeRevisionException extends RuntimeException {
+        @Serial private static final long serialVersionUID = 1L;
+
+        private final long revision;
+
+        LargeRevisionException(long revision) {
+            super(null, null, false, false);
+            this.revision = revision;
+        }
     }
 
     /** In seconds since 1970; 0 for a revision without a time. */

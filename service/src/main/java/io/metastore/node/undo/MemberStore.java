@@ -119,8 +119,8 @@ public final class MemberStore implements Store {
     @Override
     public long changes(
             Range range, long from, long to, boolean withPrevious, Consumer<List<Event>> events) {
-        for (long next = from; next <= to; ) {
-            long first = next;
+        for (var next = new Revision(from, 0); next.main() <= to; ) {
+            Revision first = next;
             PastReader.Events page =
                     read(
                             () ->
@@ -131,7 +131,7 @@ public final class MemberStore implements Store {
                                             to,
                                             withPrevious,
                                             caller));
-            if (page.compactRevision() > 0 || page.next() == first) {
+            if (page.compactRevision() > 0 || page.next().equals(first)) {
                 return page.compactRevision();
             }
             events.accept(page.events());

@@ -1,0 +1,283 @@
+package io.metastore.node.undo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import com.google.protobuf.ByteString;
+import io.metastore.api.EtcdError;
+import io.metastore.api.etcdserverpb.CompactionRequest;
+import io.metastore.api.etcdserverpb.DeleteRangeRequest;
+import io.metastore.api.etcdserverpb.PutRequest;
+import io.metastore.api.etcdserverpb.RangeRequest;
+import io.metastore.api.mvccpb.Event;
+import io.metastore.input.Range;
+import io.metastore.node.Tenant;
+import io.metastore.node.access.Caller;
+import io.metastore.node.access.Credentials;
+import io.metastore.node.access.Origin;
+import io.metastore.node.limits.UndoLimits;
+import io.metastore.rest.RestFixture;
+import io.metastore.sharing.Budget;
+import io.metastore.undo.actions.ActionSearch;
+import io.metastore.undo.actions.Filter;
+import io.metastore.undo.kubectl.ObjectName;
+import io.metastore.undo.plan.Permits;
+import io.metastore.undo.plan.Planner;
+import io.metastore.undo.store.Store;
+import io.metastore.undo.versions.ChangeLog;
+import io.metastore.undo.versions.VersionSpan;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a job takes of its member, and with whose rights. */
+@Tag("slow")
+final class UndoJobsTest {
+    @RegisterExtension static final RestFixture REST = new RestFixture();
+
+    private static final Caller MEMBER = Caller.ofMember(Runnable::run);
+    private static final long PATIENCE_MILLIS = 30_000;
+
+    private final Tenant tenant = REST.node().tenant();
+
+    @CanIgnoreReturnValue
+    private static <T> T await(CompletionStage<T> stage) {
+        return stage.toCompletableFuture().orTimeout(PATIENCE_MILLIS, TimeUnit.MILLISECONDS).join();
+    }
+
+    private static ByteString bytes(String text) {
+        return ByteString.copyFromUtf8(text);
+    }
+
+    private static Range below(String prefix) {
+        return Range.ofPrefix(bytes(prefix));
+    }
+
+    @CanIgnoreReturnValue
+    private static long put(Tenant place, String key, String value) {
+        var request = PutRequest.newBuilder().setKey(bytes(key)).setValue(bytes(value));
+        return await(place.kv().put(request.build(), MEMBER)).getHeader().getRevision();
+    }
+
+    @CanIgnoreReturnValue
+    private static long delete(Tenant place, Range range) {
+        var request = DeleteRangeRequest.newBuilder().setKey(range.key()).setRangeEnd(range.end());
+        return await(place.kv().deleteRange(request.build(), MEMBER)).getHeader().getRevision();
+    }
+
+    /** Returns the keys, in their order. */
+    @CanIgnoreReturnValue
+    private List<String> fill(String prefix, int count, String value) {
+        List<String> keys =
+                IntStream.range(0, count).mapToObj(at -> prefix + (10_000 + at)).toList();
+        keys.forEach(key -> put(tenant, key, value));
+        return keys;
+    }
+
+    private void compact(long revision) {
+        var request = CompactionRequest.newBuilder().setRevision(revision).build();
+        await(tenant.compactions().compact(request, MEMBER));
+    }
+
+    private static Planning backTo(long revision, String prefix) {
+        return new MomentPlanning(
+                below(prefix), revision, 0, 0, null, Permits.NONE, false, Integer.MAX_VALUE);
+    }
+
+    /** Does some work on the thread of a job, and plans nothing. */
+    private record Work(Consumer<Planner.Setting> work) implements Planning {
+        @Override
+        public Permits permits() {
+            return Permits.NONE;
+        }
+
+        @Override
+        public Planned plan(Planner.Setting setting, Caller caller) {
+            work.accept(setting);
+            return backTo(setting.store().probe(bytes("none/"), 0), "none/").plan(setting, caller);
+        }
+    }
+
+    private void inJob(Consumer<Store> work) {
+        await(tenant.undos().step(new Work(setting -> work.accept(setting.store())), null, MEMBER));
+    }
+
+    private List<List<Event>> pages(String prefix, long from, long to, boolean withPrevious) {
+        List<List<Event>> pages = new ArrayList<>();
+        inJob(
+                store ->
+                        assertThat(store.changes(below(prefix), from, to, withPrevious, pages::add))
+                                .isZero());
+        return pages;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_deletion_of_many_keys_is_read_in_parts(boolean withPrevious) {
+        String prefix = "many-" + withPrevious + "/";
+        List<String> keys = new ArrayList<>(fill(prefix, 3_000, "old"));
+        long first = put(tenant, prefix + 10_000, "old");
+        delete(tenant, below(prefix));
+        long last = put(tenant, prefix + "later", "new");
+        keys.add(0, prefix + 10_000);
+        keys.add(prefix + "later");
+
+        List<List<Event>> pages = pages(prefix, first, last, withPrevious);
+
+        assertThat(pages.stream().map(List::size)).allMatch(size -> size < 1_500);
+        List<Event> events = pages.stream().flatMap(List::stream).toList();
+        assertThat(events.stream().map(event -> event.getKv().getKey().toStringUtf8()).toList())
+                .isEqualTo(keys);
+        assertThat(events.stream().filter(Event::hasPrevKv).count())
+                .isEqualTo(withPrevious ? 3_001 : 0);
+    }
+
+    @Test
+    void so_is_a_deletion_of_large_values() {
+        fill("large/", 20, "x".repeat(100_000));
+        long revision = delete(tenant, below("large/"));
+
+        List<List<Event>> pages = pages("large/", revision, revision, true);
+
+        assertThat(pages.stream().map(List::size)).allMatch(size -> size <= 3);
+        assertThat(pages.stream().flatMap(List::stream).map(e -> e.getPrevKv().getValue().size()))
+                .hasSize(20)
+                .containsOnly(100_000);
+    }
+
+    @Test
+    void a_part_of_a_compacted_revision_does_not_pass_for_all_of_it() {
+        fill("cut/", 3_000, "old");
+        long revision = delete(tenant, below("cut/"));
+
+        inJob(
+                store -> {
+                    Range range = below("cut/");
+                    assertThatThrownBy(
+                                    () ->
+                                            store.changes(
+                                                    range,
+                                                    revision,
+                                                    revision,
+                                                    false,
+                                                    part -> compact(revision)))
+                            .hasMessageContaining(EtcdError.COMPACTED.message());
+                    assertThat(store.changes(range, revision, revision, false, part -> {}))
+                            .isEqualTo(revision);
+                });
+    }
+
+    @Test
+    void a_search_gives_back_the_memory_of_each_pass_that_it_drops() {
+        put(tenant, "passes/a", "1");
+        var memory = new Budget(() -> Long.MAX_VALUE);
+        var limits =
+                new UndoLimits(
+                        new Budget(() -> 1), memory, new Budget(() -> 0), () -> true, Path.of(""));
+        List<Long> used = new ArrayList<>();
+
+        try (var space = new JobSpace(limits)) {
+            inJob(
+                    store -> {
+                        ByteString prefix = bytes("passes/");
+                        var log = new ChangeLog(store, null);
+                        var search = new ActionSearch(log, prefix, ObjectName.USUAL_PREFIX, space);
+                        for (int pass = 0; pass < 2; pass++) {
+                            var unused =
+                                    search.since(
+                                            Filter.below(prefix, false),
+                                            VersionSpan.ALL,
+                                            change -> {});
+                            used.add(memory.used());
+                        }
+                    });
+        }
+
+        assertThat(used.get(1)).isEqualTo(used.get(0)).isGreaterThan(JobSpace.BASE_BYTES);
+        assertThat(memory.used()).isZero();
+    }
+
+    @Test
+    void discarding_a_job_does_not_wait_for_its_file() {
+        var busy = new CompletableFuture<Void>();
+        var released = new CompletableFuture<Void>();
+        Consumer<Planner.Setting> slowDisk =
+                setting -> {
+                    synchronized (setting.file()) {
+                        busy.complete(null);
+                        await(released);
+                    }
+                };
+        UndoJob job = tenant.undos().create(new Work(slowDisk), null, MEMBER);
+        await(busy);
+
+        tenant.undos().remove(job);
+
+        assertThat(released.complete(null)).as("the file is still busy").isTrue();
+        assertThat(job.state()).isEqualTo(UndoJob.State.FAILED);
+    }
+
+    private static void send(String method, String path, String body) throws Exception {
+        var response =
+                REST.send(
+                        method,
+                        "/api/v1/" + path,
+                        body.replace('\'', '"'),
+                        "Content-Type",
+                        "application/json",
+                        "Authorization",
+                        "Basic cm9vdDpzZWNyZXQ=");
+        assertThat(response.statusCode()).as(response.body()).isBetween(200, 201);
+    }
+
+    @Test
+    void an_administrator_who_has_lost_the_role_root_writes_no_more_in_a_tenant() throws Exception {
+        REST.serveTenant("acme").close();
+        Tenant acme =
+                REST.node().tenants().all().stream()
+                        .filter(one -> one.name().equals("acme"))
+                        .findFirst()
+                        .orElseThrow();
+        long revision = put(acme, "app/a", "old");
+        delete(acme, below("app/"));
+        send("POST", "roles", "{'name':'root'}");
+        for (String name : List.of("root", "ann")) {
+            send("POST", "users", "{'name':'%s','password':'secret'}".formatted(name));
+            send("POST", "users/%s/roles".formatted(name), "{'role':'root'}");
+        }
+        send("PUT", "authentication", "{'enabled':true}");
+        try {
+            var password = new Credentials(null, new Credentials.Password("ann", "secret"), null);
+            Caller ann =
+                    await(
+                            acme.callers()
+                                    .enteredFrom(tenant.callers())
+                                    .authenticate(password, Origin.UNKNOWN, Runnable::run));
+            UndoJob job = acme.undos().create(backTo(revision, "app/"), null, ann);
+            await(job.settled(PATIENCE_MILLIS));
+            assertThat(job.state()).isEqualTo(UndoJob.State.PLANNED);
+            send("DELETE", "users/ann/roles?role=root", "");
+
+            job.run(new UndoJob.Consent(false, false));
+            await(job.settled(PATIENCE_MILLIS));
+
+            var key = RangeRequest.newBuilder().setKey(bytes("app/a")).build();
+            assertThat(await(acme.kv().range(key, MEMBER)).getCount()).isZero();
+            assertThat(job.view().failure())
+                    .hasStackTraceContaining(EtcdError.PERMISSION_DENIED.message());
+        } finally {
+            send("PUT", "authentication", "{'enabled':false}");
+        }
+    }
+}
