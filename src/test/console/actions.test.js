@@ -89,6 +89,24 @@ test('the list follows new actions, and a plan says that its action has gone on'
   await dialog.getByRole('button', {name: 'Delete 1 key'}).waitFor();
 });
 
+test('an action that a compaction may have cut is taken back only by choice', async t => {
+  const {page, store, open} = await openConsole(t);
+  await store.putAll(['/cut/a', '/cut/b'], 'old');
+  await store.del('/cut/a');
+  const between = await store.put('/cut-beside', 'x');
+  await store.del('/cut/b');
+  await store.compact(between);
+  await openChanges(open, '/cut/');
+  const dialog = await undoAction(page, '1 key deleted');
+  await dialog.getByText('may have had more changes among compacted ones').waitFor();
+  assert.ok(await dialog.getByRole('button', {name: 'Put back 1 key'}).isDisabled());
+  await checkAccessibility(page);
+  await dialog.getByLabel('Go on anyway').check();
+  await dialog.getByRole('button', {name: 'Put back 1 key'}).click();
+  await closeResult(page);
+  assert.deepEqual(await store.below('/cut/'), {b: 'old'});
+});
+
 test('a key that belongs to no action is taken back alone', async t => {
   const {page, store, open} = await openConsole(t);
   await store.put('/no-action/lock', 'mine', `&lease=${await store.grant()}`);

@@ -485,8 +485,10 @@ paths:
       summary: Makes the plan of an undo, as a job of this member.
       description: >-
         The plan of an action also has questions, which "with" and "without" answer in a new plan; removals, the commands for
-        what only Kubernetes may delete; beside, the other actions of its seconds; and mayBeCut, if it may have begun among
-        compacted changes. A living object in items or leftOut has earlierRevision, that of the version to which it would return.
+        what only Kubernetes may delete; beside, the other actions of its seconds; mayBeCut, if it may have had more changes
+        among compacted ones; and restricted, if you may read only a part of its folder. A plan with deletedBy has passedOver if
+        it passes over keys that you may not read or write.
+        A living object in items or leftOut has earlierRevision, that of the version to which it would return.
       parameters:
         - { $ref: "#/components/parameters/UndoWait" }
       requestBody:
@@ -517,8 +519,8 @@ paths:
                 leasedKeys: { type: boolean, description: "Also changes keys that have a lease now, and existing Leases of Kubernetes." }
                 endedLeases: { type: boolean, description: Also brings back keys whose lease has ended. They then never expire. }
                 run: { type: boolean, description: Writes the plan as soon as it is made. }
-                partial: { type: boolean, description: "With run, writes although keys are left out." }
-                force: { type: boolean, description: "With run, writes although the quota seems too small." }
+                partial: { type: boolean, description: "With run, writes although keys are left out or passed over." }
+                force: { type: boolean, description: "With run, writes although the plan has a shortage or mayBeCut." }
             example: { prefix: team/, revision: 2 }
       responses:
         "200": { $ref: "#/components/responses/Enveloped" }
@@ -559,8 +561,8 @@ paths:
               type: object
               additionalProperties: false
               properties:
-                partial: { type: boolean, description: Writes although keys are left out. }
-                force: { type: boolean, description: Writes although the quota seems too small. }
+                partial: { type: boolean, description: Writes although keys are left out or passed over. }
+                force: { type: boolean, description: Writes although the plan has a shortage or mayBeCut. }
             example: {}
       responses:
         "200": { $ref: "#/components/responses/Enveloped" }

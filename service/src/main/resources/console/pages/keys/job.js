@@ -118,7 +118,7 @@ export class Job {
   /**
    * Writes the plan. After a failure, another call goes on with it.
    *
-   * @param {boolean} force also if the room is short
+   * @param {boolean} force also if the room is short, or the action may be cut
    * @param {(state: State) => void} onProgress
    * @returns {Promise<State>} done, incomplete or failed
    */

@@ -1,7 +1,6 @@
 import {html} from '../../lib.js';
 import {t} from '../../i18n/text.js';
 import {fromEntry} from '../../parts/bytes.js';
-import {Notice} from '../../parts/controls.js';
 import {nameText} from '../../parts/key-name.js';
 import {AdviceList, Removals} from './advice.js';
 import {KeyList} from './key-list.js';
@@ -28,7 +27,6 @@ export function Plan({plan, ofAction}) {
   const empty = count + plan.leftOutCount + plan.held + plan.leaseEnded + plan.questions.length + plan.removals.length === 0;
   return html`
     ${empty && html`<p role="status">${t(ofAction ? 'undo.nothing' : 'keys.restoreNothing')}</p>`}
-    ${plan.mayBeCut && html`<${Notice} tone="warn" title=${t('undo.mayBeCut')} />`}
     ${plan.restricted && html`<p>${t('undo.restricted')}</p>`}
     <${KeyList} label=${t('keys.restoreKeys')} lines=${lines} count=${count}>
       ${plan.deleted > 0 && html`<p class="bad" role="alert"><strong>${t('undo.deletes', {count: plan.deleted})}</strong></p>`}

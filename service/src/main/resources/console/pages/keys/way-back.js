@@ -50,6 +50,15 @@ export function useWayBack(ask, subject, pauseMillis) {
   };
 }
 
+/** Why the member writes a plan only by force, each with the label of its box. @param {import('./job.js').Plan} [plan] */
+function obstaclesOf(plan) {
+  const {mayBeCut, shortage} = plan ?? {};
+  return [
+    ...mayBeCut ? [{reason: t('undo.mayBeCut'), label: t('undo.forceCut')}] : [],
+    ...shortage ? [{reason: t('undo.shortage', {needed: bytes(shortage.neededBytes), quota: bytes(shortage.quotaBytes)}), label: t('undo.force')}] : [],
+  ];
+}
+
 /**
  * Every way back: shows the plan, has the member write it, and says what has come of it.
  *
@@ -61,7 +70,14 @@ export function WayBack({title, way, command, onDone, onClose, children, below})
   const session = useSession();
   const {job, request, unseen = []} = way.planned ?? /** @type {Partial<Planned>} */ ({});
   const plan = job?.plan;
-  const [forced, force] = useState(/** @type {Job|undefined} */ (undefined));
+  // The member has one word for all obstacles, but the user accepts each by itself, and only for one plan.
+  const [ticks, setTicks] = useState(/** @type {{job?: Job, labels: string[]}} */ ({labels: []}));
+  const accepted = ticks.job === job ? ticks.labels : [];
+  const accept = (/** @type {string} */ label, /** @type {boolean} */ on) =>
+    setTicks({job, labels: on ? [...accepted, label] : accepted.filter(other => other !== label)});
+  const obstacles = obstaclesOf(plan);
+  const blocked = obstacles.some(({label}) => !accepted.includes(label));
+  const forced = obstacles.length > 0 && !blocked;
   const [run, setRun] = useState(/** @type {{job: Job, state?: State, busy?: boolean, ended?: boolean}|null} */ (null));
   const started = run !== null && run.job === job;
   useEffect(() => {
@@ -72,7 +88,7 @@ export function WayBack({title, way, command, onDone, onClose, children, below})
     if (!job) return;
     setRun({job, busy: true});
     try {
-      setRun({job, ended: true, state: await job.run(forced === job, state => setRun({job, state, busy: true}))});
+      setRun({job, ended: true, state: await job.run(forced, state => setRun({job, state, busy: true}))});
     } catch (problem) {
       setRun({job});
       throw problem;
@@ -84,7 +100,7 @@ export function WayBack({title, way, command, onDone, onClose, children, below})
   const useless = !plan || plan.restored + plan.deleted === 0 || (unseen.length > 0 && 'key' in (request?.range ?? {}));
   return html`<${Confirm} title=${title} wide uninterruptible stay action=${confirmText(plan)}
       danger=${Boolean(plan?.deleted) || way.choices.override.length > 0}
-      disabled=${useless || plan.questions.length > 0 || !canDelete() || (plan.shortage && forced !== job)} onConfirm=${write} onClose=${onClose}>
+      disabled=${useless || plan.questions.length > 0 || !canDelete() || blocked} onConfirm=${write} onClose=${onClose}>
     <fieldset disabled=${started && run.busy}>
       ${children}
       <${Questions} plan=${plan} choices=${way.choices} onChange=${way.choose} />
@@ -93,14 +109,13 @@ export function WayBack({title, way, command, onDone, onClose, children, below})
       <${UnseenChanges} keys=${unseen} onInclude=${way.toPresent} />
       ${plan && html`<${Plan} key=${job} plan=${plan} ofAction=${Boolean(request?.action)} />`}
       <${Inclusions} plan=${plan} choices=${way.choices} onChange=${way.choose} />
-      ${plan?.shortage && html`<${Notice} tone="bad"
-          title=${t('undo.shortage', {needed: bytes(plan.shortage.neededBytes), quota: bytes(plan.shortage.quotaBytes)})} />
-        <${Check} label=${t('undo.force')} checked=${forced === job} onChange=${(/** @type {boolean} */ on) => force(on ? job : undefined)} />`}
+      ${obstacles.map(({reason, label}) => html`<${Notice} tone="bad" title=${reason} />
+        <${Check} label=${label} checked=${accepted.includes(label)} onChange=${(/** @type {boolean} */ on) => accept(label, on)} />`)}
       ${below}
     </fieldset>
     ${plan && session.reason === 'console' && html`<p class="quiet">${t('health.readOnly.console')}</p>`}
     ${started && (run.busy ? html`<${Notice} title=${t('undo.writing')}><p>${writtenText(run.state?.result)}</p><//>`
       : html`<${Notice} tone="bad" title=${t('undo.halfDone')}><p>${t('undo.goOn')}</p><//>`)}
-    ${(job || command) && html`<${AsCommand} commands=${{metastore: command, curl: job?.inOne(forced === job)}} />`}
+    ${(job || command) && html`<${AsCommand} commands=${{metastore: command && forced ? [...command, '--force'] : command, curl: job?.inOne(forced)}} />`}
   <//>`;
 }

@@ -64,12 +64,13 @@ public record ActionPlanning(
                         reversal.removals(),
                         found.beside().stream().limit(PlanSummary.SHOWN_MAX).toList(),
                         found.wanted().stream()
-                                .anyMatch(action -> search.mayBeCut(action, found.coverage())));
+                                .anyMatch(action -> search.mayBeCut(action, found.coverage())),
+                        !found.wanted().stream().map(Action::folder).allMatch(place::mayRead));
         return new Planned(
                 plan,
                 reversal.revisionBefore(),
                 compared,
-                !found.wanted().stream().map(Action::folder).allMatch(place::mayRead),
+                /* passedOver= */ false,
                 forbidden,
                 Optional.empty(),
                 around);

@@ -54,12 +54,12 @@ public record MomentPlanning(
         boolean skips = lenient && deletedBy != 0;
         KeyRange whole = KeyRange.of(range.key(), range.end());
         List<KeyRange> readable = caller.readable(whole);
-        var restricted = new AtomicBoolean(!caller.mayRead(whole));
-        if (restricted.get() && (!skips || readable.isEmpty())) {
+        boolean restricted = !caller.mayRead(whole);
+        if (restricted && (!skips || readable.isEmpty())) {
             throw EtcdError.PERMISSION_DENIED.exception();
         }
         List<Range> ranges =
-                restricted.get()
+                restricted
                         ? readable.stream().map(MomentPlanning::rangeOf).toList()
                         : List.of(range);
         Scope scope = scopeIn(new Scope.Ranges(ranges));
@@ -81,6 +81,7 @@ public record MomentPlanning(
                         deletedBy == 0
                                 ? Collections.emptyIterator()
                                 : scope.keysIn(afterDeletion, false));
+        var passedOver = new AtomicBoolean(restricted && asksForUnreadable(caller));
         var forbidden = new AtomicBoolean();
         Function<Difference, Moment.Wish> wishes =
                 pair -> {
@@ -89,7 +90,7 @@ public record MomentPlanning(
                     if (wish == Moment.Wish.KEEP || Planning.mayWrite(caller, pair.key())) {
                         return wish;
                     }
-                    (skips ? restricted : forbidden).set(true);
+                    (skips ? passedOver : forbidden).set(true);
                     return skips ? Moment.Wish.KEEP : wish;
                 };
         Plan plan = moment.plan(new StoreKeys(store, compared), wishes, keysMax);
@@ -97,10 +98,16 @@ public record MomentPlanning(
                 plan,
                 revision,
                 compared,
-                restricted.get(),
+                passedOver.get(),
                 forbidden.get(),
                 moment.next(),
                 Around.NOTHING);
+    }
+
+    /** Whether such keys exist is not looked up, because the caller must not learn that. */
+    private boolean asksForUnreadable(Caller caller) {
+        return only == null
+                || only.stream().anyMatch(key -> range.contains(key) && !caller.mayRead(key));
     }
 
     private Scope scopeIn(Scope ranges) {

@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 public record PlanSummary(
         long revision,
         long seen,
-        boolean restricted,
+        boolean passedOver,
         RestoreCount count,
         List<Change> changes,
         Map<ByteString, Long> earlier,
@@ -73,7 +73,7 @@ public record PlanSummary(
         return new PlanSummary(
                 planned.revision(),
                 planned.seen(),
-                planned.restricted(),
+                planned.passedOver(),
                 plan.count(),
                 changes,
                 earlier,

@@ -24,7 +24,8 @@ public interface Planning {
      *
      * @param revision the one that it goes back to
      * @param seen the one that it has compared with
-     * @param restricted whether keys were passed over that the caller may not read or write
+     * @param passedOver whether it lacks keys that were asked for, because the caller may not read
+     *     or write them
      * @param forbidden whether it has keys that the caller may not write
      * @param next the first key that the plan had no room for
      */
@@ -32,7 +33,7 @@ public interface Planning {
             Plan plan,
             long revision,
             long seen,
-            boolean restricted,
+            boolean passedOver,
             boolean forbidden,
             Optional<ByteString> next,
             Around around) {}
@@ -42,14 +43,17 @@ public interface Planning {
      *
      * @param questions those without an answer
      * @param beside what else happened in its seconds
-     * @param mayBeCut whether it may have begun among compacted changes
+     * @param mayBeCut whether it may have had more changes among compacted ones
+     * @param restricted whether the caller sees only a part of its folder. The action is then what
+     *     has happened in that part, so the plan lacks nothing
      */
     record Around(
             List<Answers.Question> questions,
             List<Removal> removals,
             List<Action> beside,
-            boolean mayBeCut) {
-        static final Around NOTHING = new Around(List.of(), List.of(), List.of(), false);
+            boolean mayBeCut,
+            boolean restricted) {
+        static final Around NOTHING = new Around(List.of(), List.of(), List.of(), false, false);
     }
 
     static boolean mayWrite(Caller caller, ByteString key) {

@@ -35,7 +35,7 @@ public final class UndoJob {
         WRITING,
         /** All is written, and has stayed. */
         DONE,
-        /** Keys were left out, or have not become as planned. */
+        /** Keys were left out or passed over, or have not become as planned. */
         INCOMPLETE,
         /** It may be half done. */
         FAILED
@@ -63,8 +63,8 @@ public final class UndoJob {
     /**
      * The caller's word that the plan is to be written.
      *
-     * @param partial although it leaves keys out
-     * @param force although the quota seems too small
+     * @param partial although it leaves keys out, or passes over some
+     * @param force although the quota seems too small, or its action may be cut
      */
     public record Consent(boolean partial, boolean force) {}
 
@@ -141,6 +141,7 @@ public final class UndoJob {
             return;
         }
         Plan plan = Objects.requireNonNull(planned).plan();
+        boolean whole = plan.leftOut().isEmpty() && !planned.passedOver();
         requireWritable(
                 planned, Objects.requireNonNull(summary).shortage(), consent, store.caller());
         var writing = new Progress(new Progress.Listener() {});
@@ -150,11 +151,7 @@ public final class UndoJob {
         inThread(
                 () -> {
                     plan.carryOut(writing);
-                    end(
-                            plan.leftOut().isEmpty() && writing.isFaultless()
-                                    ? State.DONE
-                                    : State.INCOMPLETE,
-                            null);
+                    end(whole && writing.isFaultless() ? State.DONE : State.INCOMPLETE, null);
                 });
     }
 
@@ -180,6 +177,17 @@ public final class UndoJob {
                                     first.change().key().toStringUtf8(),
                                     first.conflict().kind(),
                                     first.conflict().reason()));
+        }
+        if (planned.passedOver() && !consent.partial) {
+            throw new UndoRefusedException(
+                    "nothing was changed, because the plan passes over keys that you may not read or write. Set \"partial\" to write only the other keys");
+        }
+        if (planned.around().mayBeCut() && !consent.force) {
+            throw new UndoRefusedException(
+                    "nothing was changed, because this action may have had more changes among compacted ones. To take back all of it, use the command metastore undo with a continuous backup. To take back only what the plan shows, set \"force\""
+                            + (shortage.isPresent()
+                                    ? ", which also overrides the plan's shortage of quota"
+                                    : ""));
         }
         if (shortage.isPresent() && !consent.force) {
             throw new UndoRefusedException(shortage.get());

@@ -45,7 +45,7 @@ public final class UndoJobs {
     /** What a request has done that plans and writes in one. Each list is whole. */
     public record Step(
             long seen,
-            boolean restricted,
+            boolean passedOver,
             List<Change> changes,
             List<Plan.LeftOut> leftOut,
             List<Plan.LeftAlone> leftAlone,
@@ -188,7 +188,7 @@ public final class UndoJobs {
                     changes.removeIf(change -> progress.isUnwritten(change.key()));
                     return new Step(
                             planned.seen(),
-                            planned.restricted(),
+                            planned.passedOver(),
                             changes,
                             List.copyOf(plan.leftOut()),
                             plan.leftAlone(),

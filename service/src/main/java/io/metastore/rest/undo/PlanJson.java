@@ -180,7 +180,8 @@ final class PlanJson {
         list(json, "removals", plan.around().removals(), PlanJson::removal);
         list(json, "beside", plan.around().beside(), PlanJson::action);
         flag(json, "mayBeCut", plan.around().mayBeCut());
-        flag(json, "restricted", plan.restricted());
+        flag(json, "restricted", plan.around().restricted());
+        flag(json, "passedOver", plan.passedOver());
         if (plan.marked().isPresent()) {
             BytesFormat.TEXT.write(json, "beingDeleted", plan.marked().get());
         }

@@ -87,7 +87,7 @@ record RestoreEndpoint(UndoJobs jobs) {
                     if (!step.advice().isEmpty()) {
                         PlanJson.list(json, "advice", step.advice(), PlanJson::advice);
                     }
-                    PlanJson.flag(json, "restricted", step.restricted());
+                    PlanJson.flag(json, "restricted", step.passedOver());
                     if (conflict.isPresent()) {
                         BytesFormat.TEXT.write(json, "conflict", conflict.get());
                     }

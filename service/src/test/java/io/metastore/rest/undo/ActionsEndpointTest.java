@@ -89,7 +89,7 @@ final class ActionsEndpointTest {
     }
 
     @Test
-    void a_compacted_action_is_refused_and_its_rest_has_a_warning() throws Exception {
+    void a_compacted_action_is_refused_and_its_rest_needs_force() throws Exception {
         long name = deleteInTwoSteps(ANYBODY, "gone/");
         ANYBODY.ok("POST", "compaction", "{'revision':%d}".formatted(name));
 
@@ -104,6 +104,16 @@ final class ActionsEndpointTest {
         JsonNode rest = undo(ANYBODY, name + 2, "");
         assertThat(keysOf(rest)).containsExactly("gone/y/a");
         assertThat(rest.at("/plan/mayBeCut").asBoolean()).isTrue();
+        String run = "undo/%s/run?wait=30s".formatted(rest.get("id").asText());
+        var refusal = ANYBODY.send("POST", run, "{'partial':true}");
+        assertThat(refusal.statusCode()).isEqualTo(409);
+        assertThat(refusal.body()).contains("more changes among compacted ones", "force");
+        assertThat(undo(ANYBODY, name + 2, ",'run':true").at("/error/code").asText())
+                .isEqualTo("FAILED_PRECONDITION");
+        assertThat(REST.get("/kv/gone/y/a").statusCode()).isEqualTo(404);
+        assertThat(ANYBODY.ok("POST", run, "{'force':true}").get("state").asText())
+                .isEqualTo("done");
+        assertThat(REST.get("/kv/gone/y/a").body()).isEqualTo("old");
     }
 
     @Test

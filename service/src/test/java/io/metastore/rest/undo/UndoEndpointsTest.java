@@ -151,6 +151,35 @@ final class UndoEndpointsTest {
     }
 
     @Test
+    void a_plan_that_passes_over_keys_needs_partial_and_is_incomplete() throws Exception {
+        ANYBODY.put("skip/mine/a", "old");
+        ANYBODY.put("skip/mine/b", "old");
+        long revision = ANYBODY.put("skip/theirs", "old");
+        ANYBODY.delete("skip/");
+        ANYBODY.limitAnnTo("skip/mine/");
+        UndoClient ann = ANYBODY.as("ann");
+        String deletion = ",'deletedBy':" + (revision + 1);
+        try {
+            JsonNode named =
+                    plan("ann", "skip/", revision, deletion + ",'only':[{'key':'skip/mine/a'}]");
+            assertThat(ann.ok("POST", path(named) + "/run?wait=30s", "{}").get("state").asText())
+                    .isEqualTo("done");
+
+            JsonNode job = plan("ann", "skip/", revision, deletion);
+
+            assertThat(job.at("/plan/items").findValuesAsText("key"))
+                    .containsExactly("skip/mine/b");
+            assertThat(ann.send("POST", path(job) + "/run", "{}").statusCode()).isEqualTo(409);
+            assertThat(job.at("/plan/passedOver").asBoolean()).isTrue();
+            JsonNode ended = ann.ok("POST", path(job) + "/run?wait=30s", "{'partial':true}");
+            assertThat(ended.get("state").asText()).isEqualTo("incomplete");
+            assertThat(ended.at("/result/restored").asInt()).isEqualTo(1);
+        } finally {
+            ANYBODY.removeUsers();
+        }
+    }
+
+    @Test
     void a_job_belongs_to_its_caller_and_has_the_present_rights() throws Exception {
         ANYBODY.put("own/a", "old");
         long revision = ANYBODY.put("owo", "old");
@@ -161,10 +190,6 @@ final class UndoEndpointsTest {
             assertThat(ANYBODY.as("root").send("GET", path(job), "").statusCode()).isEqualTo(404);
             assertThat(plan("ann", "ow", revision, "").at("/error/code").asText())
                     .isEqualTo("PERMISSION_DENIED");
-            JsonNode part =
-                    plan("ann", "ow", revision, ",'deletedBy':" + (revision + 1)).get("plan");
-            assertThat(part.get("items").findValuesAsText("key")).containsExactly("own/a");
-            assertThat(part.get("restricted").asBoolean()).isTrue();
 
             ANYBODY.as("root")
                     .ok("POST", "roles/ann/permissions", "{'prefix':'own/','type':'read'}");
