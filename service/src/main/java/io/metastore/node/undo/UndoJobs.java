@@ -138,15 +138,20 @@ public final class UndoJobs {
                 .orElse(null);
     }
 
-    private MemberStore storeOf(Caller caller) {
+    private static void refuseStranger(Caller caller) {
         if (caller.isStranger()) {
             throw EtcdError.USER_EMPTY.exception();
         }
+    }
+
+    private MemberStore storeOf(Caller caller) {
+        refuseStranger(caller);
         return new MemberStore(parts, caller.forJob());
     }
 
     /** Empty for the job of another user, too. */
     public synchronized Optional<UndoJob> find(String id, Caller caller) {
+        refuseStranger(caller);
         Optional<UndoJob> found =
                 Optional.ofNullable(jobs.get(id))
                         .map(Kept::job)

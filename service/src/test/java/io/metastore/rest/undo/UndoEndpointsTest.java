@@ -180,6 +180,17 @@ final class UndoEndpointsTest {
     }
 
     @Test
+    void a_plan_from_before_authentication_is_not_shown_to_strangers() throws Exception {
+        JsonNode job = plan("", "open/", ANYBODY.put("open/a", "old"), "");
+        ANYBODY.limitAnnTo("open/");
+        try {
+            assertThat(REST.get("/api/v1/" + path(job)).statusCode()).isEqualTo(401);
+        } finally {
+            ANYBODY.removeUsers();
+        }
+    }
+
+    @Test
     void a_job_belongs_to_its_caller_and_has_the_present_rights() throws Exception {
         ANYBODY.put("own/a", "old");
         long revision = ANYBODY.put("owo", "old");
