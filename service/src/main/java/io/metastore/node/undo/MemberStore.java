@@ -24,6 +24,7 @@ import io.metastore.undo.store.Store;
 import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -207,9 +208,8 @@ public final class MemberStore implements Store {
         try {
             return call.get().toCompletableFuture().get();
         } catch (ExecutionException e) {
-            throw Failures.cause(e.getCause()) instanceof RuntimeException known
-                    ? known
-                    : new CompletionException(e.getCause());
+            Throwable cause = Failures.cause(Objects.requireNonNull(e.getCause()));
+            throw cause instanceof RuntimeException known ? known : new CompletionException(cause);
         } catch (InterruptedException e) {
             // The member stops.
             Thread.currentThread().interrupt();

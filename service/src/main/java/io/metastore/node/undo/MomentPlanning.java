@@ -134,8 +134,8 @@ public record MomentPlanning(
                 && Difference.BY_KEY.compare(survivors.peek(), old) < 0) {
             survivors.next();
         }
-        if (old == null
-                || (survivors.hasNext() && survivors.peek().getKey().equals(old.getKey()))) {
+        KeyValue survivor = survivors.hasNext() ? survivors.peek() : null;
+        if (old == null || (survivor != null && survivor.getKey().equals(old.getKey()))) {
             return Moment.Wish.KEEP;
         }
         StoredObject then = StoredObject.of(old);

@@ -194,6 +194,7 @@ public final class UndoJob {
         }
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored") // a failure becomes the state of the job
     private void inThread(Runnable work) {
         CompletableFuture.runAsync(work, threads)
                 .whenComplete(

@@ -78,10 +78,9 @@ record ActionsEndpoint(UndoJobs jobs) {
                                         json,
                                         "more",
                                         !found.whole() || found.wanted().size() > limit);
-                                if (!found.coverage().gaps().isEmpty()) {
-                                    json.writeNumberField(
-                                            "compactRevision",
-                                            Iterables.getLast(found.coverage().gaps()).upTo());
+                                var gap = Iterables.getLast(found.coverage().gaps(), null);
+                                if (gap != null) {
+                                    json.writeNumberField("compactRevision", gap.upTo());
                                 }
                             });
                 });

@@ -9,32 +9,18 @@ import io.metastore.auth.AuthState;
 import io.metastore.command.Author;
 import io.metastore.command.Command;
 import io.metastore.log.AuditLog;
-import io.metastore.member.Identity;
 import io.metastore.node.ReplicaFixture;
-import io.metastore.node.TestEnvironment;
 import io.metastore.node.access.AuditTrail;
 import io.metastore.node.access.Caller;
 import io.metastore.node.access.Callers;
 import io.metastore.node.access.Credentials;
 import io.metastore.node.access.Origin;
 import io.metastore.node.access.Principal;
-import io.metastore.node.disk.DiskSpace;
-import io.metastore.node.disk.LeaderDiskStatus;
 import io.metastore.node.index.Indexes;
-import io.metastore.node.kv.KvLimits;
-import io.metastore.node.kv.KvReader;
-import io.metastore.node.kv.KvService;
-import io.metastore.node.kv.KvWriter;
 import io.metastore.node.kv.ResponseBuilder;
-import io.metastore.node.limits.FakeSpace;
 import io.metastore.node.limits.MessageMemory;
-import io.metastore.node.replication.Headers;
-import io.metastore.node.replication.LinearizableReads;
 import io.metastore.node.runtime.CorruptionGuard;
 import io.metastore.sharing.Budget;
-import io.metastore.sharing.SharedCache;
-import java.util.List;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -42,9 +28,6 @@ import java.util.function.Supplier;
 
 /** The service of a member that leads alone, without threads. */
 final class BrowseFixture {
-    static final int TXN_OPS_MAX = 4;
-
-    private static final int REQUEST_BYTES_MAX = 1 << 20;
     private static final long TIMEOUT_MILLIS = 7_000;
 
     final ReplicaFixture member = new ReplicaFixture(1);
@@ -61,7 +44,6 @@ final class BrowseFixture {
         var memory = new MessageMemory(64 << 20, TIMEOUT_MILLIS, 3_000, member.timer::nanoTime);
         var guard = new CorruptionGuard(cause -> {});
         var reads = member.reads(TIMEOUT_MILLIS);
-        var limits = new KvLimits(REQUEST_BYTES_MAX, TXN_OPS_MAX);
         indexes =
                 new Indexes(
                         member.store,
@@ -77,37 +59,6 @@ final class BrowseFixture {
                         member.store.history(),
                         indexes,
                         member.timer::nanoTime);
-    }
-
-    private KvService kv(
-            MessageMemory memory, CorruptionGuard guard, LinearizableReads reads, KvLimits limits) {
-        var identity = new Identity(9, 1, "one", List.of(), List.of());
-        var headers =
-                new Headers(
-                        identity.clusterId(),
-                        identity.memberId(),
-                        member.leadership,
-                        member.store::revision,
-                        () -> 0);
-        var responses = new ResponseBuilder(memory, Runnable::run);
-        var space =
-                FakeSpace.admission(
-                        member,
-                        new DiskSpace(() -> 1L << 40, 1L << 40, OptionalLong.of(1)),
-                        new LeaderDiskStatus(member.timer::nanoTime));
-        return new KvService(
-                new KvReader(
-                        member.store,
-                        responses,
-                        guard,
-                        headers,
-                        member.stats,
-                        new TestEnvironment(member.timer).environment().timer(),
-                        new SharedCache(1 << 20).newShare()),
-                new KvWriter(member.store, member.proposals, responses, REQUEST_BYTES_MAX),
-                reads,
-                space,
-                () -> limits);
     }
 
     /** A client with a name, while authentication is off. */
