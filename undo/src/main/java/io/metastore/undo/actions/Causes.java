@@ -329,6 +329,16 @@ final class Causes {
         return deed;
     }
 
+    /** Whether Kubernetes itself has written a version, or keeps its object for an owner. */
+    static boolean isOfKubernetes(ObjectName object, @Nullable KeyValue before, KeyValue after) {
+        JsonNode old =
+                ObjectContent.of(before == null ? ByteString.EMPTY : before.getValue()).json();
+        JsonNode json = ObjectContent.of(after.getValue()).json();
+        return !json.at("/metadata/ownerReferences").isEmpty()
+                || KUBERNETES.contains(managerOf(old, json))
+                || isAutomatic(object, before == null ? Verb.CREATED : Verb.CHANGED, json);
+    }
+
     /** A manager that writes twice in a second keeps its time, but then mostly has other fields. */
     private static String managerOf(JsonNode before, JsonNode after) {
         return Authorship.of(before, after, 0)

@@ -135,14 +135,18 @@ public final class Reversal {
     }
 
     /** Whether a change is more than Kubernetes' own work on a version, or on a deleted key. */
-    private static boolean isOfOthers(KeyChange change, @Nullable KeyValue left) {
-        KeyValue after = change.after();
-        if (after == null || Filter.deletes(change)) {
-            return left != null;
+    private boolean isOfOthers(KeyChange change, @Nullable KeyValue left) {
+        KeyValue after = Filter.deletes(change) ? null : change.after();
+        if (after == null) {
+            return left != null && !isOfKubernetes(left, null);
         }
-        StoredObject object = StoredObject.of(after);
-        return (object == null || object.owners().isEmpty())
+        return !isOfKubernetes(after, left)
                 && (left == null || !LivingObjects.meanTheSame(left.getValue(), after.getValue()));
+    }
+
+    private boolean isOfKubernetes(KeyValue version, @Nullable KeyValue earlier) {
+        ObjectName name = nameOf(version.getKey());
+        return name != null && Causes.isOfKubernetes(name, earlier, version);
     }
 
     private void addChosen(KeyChange change, @Nullable Track known) {

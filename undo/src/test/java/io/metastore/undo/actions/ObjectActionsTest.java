@@ -327,4 +327,18 @@ final class ObjectActionsTest {
                 .singleElement()
                 .matches(action -> !action.unfinished());
     }
+
+    @Test
+    void endpoints_that_their_controller_writes_again_during_a_deletion_are_no_conflict() {
+        String service = "services/specs/a/web";
+        String endpoints = "services/endpoints/a/web";
+        scene.create(service, APPLY, "");
+        scene.create(endpoints, CONTROLLER, "");
+        scene.later();
+        long name = scene.delete(service, endpoints);
+        scene.write(endpoints, CONTROLLER, "", "late");
+        scene.delete(endpoints);
+
+        assertThat(scene.undo(name)).containsExactly("+ " + endpoints, "+ " + service);
+    }
 }

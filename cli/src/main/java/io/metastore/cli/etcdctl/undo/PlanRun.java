@@ -218,10 +218,13 @@ If the quota is full, raise it and run metastore alarm disarm.""";
         if (!made.isEmpty()) {
 
             call.note(
-                    "To take this back, run: undo %s --revisions %s%s"
+                    "To take this back, run: undo%s --revisions %s%s"
                             .formatted(
-                                    ControlCharacters.escaped(
-                                            ShellWord.quote(prefix.toStringUtf8())),
+                                    prefix.isEmpty()
+                                            ? ""
+                                            : " "
+                                                    + ControlCharacters.escaped(
+                                                            ShellWord.quote(prefix.toStringUtf8())),
                                     made,
                                     RepeatedFlags.ofConnection(call)));
         }
