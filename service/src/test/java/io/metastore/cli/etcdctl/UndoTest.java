@@ -14,6 +14,7 @@ import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -114,12 +115,13 @@ final class UndoTest {
     @Tag("real-time")
     void an_action_that_may_have_begun_among_compacted_changes_needs_force() {
         ok("del /config/a");
+        ok("put /other/a 1");
         ok("del /config/b");
-        ok("compaction 4");
+        ok("compaction 5");
 
-        assertThat(run("undo /config/ --action 5 -y")).isOne();
+        assertThat(run("undo /config/ --action 6 -y")).isOne();
         assertThat(script.err()).contains("nothing was changed", "add --force");
-        assertThat(ok("undo /config/ --action 5 -y --force")).isEqualTo("+ /config/b\n");
+        assertThat(ok("undo /config/ --action 6 -y --force")).isEqualTo("+ /config/b\n");
     }
 
     @Test
@@ -155,7 +157,7 @@ final class UndoTest {
 
     @Test
     void the_time_of_a_deletion_undoes_it() throws InterruptedException {
-        Instant written = Instant.parse(latestTime());
+        Instant written = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         Eventually.until("the next second", () -> Instant.now().isAfter(written.plusSeconds(1)));
         ok("del --prefix /config/");
         String time = latestTime();

@@ -1,6 +1,8 @@
 package io.metastore.undo.actions;
 
+import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.Iterators;
+import com.google.common.collect.ListMultimap;
 import com.google.common.collect.PeekingIterator;
 import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
@@ -205,6 +207,8 @@ public final class Reversal {
     }
 
     /**
+     * Plans the way back.
+     *
      * @param before the keys at {@link #revisionBefore}
      * @param without the keys that the user leaves as they are. So does what they own
      */
@@ -226,17 +230,11 @@ public final class Reversal {
 
                     @Override
                     public Optional<KeyValue> get(ByteString key) {
-                        return tracks.containsKey(key)
-                                ? wanted.apply(tracks.get(key))
-                                : before.get(key);
+                        Track track = tracks.get(key);
+                        return track == null ? before.get(key) : wanted.apply(track);
                     }
                 };
-        var planner =
-                new Planner(
-                        setting,
-                        past,
-                        key -> tracks.containsKey(key) && tracks.get(key).left == null,
-                        conflict -> false);
+        var planner = new Planner(setting, past, this::isDeleted, conflict -> false);
         PeekingIterator<KeyValue> now = Iterators.peekingIterator(present.getAll(tracks.keySet()));
         tracks.forEach(
                 (key, track) -> {
@@ -267,7 +265,9 @@ public final class Reversal {
     }
 
     private static @Nullable KeyValue nextIf(PeekingIterator<KeyValue> versions, ByteString key) {
-        return versions.hasNext() && versions.peek().getKey().equals(key) ? versions.next() : null;
+        return versions.hasNext() && Objects.requireNonNull(versions.peek()).getKey().equals(key)
+                ? versions.next()
+                : null;
     }
 
     /**
@@ -300,21 +300,13 @@ public final class Reversal {
      * lives. Its controller makes these anew, apart from claims and their volumes.
      */
     private Set<ByteString> leftToOthers(Set<ByteString> without) {
-        Map<String, List<ByteString>> dependents = new HashMap<>();
+        ListMultimap<String, ByteString> dependents = ArrayListMultimap.create();
         tracks.forEach(
-                (key, track) ->
-                        Optional.ofNullable(track.object)
-                                .ifPresent(
-                                        object ->
-                                                object.owners()
-                                                        .forEach(
-                                                                owner ->
-                                                                        dependents
-                                                                                .computeIfAbsent(
-                                                                                        owner,
-                                                                                        uid ->
-                                                                                                new ArrayList<>())
-                                                                                .add(key))));
+                (key, track) -> {
+                    if (track.object != null) {
+                        track.object.owners().forEach(owner -> dependents.put(owner, key));
+                    }
+                });
         Set<ByteString> left = new HashSet<>(without);
         addBelow(
                 without.stream().filter(tracks::containsKey).toList(),
@@ -328,33 +320,29 @@ public final class Reversal {
                                         entry.getValue().left != null || entry.getValue().place < 0)
                         .map(Map.Entry::getKey)
                         .toList();
-        addBelow(
-                living,
-                dependents,
-                key ->
-                        Optional.ofNullable(nameOf(key))
-                                .filter(
-                                        name ->
-                                                name.kind().holdsData()
-                                                        && Objects.requireNonNull(tracks.get(key))
-                                                                        .left
-                                                                == null)
-                                .isEmpty(),
-                left);
+        addBelow(living, dependents, key -> !isLostData(key), left);
         return left;
+    }
+
+    private boolean isLostData(ByteString key) {
+        ObjectName name = nameOf(key);
+        return name != null && name.kind().holdsData() && isDeleted(key);
+    }
+
+    private boolean isDeleted(ByteString key) {
+        Track track = tracks.get(key);
+        return track != null && track.left == null;
     }
 
     private void addBelow(
             List<ByteString> roots,
-            Map<String, List<ByteString>> dependents,
+            ListMultimap<String, ByteString> dependents,
             Predicate<ByteString> included,
             Set<ByteString> found) {
         for (Deque<ByteString> next = new ArrayDeque<>(roots); !next.isEmpty(); ) {
             StoredObject owner = Objects.requireNonNull(tracks.get(next.remove())).object;
             for (ByteString key :
-                    owner == null
-                            ? List.<ByteString>of()
-                            : dependents.getOrDefault(owner.uid(), List.of())) {
+                    owner == null ? List.<ByteString>of() : dependents.get(owner.uid())) {
                 if (included.test(key) && found.add(key)) {
                     next.add(key);
                 }

@@ -28,7 +28,7 @@ public record When(long revision, long second) implements Comparable<When> {
 
         /** True also if the later one is earlier. */
         boolean joins(When earlier, When later) {
-            return earlier.second == 0 || later.second == 0
+            return (earlier.second == 0 || later.second == 0)
                     ? later.revision - earlier.revision <= revisions
                     : later.second - earlier.second <= seconds;
         }

@@ -31,6 +31,9 @@ import java.util.stream.Stream;
 final class Scene {
     static final String PREFIX = "/registry/";
 
+    private static final Map<Change.Type, String> SIGNS =
+            Map.of(Change.Type.ADDED, "+", Change.Type.CHANGED, "~", Change.Type.DELETED, "-");
+
     final MemoryStore store = new MemoryStore();
     private final Workspace workspace = Workspace.in(Path.of("target"));
 
@@ -143,11 +146,7 @@ final class Scene {
         Function<Change, String> key = change -> change.key().toStringUtf8().replace(PREFIX, "");
         return Stream.concat(
                         plan.changes().stream()
-                                .map(
-                                        change ->
-                                                "+~-".charAt(change.type().ordinal())
-                                                        + " "
-                                                        + key.apply(change)),
+                                .map(change -> SIGNS.get(change.type()) + " " + key.apply(change)),
                         plan.leftOut().stream()
                                 .map(
                                         left ->

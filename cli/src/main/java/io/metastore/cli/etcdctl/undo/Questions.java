@@ -48,7 +48,7 @@ final class Questions {
             throw CommandFailure.arguments(
                     "--with and --without both name " + ShellWord.quote(both.get()));
         }
-        Boolean others = with.contains(ALL) || without.contains(ALL) ? with.contains(ALL) : null;
+        Boolean others = (with.contains(ALL) || without.contains(ALL)) ? with.contains(ALL) : null;
         return new Answers(keys(with), keys(without), others);
     }
 

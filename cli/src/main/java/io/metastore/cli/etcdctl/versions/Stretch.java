@@ -1,6 +1,5 @@
 package io.metastore.cli.etcdctl.versions;
 
-import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.ClusterStore;
@@ -37,7 +36,7 @@ public record Stretch(Versions versions, String heading, boolean followsAnother)
             return List.of(new Stretch(versions, "", false));
         }
         List<Timeline> timelines = backup.timelines(call);
-        Timeline newest = Iterables.getLast(timelines);
+        Timeline newest = timelines.get(timelines.size() - 1);
         Point end =
                 versions.end()
                         .filter(point -> point.second() != null || point.revision() > 0)

@@ -1,6 +1,5 @@
 package io.metastore.cli.etcdctl.versions;
 
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.grpc.StatusRuntimeException;
@@ -167,7 +166,11 @@ public final class Versions {
         if (backup == null || chosenTimeline() != 0) {
             return backup == null ? 0 : chosenTimeline();
         }
-        return backup.isContinued(call) ? Iterables.getLast(backup.timelines(call)).number() : 0;
+        if (!backup.isContinued(call)) {
+            return 0;
+        }
+        var timelines = backup.timelines(call);
+        return timelines.get(timelines.size() - 1).number();
     }
 
     /**
@@ -202,7 +205,7 @@ public final class Versions {
         if (!points.isEmpty() && call.arguments().isGiven(UNTIL.name())) {
             throw CommandFailure.arguments("--until excludes --at, --before and --rev");
         }
-        return points.isEmpty() ? until(call) : Optional.of(Iterables.getLast(points));
+        return points.isEmpty() ? until(call) : Optional.of(points.get(points.size() - 1));
     }
 
     /** The point of {@link #UNTIL}; empty for the present. */

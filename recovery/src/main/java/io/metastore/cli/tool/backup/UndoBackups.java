@@ -1,6 +1,5 @@
 package io.metastore.cli.tool.backup;
 
-import com.google.common.collect.Iterables;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.admin.AdminGrpc;
@@ -122,9 +121,10 @@ public final class UndoBackups implements Backups {
                             call,
                             catalog -> {
                                 SegmentHeader newest =
-                                        Iterables.getLast(
-                                                catalog.chapters(),
-                                                SegmentHeader.getDefaultInstance());
+                                        catalog.chapters().stream()
+                                                .reduce(
+                                                        SegmentHeader.getDefaultInstance(),
+                                                        (earlier, later) -> later);
                                 return newest.getTimeline() == catalog.head().header().getTimeline()
                                         && isOwn(call).test(newest)
                                         && newest.getPosition().getRevision()
