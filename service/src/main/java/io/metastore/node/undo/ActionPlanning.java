@@ -48,6 +48,7 @@ public record ActionPlanning(
         long compared = seen == 0 ? found.coverage().reached() : seen;
         Reversal reversal = search.reversalOf(Choice.of(found.wanted()).after(answers), name);
         List<Answers.Question> questions = Choice.of(found.wanted()).questions();
+        reversal.requireBelow(prefix == null ? ByteString.EMPTY : prefix);
         requireKnownAnswers(reversal, questions);
         Plan plan =
                 reversal.plan(

@@ -102,9 +102,13 @@ final class UndoTest {
 
     @Test
     @Tag("real-time")
-    void the_way_back_has_all_keys_of_an_action_and_revisions_without_keys_are_an_error() {
+    void a_prefix_must_have_all_keys_of_an_action_and_some_of_the_revisions() {
         ok("del --prefix /config/");
-        ok("undo /config/a --action 4 -y");
+        assertThat(run("undo /config/a --action 4 -y")).isOne();
+        assertThat(script.err()).contains("keys without that prefix, such as /config/b");
+        ok("undo 4");
+        assertThat(script.err()).contains("--action 4");
+        ok("undo /config/ --action 4 -y");
 
         assertThat(script.err()).contains("To take this back, run: undo /config/ --revisions 5\n");
         assertThat(run("undo /other/ --revisions 5 -y")).isOne();
@@ -667,5 +671,26 @@ final class UndoTest {
 
         assertThat(ok("undo /config/ --before 4 -y --user root:r")).isEqualTo("+ /config/a\n");
         assertThat(ok("get /config/a --user root:r")).isEqualTo("/config/a\n1\n");
+    }
+
+    @Test
+    void the_command_for_a_user_with_one_prefix_has_that_prefix() {
+        for (String command :
+                List.of(
+                        "user add root:r",
+                        "role add root",
+                        "user grant-role root root",
+                        "user add ann:a",
+                        "role add team",
+                        "role grant-permission team --prefix readwrite /config/team/",
+                        "user grant-role ann team",
+                        "put /config/team/a 1",
+                        "auth enable")) {
+            ok(command);
+        }
+
+        ok("undo /config/team/ --user ann:a");
+
+        assertThat(script.err()).contains("run: undo /config/team/ --action 4..4 --user=ann");
     }
 }

@@ -309,8 +309,16 @@ public final class ActionSearch {
                 .anyMatch(
                         gap ->
                                 gap.upTo() < action.name()
-                                        ? pause.joins(endOf(gap, coverage), action.first())
-                                        : pause.joins(action.last(), new When(gap.after() + 1, 0)));
+                                        ? mayJoin(pause, endOf(gap, coverage), action.first())
+                                        : mayJoin(
+                                                pause,
+                                                action.last(),
+                                                new When(gap.after() + 1, 0)));
+    }
+
+    /** Unless both have times, it goes by their revisions. */
+    private static boolean mayJoin(When.Pause pause, When earlier, When later) {
+        return pause.joins(earlier, earlier.second() == 0 ? new When(later.revision(), 0) : later);
     }
 
     /** With the latest second that it may have, if any is known. */
@@ -335,7 +343,8 @@ public final class ActionSearch {
     public long unsettledMillis(Action action, ChangeLog.Coverage coverage) {
         When.Pause pause = pauseOf(action);
         if (coverage.foreign()
-                || !pause.joins(
+                || !mayJoin(
+                        pause,
                         action.last(),
                         new When(coverage.reached(), store.now().getEpochSecond()))) {
             return 0;

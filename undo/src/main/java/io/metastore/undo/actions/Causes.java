@@ -298,7 +298,9 @@ final class Causes {
                         : returns || Authorship.isPutBack(old, json, change.second())
                                 ? UNDO
                                 : managerOf(old, json);
-        if (KUBERNETES.contains(manager) || isAutomatic(object, verb, json)) {
+        if (KUBERNETES.contains(manager)
+                || isAutomatic(object, verb, json)
+                || (manager.isEmpty() && verb == Verb.CHANGED && json.has("aggregationRule"))) {
             addHousekeeping(object, verb, change);
             return null;
         }

@@ -7,6 +7,7 @@ import com.google.common.collect.PeekingIterator;
 import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.kubernetes.KubernetesValues;
+import io.metastore.text.ControlCharacters;
 import io.metastore.undo.kubectl.ObjectName;
 import io.metastore.undo.objects.Conflict;
 import io.metastore.undo.objects.LivingObjects;
@@ -80,6 +81,11 @@ public final class Reversal {
         long place = -1;
 
         @Nullable StoredObject object;
+
+        /**
+         * Those of an object that a chosen change has created. A controller may have adopted it.
+         */
+        List<String> laterOwners = List.of();
     }
 
     private final Choice choice;
@@ -106,15 +112,15 @@ public final class Reversal {
 
     void add(KeyChange change) {
         KeyValue after = change.after();
-        if (after != null && !createdUids.isEmpty()) {
-            Optional.ofNullable(StoredObject.of(after))
-                    .ifPresent(
-                            object ->
-                                    object.owners().stream()
-                                            .filter(createdUids::contains)
-                                            .forEach(withDependents::add));
-        }
         Track track = tracks.get(change.key());
+        StoredObject object =
+                (after == null || createdUids.isEmpty()) ? null : StoredObject.of(after);
+        if (object != null) {
+            object.owners().stream().filter(createdUids::contains).forEach(withDependents::add);
+            if (track != null && createdUids.contains(object.uid())) {
+                track.laterOwners = object.owners();
+            }
+        }
         if (choice.revisions().contains(change.revision()) && choice.keys().test(change.key())) {
             addChosen(change, track);
         } else if (track != null) {
@@ -199,6 +205,22 @@ public final class Reversal {
 
     public Set<ByteString> keys() {
         return Collections.unmodifiableSet(tracks.keySet());
+    }
+
+    /**
+     * An action is taken back whole, but whoever names a prefix expects no other key to change.
+     *
+     * @throws ActionRefusedException if it has a key without that prefix
+     */
+    public void requireBelow(ByteString prefix) {
+        for (ByteString key : tracks.keySet()) {
+            if (!key.startsWith(prefix)) {
+                throw new ActionRefusedException(
+                        ActionRefusedException.Kind.UNKNOWN,
+                        "this action also has keys without that prefix, such as %s; to take all of it back, give the prefix that its list shows"
+                                .formatted(ControlCharacters.escaped(key.toStringUtf8())));
+            }
+        }
     }
 
     /** After {@link #plan}. */
@@ -305,6 +327,9 @@ public final class Reversal {
                 (key, track) -> {
                     if (track.object != null) {
                         track.object.owners().forEach(owner -> dependents.put(owner, key));
+                    }
+                    if (track.place < 0) {
+                        track.laterOwners.forEach(owner -> dependents.put(owner, key));
                     }
                 });
         Set<ByteString> left = new HashSet<>(without);

@@ -28,6 +28,10 @@ public record When(long revision, long second) implements Comparable<When> {
 
         /** True also if the later one is earlier. */
         boolean joins(When earlier, When later) {
+            if (earlier.second == 0 && later.second != 0) {
+                // A backup has begun between the two, which may have taken any time.
+                return later.revision - earlier.revision <= OF_KEYS.revisions;
+            }
             return (earlier.second == 0 || later.second == 0)
                     ? later.revision - earlier.revision <= revisions
                     : later.second - earlier.second <= seconds;

@@ -170,4 +170,13 @@ final class ActionSearchTest {
                                 .toStringUtf8())
                 .isEqualTo("/a/");
     }
+
+    @Test
+    void a_change_from_before_the_times_begin_joins_only_those_right_after_it() {
+        When.Pause pause = When.Pause.OF_OBJECTS;
+
+        assertThat(pause.joins(new When(219, 0), new When(299, 30))).isFalse();
+        assertThat(pause.joins(new When(219, 0), new When(220, 30))).isTrue();
+        assertThat(pause.joins(new When(219, 30), new When(299, 0))).isTrue();
+    }
 }

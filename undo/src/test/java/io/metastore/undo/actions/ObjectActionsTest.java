@@ -11,6 +11,7 @@ import io.metastore.undo.objects.Advice;
 import io.metastore.undo.plan.Answers;
 import io.metastore.undo.plan.Plan;
 import io.metastore.undo.store.Difference;
+import io.metastore.undo.store.Revisions;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -340,5 +341,33 @@ final class ObjectActionsTest {
         scene.delete(endpoints);
 
         assertThat(scene.undo(name)).containsExactly("+ " + endpoints, "+ " + service);
+    }
+
+    @Test
+    void what_a_controller_has_adopted_goes_with_its_owner() {
+        scene.later();
+        var created = new Revisions();
+        created.add(scene.create(POD, APPLY, ""), scene.create(SET, APPLY, ""));
+        scene.write(POD, CONTROLLER, owner("StatefulSet", SET), "first");
+
+        assertThat(
+                        Scene.lines(
+                                scene.undo(
+                                        new Choice(created, key -> true, List.of()), Answers.NONE)))
+                .isEmpty();
+        assertThat(scene.reversal.removals())
+                .extracting(Removal::command)
+                .containsExactly("kubectl delete statefulset/db -n a");
+    }
+
+    @Test
+    void the_rules_that_kubernetes_gathers_in_a_role_make_no_row() {
+        String role =
+                "{'apiVersion':'v1','metadata':{'uid':'admin'},'aggregationRule':{},'rules':[%s]}";
+        long before = scene.store.put(Scene.PREFIX + "clusterroles/admin", role.formatted(""));
+        scene.later();
+        scene.store.put(Scene.PREFIX + "clusterroles/admin", role.formatted("1"));
+
+        assertThat(scene.rowsAfter(before)).isEmpty();
     }
 }

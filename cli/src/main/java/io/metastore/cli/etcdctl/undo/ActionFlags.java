@@ -175,7 +175,11 @@ public final class ActionFlags {
         return ControlCharacters.escaped(
                 "undo%s --action %s%s%s%s"
                         .formatted(
-                                placeOf(action.folder(), search),
+                                placeOf(
+                                        search.folder().startsWith(action.folder())
+                                                ? search.folder()
+                                                : action.folder(),
+                                        search),
                                 action.pin(),
                                 action.housekeeping() ? " --housekeeping" : "",
                                 RepeatedFlags.of(versions.call()),

@@ -72,7 +72,7 @@ public final class ActionList {
             call.note(more);
         }
         if (shown.isEmpty()) {
-            call.note("No actions were found. A leading / counts, and --housekeeping shows more.");
+            call.note("No actions were found. " + hint());
         } else if (shown.stream().anyMatch(action -> action.first().second() == 0)) {
             call.note(
                     "Where there are no times, only close revisions tell what belongs together, so a row may have several commands."
@@ -82,6 +82,16 @@ public final class ActionList {
         }
         advice.forEach(call::note);
         return exitCode;
+    }
+
+    private String hint() {
+        String prefix = flags.prefix.toStringUtf8();
+        if (prefix.matches("\\d+")) {
+            return "To take back the action with that name, give: --action " + prefix;
+        }
+        return call.arguments().words().isEmpty()
+                ? "--housekeeping shows more."
+                : "A leading / counts, and --housekeeping shows more.";
     }
 
     /** Returns whether all of the backup that it needs could be read. */

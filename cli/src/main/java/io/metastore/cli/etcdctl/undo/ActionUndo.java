@@ -233,6 +233,9 @@ final class ActionUndo {
         List<Answers.Question> questions = choice.questions();
         Answers answers = Questions.settle(call, questions);
         Reversal reversal = search.reversalOf(choice.after(answers), first);
+        if (call.arguments().isGiven("action")) {
+            reversal.requireBelow(call.arguments().prefix());
+        }
         if (reversal.keys().isEmpty() && questions.isEmpty()) {
             throw new CommandFailure(
                     "nothing was changed, because these revisions have changed no key with that prefix; history lists those that have");

@@ -17,6 +17,7 @@ import io.metastore.cli.output.GoQuote;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.kubernetes.KubernetesValues;
 import io.metastore.text.ShellWord;
+import io.metastore.text.Times;
 import io.metastore.undo.kubectl.ObjectKind;
 import io.metastore.undo.kubectl.ObjectName;
 import io.metastore.undo.objects.Conflict;
@@ -106,7 +107,11 @@ Neither does a deleted object, such as deployment/web. It comes back with what i
                 .explained(DETAILS)
                 .with(
                         TimeFlags.BEFORE,
-                        TimeFlags.flag(TimeFlags.AT, "Instead, the end of this second"),
+                        Flag.text(
+                                TimeFlags.AT,
+                                "Instead, the end of this second, such as "
+                                        + Times.EXAMPLES
+                                        + ". With etcd, a time needs --backup."),
                         Flag.integer("rev", 0, "Instead, the end of this revision."),
                         Flag.bool(
                                 "only-deleted",
