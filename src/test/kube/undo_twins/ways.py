@@ -96,6 +96,10 @@ class Ways:
         name = pair.harmed.name
         command = [self.options.launcher, *arguments, f"--work-dir={self.options.directory}/{name}"]
         result = attempt(command, export, pair.kill_seconds)
+        # All pairs make their mistakes in the same seconds, so the deletions of one can lie in several actions.
+        if advice := re.search(r"To bring back the keys of all, add: (.*)", result.stderr):
+            command += advice[1].split()
+            result = attempt(command, export, pair.kill_seconds)
         if questions := re.findall(r"(?m)^\? (\S+) \(", result.stdout):
             command += [f"--{'with' if key.endswith('/' + OWNED_SECRET) else 'without'}={key}" for key in questions]
             result = attempt(command, export, pair.kill_seconds)
