@@ -86,12 +86,27 @@ final class Groups {
     private boolean addIfPruned(Deed deletion) {
         Optional<Group> apply =
                 groups.stream()
-                        .filter(group -> group.helm == null && group.isNear(deletion))
+                        .filter(
+                                group ->
+                                        group.helm == null
+                                                && mayPrune(group.manager)
+                                                && group.isNear(deletion))
                         .filter(group -> deletion.evidence.managers().contains(group.manager))
                         .filter(group -> group.deeds.stream().anyMatch(one -> leads(one, deletion)))
+                        // An apply never prunes what it has just written.
+                        .filter(
+                                group ->
+                                        group.deeds.stream()
+                                                .noneMatch(
+                                                        one -> one.object.equals(deletion.object)))
                         .min(Group.byDistanceTo(deletion));
         apply.ifPresent(group -> group.add(deletion));
         return apply.isPresent();
+    }
+
+    /** kubectl names a manager after each of its commands. */
+    private static boolean mayPrune(String manager) {
+        return !manager.startsWith("kubectl-") || manager.endsWith("-apply");
     }
 
     private static boolean leads(Deed write, Deed deletion) {

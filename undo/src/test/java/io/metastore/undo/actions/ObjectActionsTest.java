@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class ObjectActionsTest {
@@ -369,5 +370,16 @@ final class ObjectActionsTest {
         scene.store.put(Scene.PREFIX + "clusterroles/admin", role.formatted("1"));
 
         assertThat(scene.rowsAfter(before)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"kubectl-create,old", "kubectl-client-side-apply,new"})
+    void a_deletion_right_after_a_write_is_not_always_its_prune(String manager, String victim) {
+        scene.create("configmaps/a/old", manager, labels("app=shop"));
+        scene.later();
+        long name = scene.create("configmaps/a/new", manager, labels("app=shop"));
+        scene.delete("configmaps/a/" + victim);
+
+        assertThat(scene.rowsAfter(name - 1)).hasSize(2);
     }
 }
