@@ -190,6 +190,8 @@ def a_deployment_comes_back(cascade: str, compact: bool) -> None:
         kubectl(f"create namespace {cascade}")
         kubectl(f"create deployment other --image=other --replicas=12 -n {cascade}")
         wait("the other pods exist", lambda: len(kubectl(f"get pods -o name -n {cascade}").split()) == 12)
+        # Within five seconds, the two deletions would share a row.
+        time.sleep(6)
         kubectl(f"delete namespace {cascade}")
         if compact:
             leave_only_the_backup()
