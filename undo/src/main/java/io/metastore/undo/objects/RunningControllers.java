@@ -197,10 +197,13 @@ public final class RunningControllers {
     /**
      * The restart that an object asks for which keeps its value: an earlier plan may have been
      * killed.
+     *
+     * @param unmarked whether such a plan has stopped its deletion
      */
-    public Optional<Advice> restartFor(String key, StoredObject then, StoredObject now) {
+    public Optional<Advice> restartFor(
+            String key, StoredObject then, StoredObject now, boolean unmarked) {
         boolean needed =
-                (then.hasReturnedAs(now) && mayOwn(layout.placeOf(key)))
+                ((unmarked || then.hasReturnedAs(now)) && mayOwn(layout.placeOf(key)))
                         || !unlinkedOwners(key, then, now).isEmpty()
                         || hasReturnedOwner(layout.placeOf(key), then, now);
         return needed ? Optional.of(restart(layout.placeOf(key))) : Optional.empty();

@@ -257,6 +257,10 @@ public final class StoredObject {
         return uid;
     }
 
+    public long generation() {
+        return generation;
+    }
+
     public List<String> owners() {
         return owners;
     }

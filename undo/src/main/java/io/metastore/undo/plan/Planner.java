@@ -45,8 +45,8 @@ public final class Planner {
     /** About what an owner takes, or a key that is left out, without its name. */
     private static final long ENTRY_BYTES = 200;
 
-    /** How far the beginning of a deletion is looked for. */
-    private static final int MARKED_VERSIONS_MAX = 100;
+    /** How far the beginning or the end of a deletion is looked for. */
+    private static final int EARLIER_VERSIONS_MAX = 100;
 
     /** Where a plan is made and kept, and what it may do. Who made the file closes it. */
     public record Setting(Store store, Permits permits, Workspace workspace, PlanFile file) {}
@@ -147,7 +147,9 @@ public final class Planner {
             return;
         }
         String key = pair.key().toStringUtf8();
-        controllers.restartFor(key, then, now).ifPresent(adviceOfKept::add);
+        controllers
+                .restartFor(key, then, now, wasUnmarked(pair.after().get(), then, now))
+                .ifPresent(adviceOfKept::add);
         List<Handling.Owner> owners = controllers.unlinkedOwners(key, then, now);
         if (!owners.isEmpty()) {
             links.add(new OwnerLinks.Link(pair.key(), file.add(pair), owners, /* kept= */ true));
@@ -222,28 +224,41 @@ public final class Planner {
         }
         ByteString recorded =
                 then.isEndingAs(now)
-                        ? lastUnmarked(present, then)
-                                .map(last -> LivingObjects.withRecordOf(wanted, last))
+                        ? lastVersion(present, then, earlier -> !earlier.isBeingDeleted())
+                                .map(last -> LivingObjects.withRecordOf(wanted, last.getValue()))
                                 .orElse(wanted)
                         : wanted;
         return pair.withValueBefore(LivingObjects.setBack(recorded, present.getValue()));
     }
 
-    /** The value of an object just before its deletion began; empty if that is compacted. */
-    private Optional<ByteString> lastUnmarked(KeyValue marked, StoredObject object) {
-        KeyValue version = marked;
+    /**
+     * Whether an earlier plan has stopped the deletion of an object. Both the mark and its removal
+     * raise the generation.
+     */
+    private boolean wasUnmarked(KeyValue present, StoredObject then, StoredObject now) {
+        return now.livesAs(then.uid())
+                && now.generation() - then.generation() >= 2
+                && lastVersion(present, now, earlier -> earlier.generation() < now.generation())
+                        .filter(StoredObject::isMarked)
+                        .isPresent();
+    }
+
+    /** The last version of an object before the present one that fits; empty if it is compacted. */
+    private Optional<KeyValue> lastVersion(
+            KeyValue present, StoredObject object, Predicate<StoredObject> fits) {
+        KeyValue version = present;
         try {
-            for (int i = 0; i < MARKED_VERSIONS_MAX; i++) {
+            for (int i = 0; i < EARLIER_VERSIONS_MAX; i++) {
                 version =
                         new StoreKeys(store, version.getModRevision() - 1)
-                                .get(marked.getKey())
+                                .get(present.getKey())
                                 .orElse(KeyValue.getDefaultInstance());
                 StoredObject earlier = StoredObject.of(version);
                 if (earlier == null || !earlier.isMergeableWith(object)) {
                     break;
                 }
-                if (!earlier.isBeingDeleted()) {
-                    return Optional.of(version.getValue());
+                if (fits.test(earlier)) {
+                    return Optional.of(version);
                 }
             }
         } catch (RuntimeException e) {

@@ -202,6 +202,17 @@ final class MomentTest {
         assertThat(store.text(CLAIM)).contains("StatefulSet", "volumeName");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_repeated_plan_asks_for_the_restart_if_the_first_has_stopped_a_deletion(boolean ending) {
+        long revision = store.put(JOB, job(1, "old", "monday"));
+        store.put(JOB, ending ? marked(job(2, "old", "monday")) : job(2, "new", "monday"));
+        plan(revision).carryOut(progress);
+        store.put(JOB, store.text(JOB).replace("monday", "tuesday"));
+
+        assertThat(plan(revision).advice().stream().anyMatch(Advice::isRestart)).isEqualTo(ending);
+    }
+
     @Test
     void a_pod_that_its_changed_owner_replaces_is_no_loss_but_a_claim_is() {
         addSet();
