@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * {@link OldStates} counts older states that only slow or pinned snapshots refer to.
  */
 public final class MemoryEngine implements Engine {
-    private static final int NODE_ENTRIES_MAX = 32;
+    static final int NODE_ENTRIES_MAX = 32;
 
     /**
      * This part of the heap's size is the slack for {@link Slabs#tidy}, up to the maximum below.

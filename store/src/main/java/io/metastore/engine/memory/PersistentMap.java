@@ -14,43 +14,37 @@ import org.jspecify.annotations.Nullable;
  * ordered by their bytes in UTF-8. Any thread.
  */
 public final class PersistentMap<V> {
-    private static final int NODE_ENTRIES_MAX = 32;
-
     private final Class<V> type;
-    private final TreeNode root;
+    private final RowTree rows;
 
-    /** No node of the tree has a higher one, so a change in the next epoch copies what it edits. */
-    private final long epoch;
-
-    private PersistentMap(Class<V> type, TreeNode root, long epoch) {
+    private PersistentMap(Class<V> type, RowTree rows) {
         this.type = type;
-        this.root = root;
-        this.epoch = epoch;
+        this.rows = rows;
     }
 
     public static <V> PersistentMap<V> empty(Class<V> type) {
-        return new PersistentMap<>(type, new Leaf(0, NODE_ENTRIES_MAX), 0);
+        return new PersistentMap<>(type, RowTree.EMPTY);
     }
 
     public @Nullable V get(String name) {
-        return type.cast(root.stored(name.getBytes(UTF_8)));
+        return type.cast(rows.get(name.getBytes(UTF_8)));
     }
 
     public int size() {
-        return Math.toIntExact(root.count());
+        return Math.toIntExact(rows.size());
     }
 
     /** Adds or replaces an entry. */
     public PersistentMap<V> with(String name, V value) {
-        var editor = new TreeEditor(root, epoch + 1);
+        RowTree.Editor editor = rows.edit();
         editor.put(name.getBytes(UTF_8), value);
-        return new PersistentMap<>(type, editor.root(), epoch + 1);
+        return new PersistentMap<>(type, editor.build());
     }
 
     public PersistentMap<V> without(String name) {
-        var editor = new TreeEditor(root, epoch + 1);
+        RowTree.Editor editor = rows.edit();
         editor.remove(name.getBytes(UTF_8));
-        return new PersistentMap<>(type, editor.root(), epoch + 1);
+        return new PersistentMap<>(type, editor.build());
     }
 
     /** All names, ascending. */
@@ -62,10 +56,9 @@ public final class PersistentMap<V> {
 
     /** Visits all entries in the order of their names. */
     public void forEach(BiConsumer<String, V> visitor) {
-        try (var rows = new TreeCursor(root, new byte[0], null, Direction.FORWARD)) {
-            while (rows.next()) {
-                visitor.accept(new String(rows.key(), UTF_8), type.cast(rows.stored()));
-            }
+        RowTree.Walk all = rows.walk(new byte[0], null, Direction.FORWARD);
+        while (all.next()) {
+            visitor.accept(new String(all.key(), UTF_8), type.cast(all.value()));
         }
     }
 }

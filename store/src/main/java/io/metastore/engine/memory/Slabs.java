@@ -8,6 +8,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,13 +48,17 @@ final class Slabs {
 
     /** Memory that is filled once, from its beginning. */
     static final class Slab {
-        final ByteBuffer bytes = ByteBuffer.allocateDirect(SLAB_BYTES);
+        final ByteBuffer bytes;
         private List<SlabValue> values = new ArrayList<>();
         private int end;
         private int liveBytes;
 
         /** The least {@link Version#since} of the values that were released in it. */
         private long since = UNREACHABLE;
+
+        Slab(ByteBuffer bytes) {
+            this.bytes = bytes;
+        }
 
         /** Returns the offset. */
         int append(SlabValue value, ByteBuffer content) {
@@ -66,6 +72,7 @@ final class Slabs {
 
     private final boolean used;
     private final long slackBytesMax;
+    private final IntFunction<ByteBuffer> memory;
     private final Set<Slab> full = new LinkedHashSet<>();
     private @Nullable Slab fresh;
     private @Nullable Slab lasting;
@@ -79,6 +86,14 @@ final class Slabs {
      * @param slackBytesMax see {@link #tidy}
      */
     Slabs(boolean used, long slackBytesMax) {
+        this(used, slackBytesMax, ByteBuffer::allocateDirect);
+    }
+
+    /**
+     * @param memory allocates a direct buffer of some size
+     */
+    Slabs(boolean used, long slackBytesMax, IntFunction<ByteBuffer> memory) {
+        this.memory = memory;
         this.slackBytesMax = slackBytesMax;
         this.used = used;
     }
@@ -115,7 +130,8 @@ final class Slabs {
         return new SlabValue(lasting, value);
     }
 
-    private boolean suits(byte[] value) {
+    /** Whether a value would be stored in a slab. Any thread. */
+    boolean suits(byte[] value) {
         return used && value.length >= VALUE_BYTES_MIN && value.length <= VALUE_BYTES_MAX;
     }
 
@@ -123,7 +139,7 @@ final class Slabs {
         if (slab != null && slab.end + length <= SLAB_BYTES) {
             return slab;
         }
-        Slab next = new Slab();
+        Slab next = new Slab(memory.apply(SLAB_BYTES));
         if (slab != null) {
             full.add(slab);
         }
@@ -172,8 +188,14 @@ final class Slabs {
      *     moved just before they are superseded
      */
     void tidy(long savedBytes) {
+        tidy(savedBytes, () -> true);
+    }
+
+    /** The same, for as long as one more slab may be begun. */
+    void tidy(long savedBytes, BooleanSupplier hasRoom) {
         long spareBytes = SPARE_BYTES + Math.min(savedBytes, slackBytesMax);
-        while (bytes() - liveBytes > liveBytes / WASTE_FRACTION + spareBytes) {
+        while (bytes() - liveBytes > liveBytes / WASTE_FRACTION + spareBytes
+                && hasRoom.getAsBoolean()) {
             Slab emptiest = Collections.min(full, Comparator.comparingInt(slab -> slab.liveBytes));
             for (SlabValue value : emptiest.values) {
                 if (value.live) {

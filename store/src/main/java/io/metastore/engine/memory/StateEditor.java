@@ -13,7 +13,7 @@ final class StateEditor {
      * Memory overhead of a row: two array headers with padding, and two slots in a leaf that is two
      * thirds full.
      */
-    private static final int ROW_OVERHEAD_BYTES = 52;
+    static final int ROW_OVERHEAD_BYTES = 52;
 
     private final TreeEditor[] trees;
     private final Slabs slabs;
