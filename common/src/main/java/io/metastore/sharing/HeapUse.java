@@ -12,6 +12,8 @@ public enum HeapUse {
     PROGRAM(heap -> 48L << 20),
     /** The largest state that fits on the heap, as the engine counts it. */
     STATE(heap -> Math.max(1, (heap - PROGRAM.shareBytes(heap)) / 5 * 2), heap -> 0),
+    /** The live keys that RocksDB's engine keeps in memory. They only get what the others leave. */
+    LIVE_KEYS(heap -> 0, heap -> heap / 8),
     /** The requests and responses of all clients, unless {@code message-memory-bytes} is set. */
     MESSAGES(heap -> heap / 4, heap -> heap / 5 * 2),
     /**

@@ -23,6 +23,9 @@ final class HeapMarking {
     /** Less garbage is not worth a marking. */
     private static final long GROWTH_BYTES_MIN = 64 << 20;
 
+    /** With more, a marking has to wait for garbage. */
+    private static final long LITTLE_DATA_BYTES = 32 << 20;
+
     /** Fewer slabs are not worth a marking. */
     private static final long GIVEN_UP_BYTES_MIN = 16 << 20;
 
@@ -43,11 +46,12 @@ final class HeapMarking {
     private HeapMarking() {}
 
     /**
-     * Marks after each period. That costs what is alive, so it is for members whose data is not on
-     * the heap.
+     * Marks after each period, while little data is on the heap. A marking costs what is alive.
+     *
+     * @param dataBytes the data that the engine keeps there
      */
-    static void regularly(Duration period) {
-        start(period, () -> true);
+    static void regularly(Duration period, LongSupplier dataBytes) {
+        start(period, () -> dataBytes.getAsLong() < LITTLE_DATA_BYTES);
     }
 
     /**

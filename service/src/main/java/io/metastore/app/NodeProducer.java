@@ -20,9 +20,11 @@ import io.metastore.datadir.EtcdBarrier;
 import io.metastore.datadir.LogPlace;
 import io.metastore.datadir.MemberFiles;
 import io.metastore.engine.Engine;
+import io.metastore.engine.KeyCache;
 import io.metastore.engine.SnapshotFileFormat;
 import io.metastore.engine.StateStorage;
 import io.metastore.engine.memory.MemoryEngine;
+import io.metastore.engine.rocksdb.CacheLimits;
 import io.metastore.engine.rocksdb.RocksDbEngine;
 import io.metastore.grpc.interceptor.CallRules;
 import io.metastore.jdk.Background;
@@ -217,12 +219,16 @@ final class NodeProducer {
                         engine, SnapshotFileFormat.writer(engine), true, MemberFiles.SNAPSHOTS);
             }
             case ROCKSDB -> {
+                long memoryBytes = config.values().get(ROCKSDB_MEMORY_BYTES);
                 RocksDbEngine engine =
                         RocksDbEngine.open(
                                 config.member().stateDirectory(),
-                                config.values().get(ROCKSDB_MEMORY_BYTES),
-                                MemberFiles.METADATA);
-                HeapMarking.regularly(HeapMarking.PERIOD);
+                                memoryBytes,
+                                MemberFiles.METADATA,
+                                CacheLimits.of(memoryBytes, HeapMarking.allowsSlabs()));
+                KeyCache cache = engine.keyCache();
+                HeapMarking.regularly(HeapMarking.PERIOD, () -> cache.use().heapBytes());
+                HeapMarking.whenGrown(() -> cache.use().slabBytes());
                 yield new StateStorage(engine, engine.snapshots(), false, MemberFiles.SNAPSHOTS);
             }
         };

@@ -9,6 +9,7 @@ import io.metastore.engine.Engine;
 import io.metastore.engine.EngineException;
 import io.metastore.engine.SnapshotSource;
 import io.metastore.engine.View;
+import io.metastore.engine.rocksdb.CacheLimits;
 import io.metastore.engine.rocksdb.RocksDbEngine;
 import io.metastore.engine.rocksdb.RocksDbInspection;
 import io.metastore.jdk.ProgressListener;
@@ -223,7 +224,9 @@ public final class DataDirectoryCheck {
 
     private Part checkContents(Path snapshot, long lastIndex) throws IOException {
         Path work = Files.createTempDirectory(temporary, "metastore-check-");
-        try (Engine engine = RocksDbEngine.open(work, STATE_MEMORY_BYTES, MemberFiles.METADATA)) {
+        try (Engine engine =
+                RocksDbEngine.open(
+                        work, STATE_MEMORY_BYTES, MemberFiles.METADATA, CacheLimits.NONE)) {
             engine.restore(MemberFiles.SNAPSHOTS.open(snapshot));
             var findings = new Findings("state", snapshot);
             checkState(engine, engine.appliedIndex(), lastIndex, findings);

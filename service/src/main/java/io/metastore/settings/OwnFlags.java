@@ -21,10 +21,11 @@ public final class OwnFlags {
             SECTION.whole("rocksdb-memory-bytes", 0, Long.MAX_VALUE)
                     .byDefault("0")
                     .effective(
-                            "Memory for RocksDB's caches and write buffers, at least 64 MiB; 0"
-                                    + " means a quarter of the machine's memory, and less below"
-                                    + " 896 MiB. From 512 MiB on, RocksDB uses about 1.5 more"
-                                    + " bytes per key.");
+                            "Memory for RocksDB's caches and write buffers and for live values, at"
+                                    + " least 64 MiB; 0 means a quarter of the machine's memory, and"
+                                    + " less below 896 MiB. Live keys take up to a quarter as much of"
+                                    + " the heap. From 512 MiB on, RocksDB uses about 1.5 more bytes"
+                                    + " per key.");
 
     public static final Setting<Long> CATCH_UP_LOG_BYTES =
             SECTION.whole("catch-up-log-bytes", 0, Long.MAX_VALUE)

@@ -36,7 +36,7 @@ final class HeapMarkingTest {
     /** Allocates next to nothing, and ends after four collections. */
     static final class Member {
         public static void main(String[] arguments) throws InterruptedException {
-            HeapMarking.regularly(Duration.ofMillis(10));
+            HeapMarking.regularly(Duration.ofMillis(10), () -> 0);
             for (int collections = 0; collections < 4; collections++) {
                 var garbage = new WeakReference<>(new Object());
                 for (int waits = 0; !garbage.refersTo(null) && waits < 3_000; waits++) {

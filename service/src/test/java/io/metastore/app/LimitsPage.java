@@ -151,14 +151,15 @@ final class LimitsPage {
             | Users, leases and tenants together. A lease counts 80 bytes, and a tenant 32 KiB. The leases of a restore or of a follower are never refused | An eighth of the heap, or a third with RocksDB | `metastore_memory_ledger_bytes` | A grant gets `etcdserver: too many requests`, unless its tenant has fewer than 256 leases. Users are refused as above. From three quarters on, no tenant is added or moved here |
             | The caches of all tenants: tokens, checked passwords, and the counts of lists | A hundredth of the heap | `metastore_memory_ledger_bytes` | The tenant that holds most loses an entry that it has not used lately, so each keeps an even share. An unused simple token can then expire after half of `auth-token-ttl` |
             | Snapshots that tenants besides `default` are sending, at 512 KiB each | A sixteenth of the heap, of which half is kept for the administrator | `metastore_memory_ledger_bytes` | The next one waits up to a minute, then `etcdserver: too many requests` |
+            | With RocksDB, the [live keys in memory](storage.md#live-keys-in-memory) | An eighth of the heap, and a quarter of `rocksdb-memory-bytes` | `metastore_rocksdb_all_keys_cached` | The last keys are read from RocksDB |
             | With the memory engine, *earlier states*: data that has changed since, but that a snapshot still has to send | 55 %% of the heap together with the data, and at least 10 %% | `metastore_old_states_memory_bytes` | The oldest snapshot ends with `the snapshot holds too much memory` |
             | Entries on their way to followers | A sixteenth of the heap, at most 128 MiB, in equal parts. One entry always fits | `metastore_replication_memory_bytes` | The leader sends more when that follower has confirmed some |
             | Entries that a follower has not applied | Half as much, and what the leader has on its way | `etcd_server_proposals_applied_total` | The follower confirms new entries only as it applies the old ones |
             | Entries that [no majority has stored](members.md#when-no-majority-can-write) | A sixteenth of the heap, at most 128 MiB, and 1,024 entries. One entry always fits | `metastore_memory_ledger_bytes` | Further writes wait outside the log, and time out there |
             | Entries that are applied and [wait for the disk](members.md#a-disk-that-stalls) | A sixteenth of the heap, at most 128 MiB, and 14,336 entries | `metastore_memory_ledger_bytes` | From three quarters on, the member gives up its lead and its clients. At the limit, further entries wait |
 
-            One ledger adds up the data of the memory engine, indexes, users, leases, tenants, caches, snapshots, undos, watchers, connections and entries: `metastore_memory_ledger_bytes`.
-            If they and the earlier states leave too little of the heap, the memory for ordinary responses shrinks by up to half, and clients wait longer.
+            One ledger adds up the data of the memory engine, live keys, indexes, users, leases, tenants, caches, snapshots, undos, watchers, connections and entries: `metastore_memory_ledger_bytes`.
+            If they and the earlier states leave too little of the heap, fewer live keys stay in memory. Then the memory for ordinary responses shrinks by up to half, and clients wait longer.
             `metastore_message_memory_lent_bytes` shows that. If it is not enough, slow snapshots end before their own limit.
             The earlier state that a Raft snapshot or a hash is reading counts too, but these always finish.
 

@@ -98,6 +98,10 @@ class NodeMetricsTest {
             metastore_repair_last_timestamp_seconds 0
             metastore_repair_refused 0
             metastore_repairs_total 0
+            metastore_rocksdb_all_keys_cached 0
+            metastore_rocksdb_cached_keys 0
+            metastore_rocksdb_cached_value_misses_total 0
+            metastore_rocksdb_cached_values_bytes 0
             metastore_state_expanded_size_bytes %2$d
             metastore_state_native_memory_bytes 0
             metastore_watcher_refusals_total 0

@@ -5,6 +5,7 @@ import io.metastore.engine.Deltas;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Engine;
 import io.metastore.engine.EngineException;
+import io.metastore.engine.KeyCache;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.Snapshot;
 import io.metastore.engine.SnapshotFileFormat;
@@ -196,6 +197,11 @@ final class SimulatedEngine implements Engine {
     @Override
     public boolean waitsForDisk() {
         return engine.waitsForDisk();
+    }
+
+    @Override
+    public KeyCache keyCache() {
+        return engine.keyCache();
     }
 
     @Override

@@ -79,6 +79,9 @@ public interface Engine extends View, AutoCloseable {
     /** What it saves by storing versions as deltas. */
     Deltas deltas();
 
+    /** The live keys that it keeps in memory besides its files. */
+    KeyCache keyCache();
+
     /** Memory that the engine uses outside of the heap, in bytes. */
     long nativeMemoryBytes();
 

@@ -159,6 +159,11 @@ public final class TenantEngine extends TenantView implements Engine {
     }
 
     @Override
+    public KeyCache keyCache() {
+        return KeyCache.NONE;
+    }
+
+    @Override
     public long oldStatesBytes() {
         return 0;
     }

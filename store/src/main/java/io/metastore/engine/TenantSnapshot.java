@@ -39,6 +39,16 @@ public final class TenantSnapshot extends TenantView implements Snapshot {
     }
 
     @Override
+    public boolean isInMemory() {
+        return cluster.isInMemory();
+    }
+
+    @Override
+    public void skipKeyCache() {
+        cluster.skipKeyCache();
+    }
+
+    @Override
     public boolean countsWithoutScan() {
         return cluster.countsWithoutScan();
     }

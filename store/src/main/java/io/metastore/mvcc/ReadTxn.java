@@ -148,7 +148,7 @@ public final class ReadTxn implements ReadView, AutoCloseable {
      * state is in memory anyway. Cheap in a brief view.
      */
     public boolean deletesLittle(List<KeyRange> ranges) {
-        if (snapshot.countsWithoutScan()) {
+        if (snapshot.isInMemory()) {
             return true;
         }
         long bytes = 0;

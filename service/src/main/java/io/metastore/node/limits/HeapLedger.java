@@ -10,13 +10,14 @@ import java.util.function.ToLongFunction;
 
 /**
  * Keeps the sum of the shares of {@link HeapUse} within the heap. Each has its own limit, but they
- * do not fit if all are full. Two can give way without losing anything: first messages get up to
- * half less, so that clients wait longer, and then slow snapshots lose their earlier states. One
- * thread balances.
+ * do not fit if all are full. Three can give way without losing anything: first fewer live keys
+ * stay in memory, then messages get up to half less, so that clients wait longer, and last slow
+ * snapshots lose their earlier states. One thread balances.
  */
 final class HeapLedger {
     /** What takes memory and cannot give way. */
-    private static final Set<HeapUse> FIRM = EnumSet.complementOf(EnumSet.of(HeapUse.MESSAGES));
+    private static final Set<HeapUse> FIRM =
+            EnumSet.complementOf(EnumSet.of(HeapUse.MESSAGES, HeapUse.LIVE_KEYS));
 
     private final long heapBytes;
     private final ToLongFunction<HeapUse> usedBytes;
@@ -43,12 +44,14 @@ final class HeapLedger {
                         HeapUse.MESSAGES.shareBytes(
                                 heapBytes, usedBytes.applyAsLong(HeapUse.STATE) > 0));
         long spare = heapBytes - messageBytes - FIRM.stream().mapToLong(usedBytes).sum();
+        engine.keyCache().limitHeapTo(spare);
+        spare -= usedBytes.applyAsLong(HeapUse.LIVE_KEYS);
         engine.limitOldStates(spare + messageBytes / 2);
         messages.lend(engine.oldStatesBytes() - spare);
     }
 
     void measure(Meters meters) {
-        for (HeapUse use : FIRM) {
+        for (HeapUse use : EnumSet.complementOf(EnumSet.of(HeapUse.MESSAGES))) {
             meters.gauge(
                     "metastore_memory_ledger_bytes",
                     "Memory that is counted against the heap, besides messages and earlier states.",

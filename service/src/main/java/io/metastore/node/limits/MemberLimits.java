@@ -139,6 +139,7 @@ public final class MemberLimits {
     private long usedBytes(HeapUse use) {
         return switch (use) {
             case STATE -> stores.storage().writesWholeState() ? stores.engine().sizeBytes() : 0;
+            case LIVE_KEYS -> stores.engine().keyCache().use().heapBytes();
             case MESSAGES -> messages.usedBytes();
             // The log can fill between two looks, so its whole share counts.
             case PROGRAM, LOG, CACHES -> use.shareBytes(heapBytes);

@@ -88,6 +88,7 @@ public final class BackupStream implements AutoCloseable {
     boolean send(Engine engine, boolean alone, Runnable whenSlow) {
         slow = whenSlow;
         try (var snapshot = engine.slowSnapshot(this::giveUp)) {
+            snapshot.skipKeyCache();
             BackupMessages.of(snapshot, alone, this::offer).send();
             written = true;
         } catch (IOException e) {

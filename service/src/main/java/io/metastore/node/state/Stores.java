@@ -5,6 +5,7 @@ import io.metastore.apply.StateStores;
 import io.metastore.auth.AuthStore;
 import io.metastore.command.TenantRecord;
 import io.metastore.engine.Engine;
+import io.metastore.engine.KeyCache;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.Snapshot;
 import io.metastore.engine.StateStorage;
@@ -135,6 +136,26 @@ public record Stores(StateStorage storage, Engine engine, StateStores state) {
                 "etcd_debugging_auth_revision",
                 "The revision of users and roles.",
                 () -> auth().state().revision());
+        measure(engine().keyCache(), meters);
+    }
+
+    private static void measure(KeyCache cache, Meters meters) {
+        meters.gauge(
+                "metastore_rocksdb_cached_keys",
+                "Live keys of all tenants that the RocksDB engine keeps in memory.",
+                () -> cache.use().keys());
+        meters.flag(
+                "metastore_rocksdb_all_keys_cached",
+                "Whether the RocksDB engine keeps all live keys in memory.",
+                () -> cache.use().hasAllKeys());
+        meters.gauge(
+                "metastore_rocksdb_cached_values_bytes",
+                "Memory outside the heap that holds large values of these keys.",
+                () -> cache.use().slabBytes());
+        meters.counter(
+                "metastore_rocksdb_cached_value_misses_total",
+                "Reads of these keys that had to look the value up in RocksDB.",
+                () -> cache.use().valueMisses());
     }
 
     /** The number of existing keys. */

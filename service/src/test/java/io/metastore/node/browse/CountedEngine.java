@@ -4,6 +4,7 @@ import io.metastore.engine.Cursor;
 import io.metastore.engine.Deltas;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Engine;
+import io.metastore.engine.KeyCache;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.Snapshot;
 import io.metastore.engine.SnapshotSource;
@@ -104,6 +105,11 @@ final class CountedEngine implements Engine {
     }
 
     @Override
+    public KeyCache keyCache() {
+        return engine.keyCache();
+    }
+
+    @Override
     public Deltas deltas() {
         return engine.deltas();
     }
@@ -199,6 +205,16 @@ final class CountedEngine implements Engine {
         @Override
         public long countUpTo(Keyspace keyspace, byte[] from, byte @Nullable [] to, long max) {
             return Cursor.countUpTo(scan(keyspace, from, to, Direction.FORWARD), max);
+        }
+
+        @Override
+        public boolean isInMemory() {
+            return false;
+        }
+
+        @Override
+        public void skipKeyCache() {
+            // It counts the same either way.
         }
 
         @Override

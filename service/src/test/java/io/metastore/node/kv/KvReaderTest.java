@@ -16,6 +16,7 @@ import io.metastore.command.Command;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.WriteBatch;
+import io.metastore.engine.rocksdb.CacheLimits;
 import io.metastore.engine.rocksdb.RocksDbEngine;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.mvcc.WriteTxn;
@@ -107,7 +108,8 @@ final class KvReaderTest {
 
     @Test
     void many_keys_in_rocksdb_are_counted_by_a_worker_whatever_the_limit(@TempDir Path directory) {
-        try (Engine engine = RocksDbEngine.open(directory, 0, KeyMetadata::ofRow)) {
+        try (Engine engine =
+                RocksDbEngine.open(directory, 0, KeyMetadata::ofRow, CacheLimits.NONE)) {
             var store = new MvccStore(engine);
             try (WriteBatch batch = engine.begin()) {
                 WriteTxn txn = store.write(batch);
@@ -133,8 +135,27 @@ final class KvReaderTest {
     }
 
     @Test
-    void deleted_keys_in_rocksdb_are_passed_by_a_worker(@TempDir Path directory) {
+    void keys_that_rocksdb_has_in_memory_are_counted_at_once(@TempDir Path directory) {
         try (Engine engine = RocksDbEngine.open(directory, 0, KeyMetadata::ofRow)) {
+            write(engine, txn -> range(0, 1000).forEach(i -> txn.put(key("a" + i), key(""), 0)));
+            RangeRequest first =
+                    RangeRequest.newBuilder()
+                            .setKey(key("a"))
+                            .setRangeEnd(key("b"))
+                            .setLimit(1)
+                            .build();
+
+            var response = read(reader(new MvccStore(engine)), first);
+
+            assertThat(response).isCompleted();
+            assertThat(response.join().getCount()).isEqualTo(1000);
+        }
+    }
+
+    @Test
+    void deleted_keys_in_rocksdb_are_passed_by_a_worker(@TempDir Path directory) {
+        try (Engine engine =
+                RocksDbEngine.open(directory, 0, KeyMetadata::ofRow, CacheLimits.NONE)) {
             var store = new MvccStore(engine);
             write(engine, txn -> txn.put(key("a"), key("v"), 0));
             write(engine, txn -> txn.put(key("az"), key("v"), 0));

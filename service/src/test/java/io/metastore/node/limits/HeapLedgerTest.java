@@ -3,15 +3,21 @@ package io.metastore.node.limits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.StringValue;
+import io.metastore.Eventually;
+import io.metastore.engine.Engine;
+import io.metastore.engine.KeyCache;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.WriteBatch;
 import io.metastore.engine.memory.MemoryEngine;
+import io.metastore.engine.rocksdb.RocksDbEngine;
 import io.metastore.sharing.HeapUse;
+import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -66,6 +72,38 @@ final class HeapLedgerTest {
 
             assertThat(messages.lentBytes()).isEqualTo(35_000);
             assertThat(ended).isTrue();
+        }
+    }
+
+    @Test
+    void live_keys_give_way_before_messages_lend_anything(@TempDir Path directory) {
+        long heap = 256 << 20;
+        var messages = new MessageMemory(HeapUse.MESSAGES.shareBytes(heap, false), 1, 1, () -> 0);
+        try (Engine rocks = RocksDbEngine.open(directory, 64 << 20, row -> row)) {
+            KeyCache cache = rocks.keyCache();
+            var ledger =
+                    new HeapLedger(
+                            heap,
+                            use ->
+                                    use == HeapUse.LIVE_KEYS
+                                            ? cache.use().heapBytes()
+                                            : used.getOrDefault(use, 0L),
+                            messages,
+                            rocks);
+            try (WriteBatch batch = rocks.begin()) {
+                batch.put(Keyspace.LATEST, new byte[1000], new byte[1]);
+                batch.commit();
+            }
+            used.put(HeapUse.LEASES, heap - messages.bytesMax());
+
+            ledger.balance();
+            Eventually.until("the keys have left the heap", () -> cache.use().keys() == 0);
+            ledger.balance();
+            assertThat(messages.lentBytes()).isZero();
+
+            used.clear();
+            ledger.balance();
+            Eventually.until("the keys are back", () -> cache.use().hasAllKeys());
         }
     }
 

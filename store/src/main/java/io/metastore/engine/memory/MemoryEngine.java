@@ -4,6 +4,7 @@ import io.metastore.engine.Cursor;
 import io.metastore.engine.Deltas;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Engine;
+import io.metastore.engine.KeyCache;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.Snapshot;
 import io.metastore.engine.SnapshotSource;
@@ -188,6 +189,11 @@ public final class MemoryEngine implements Engine {
         return newest.sizeBytes()
                 - newest.twinBytes()
                 - newest.savings().ofTenant(TenantRows.DEFAULT);
+    }
+
+    @Override
+    public KeyCache keyCache() {
+        return KeyCache.NONE;
     }
 
     @Override

@@ -53,6 +53,16 @@ final class MemorySnapshot implements Snapshot, EncodedHistory {
     }
 
     @Override
+    public boolean isInMemory() {
+        return true;
+    }
+
+    @Override
+    public void skipKeyCache() {
+        // There is none.
+    }
+
+    @Override
     public boolean countsWithoutScan() {
         return true;
     }

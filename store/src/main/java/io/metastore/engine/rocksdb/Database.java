@@ -13,6 +13,7 @@ import io.metastore.engine.memory.MemoryEngine;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -85,7 +86,7 @@ final class Database {
      *
      * @param sequence the sequence number of the last write of the commit
      */
-    record Published(long sequence, Snapshot meta, long latestRows) {}
+    record Published(long sequence, Snapshot meta, long latestRows, KeyTrees trees) {}
 
     private Database(
             Path directory,
@@ -103,7 +104,7 @@ final class Database {
                             release();
                             closed.run();
                         });
-        this.published = new Published(0, meta.snapshot(), 0);
+        this.published = new Published(0, meta.snapshot(), 0, KeyTrees.NONE);
     }
 
     /**
@@ -230,12 +231,19 @@ final class Database {
             batch.applied(own.appliedIndex(), own.appliedTerm());
             batch.commit();
         }
-        publish(own.latestRows());
+        publish(own.latestRows(), KeyTrees.NONE);
     }
 
-    /** Publishes the mirror of META and the number of rows together with the newest commit. */
-    void publish(long latestRows) {
-        published = new Published(rocks.getLatestSequenceNumber(), meta.snapshot(), latestRows);
+    /** Publishes what is kept in memory of the newest commit. Only for the writer. */
+    void publish(long latestRows, KeyTrees trees) {
+        published =
+                new Published(rocks.getLatestSequenceNumber(), meta.snapshot(), latestRows, trees);
+    }
+
+    /** Publishes other trees of the same commit. Only for the writer. */
+    void publish(KeyTrees trees) {
+        Published same = published;
+        published = new Published(same.sequence(), same.meta(), same.latestRows(), trees);
     }
 
     void fitMergesToDisk() {
@@ -370,6 +378,25 @@ final class Database {
         return row == null || keyspace.role() != Keyspace.LATEST
                 ? row
                 : SharedValue.value(row, at -> get(historyOf(keyspace), options, at));
+    }
+
+    /** Returns the value of a large row of LATEST that a state is known to have. */
+    byte[] get(Keyspace latest, ReadOptions options, byte[] key, LargeRow row) {
+        byte[] value =
+                row.reference == null
+                        ? get(latest, options, key)
+                        : SharedValue.value(
+                                row.reference, at -> get(historyOf(latest), options, at));
+        if (value == null || value.length != row.valueBytes) {
+            throw new EngineException(
+                    "the state lacks the value of key " + HexFormat.of().formatHex(key));
+        }
+        return value;
+    }
+
+    /** For reads of the newest rows, while no other thread can commit. */
+    ReadOptions newest() {
+        return readOptions;
     }
 
     /** Makes a cursor over the family of a keyspace return {@link SharedValue}s too. */

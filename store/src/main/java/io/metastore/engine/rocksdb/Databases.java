@@ -24,10 +24,11 @@ final class Databases {
 
     /**
      * @param memoryBytes limit for native memory
+     * @param slabBytes the part of it that they must not use
      * @param metadata extracts the metadata of rows in LATEST
      */
-    Databases(Path directory, long memoryBytes, RowMetadata metadata) {
-        this.budget = new MemoryBudget(memoryBytes);
+    Databases(Path directory, long memoryBytes, long slabBytes, RowMetadata metadata) {
+        this.budget = new MemoryBudget(memoryBytes, slabBytes);
         this.options = new DatabaseOptions(budget);
         this.pace =
                 new WritePace(

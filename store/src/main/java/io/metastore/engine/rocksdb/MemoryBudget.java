@@ -8,9 +8,9 @@ import org.rocksdb.LRUCache;
 import org.rocksdb.WriteBufferManager;
 
 /**
- * The limit for native memory. Blocks, indexes and filters share one cache of this size. Write
- * buffers are charged to the same cache, so more of one leaves less for the other. Only blocks that
- * are currently being read come on top.
+ * The limit for native memory. Blocks, indexes and filters share one cache, which has all of it but
+ * the slabs of the {@link LiveKeyCache}. Write buffers are charged to the same cache, so more of
+ * one leaves less for the other. Only blocks that are currently being read come on top.
  */
 final class MemoryBudget implements AutoCloseable {
     /** With less memory, write buffers and therefore files would be too small. */
@@ -43,8 +43,16 @@ final class MemoryBudget implements AutoCloseable {
      * @param bytes the size of the budget, at least {@link #BYTES_MIN}
      */
     MemoryBudget(long bytes) {
+        this(bytes, 0);
+    }
+
+    /**
+     * @param slabBytes the part of it that is left to the values of live keys
+     */
+    MemoryBudget(long bytes, long slabBytes) {
         this.bytes = Math.max(BYTES_MIN, bytes);
-        this.cache = new LRUCache(this.bytes, SHARDS_BY_SIZE, false, HIGH_PRIORITY_PART);
+        this.cache =
+                new LRUCache(this.bytes - slabBytes, SHARDS_BY_SIZE, false, HIGH_PRIORITY_PART);
         this.writeBuffers = new WriteBufferManager(writeBytes(), cache);
     }
 

@@ -5,6 +5,7 @@ import io.metastore.engine.Deltas;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Engine;
 import io.metastore.engine.EngineException;
+import io.metastore.engine.KeyCache;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.RowMetadata;
 import io.metastore.engine.Snapshot;
@@ -12,9 +13,13 @@ import io.metastore.engine.SnapshotSource;
 import io.metastore.engine.SnapshotWriter;
 import io.metastore.engine.WriteBatch;
 import io.metastore.engine.WriteStalls;
+import io.metastore.jdk.Threads;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.WriteOptions;
@@ -24,8 +29,8 @@ import org.rocksdb.WriteOptions;
  * buffers are full. A flush always writes whole batches of all keyspaces. After a crash, the log
  * still has the lost commits, and {@link #appliedIndex} tells where to continue.
  *
- * <p>Threads: the writer lock is the only lock. A reference count keeps a database open while
- * readers use it, even if the engine is closed or restored.
+ * <p>Threads: batches and the {@link KeyLoader} share the writer lock. A reference count keeps a
+ * database open while readers use it, even if the engine is closed or restored.
  */
 public final class RocksDbEngine implements Engine {
     /** The deleted and replaced rows that one step of a brief scan may pass. */
@@ -36,14 +41,23 @@ public final class RocksDbEngine implements Engine {
     private final WriteOptions writeOptions = new WriteOptions().setDisableWAL(true);
     private final ReentrantLock writer = new ReentrantLock();
 
+    private final LiveKeyCache cache;
+    private final KeyLoader loader;
     private volatile @Nullable Database current;
 
     /** The metadata of the newest commit. Guarded by the writer lock. */
     private CommitMetadata commitMetadata;
 
-    private RocksDbEngine(Path directory, long memoryBytes, RowMetadata metadata) {
+    private RocksDbEngine(
+            Path directory,
+            long memoryBytes,
+            RowMetadata metadata,
+            CacheLimits limits,
+            Executor loading) {
         this.metadata = metadata;
-        this.databases = new Databases(directory, memoryBytes, metadata);
+        this.databases = new Databases(directory, memoryBytes, limits.slabBytes(), metadata);
+        this.cache = new LiveKeyCache(limits);
+        this.loader = new KeyLoader(cache, metadata, writer, loading);
         this.commitMetadata = CommitMetadata.NONE;
     }
 
@@ -58,28 +72,51 @@ public final class RocksDbEngine implements Engine {
      *     changed then
      */
     public static RocksDbEngine open(Path directory, long memoryBytes, RowMetadata metadata) {
-        RocksDbEngine engine =
-                new RocksDbEngine(directory, MemoryBudget.resolve(memoryBytes), metadata);
+        return open(directory, memoryBytes, metadata, CacheLimits.of(memoryBytes, true));
+    }
+
+    /** The same with other limits for the live keys in memory. */
+    public static RocksDbEngine open(
+            Path directory, long memoryBytes, RowMetadata metadata, CacheLimits limits) {
+        return open(
+                directory,
+                memoryBytes,
+                metadata,
+                limits,
+                task -> Threads.start("key-loader", task));
+    }
+
+    static RocksDbEngine open(
+            Path directory,
+            long memoryBytes,
+            RowMetadata metadata,
+            CacheLimits limits,
+            Executor loading) {
+        var engine =
+                new RocksDbEngine(
+                        directory, MemoryBudget.resolve(memoryBytes), metadata, limits, loading);
         try {
             engine.use(engine.databases.openNewest());
-            return engine;
         } catch (RuntimeException e) {
             engine.databases.close();
             engine.writeOptions.close();
             throw e;
         }
+        engine.loader.start();
+        return engine;
     }
 
     /** Like {@link #open}, for a command that sorts rows. Less memory would mean more merges. */
     public static RocksDbEngine openTemporary(Path directory, RowMetadata metadata) {
         long bytes = Math.min(FamilyOptions.WHOLE_INDEX_BUDGET_BYTES_MIN, MemoryBudget.resolve(0));
-        RocksDbEngine engine = open(directory, bytes, metadata);
+        RocksDbEngine engine = open(directory, bytes, metadata, CacheLimits.NONE);
         engine.databases.pace().turnOff();
         return engine;
     }
 
     private void use(Database database) {
         commitMetadata = CommitMetadata.read(database);
+        loader.switchTo(database);
         current = database;
     }
 
@@ -154,7 +191,7 @@ public final class RocksDbEngine implements Engine {
         try {
             Database database = enter();
             try {
-                return new RocksDbWriteBatch(this, database, writeOptions);
+                return new RocksDbWriteBatch(this, database, cache);
             } catch (Throwable e) {
                 database.leave();
                 throw e;
@@ -173,11 +210,36 @@ public final class RocksDbEngine implements Engine {
         return commitMetadata;
     }
 
-    /** Called by the batch after its write. */
-    void committed(Database database, CommitMetadata rows, long bytes) {
-        databases.pace().committed(bytes);
-        commitMetadata = rows;
-        database.publish(rows.latestRows());
+    /**
+     * Lets the open batch write, and publishes what is kept in memory of its commit.
+     *
+     * @param write returns the size of what it has written
+     */
+    void commit(
+            Database database,
+            List<RowChange> changes,
+            CommitMetadata rows,
+            ToLongFunction<WriteOptions> write) {
+        // Readers do without the trees between the write and the publication, so these come first.
+        KeyTreesEditor editor = cache.edit(database.published().trees(), changes);
+        KeyTrees trees = editor.build();
+        try {
+            long bytes = write.applyAsLong(writeOptions);
+            database.publish(rows.latestRows(), trees);
+            commitMetadata = rows;
+            loader.committed(changes);
+            databases.pace().committed(bytes);
+            cache.published(editor);
+        } catch (Throwable e) {
+            // Nobody knows which of the changes the database has.
+            loader.switchTo(null);
+            cache.drop(database);
+            throw e;
+        }
+    }
+
+    KeyLoader loader() {
+        return loader;
     }
 
     void endBatch(Database database) {
@@ -197,13 +259,32 @@ public final class RocksDbEngine implements Engine {
 
     @Override
     public Snapshot pinnedSnapshot() {
-        return snapshot();
+        Snapshot snapshot = snapshot();
+        snapshot.skipKeyCache();
+        return snapshot;
     }
 
-    /** It is never asked to end, because old rows stay on disk and take no memory. */
+    /** It is never asked to end, because old rows stay on disk; see {@link HeldTrees}. */
     @Override
     public Snapshot slowSnapshot(Runnable end) {
         return snapshot();
+    }
+
+    @Override
+    public KeyCache keyCache() {
+        return new KeyCache() {
+            @Override
+            public Use use() {
+                Database database = current;
+                return cache.use(database == null ? KeyTrees.NONE : database.published().trees());
+            }
+
+            @Override
+            public void limitHeapTo(long bytes) {
+                cache.limitTo(bytes);
+                loader.wake();
+            }
+        };
     }
 
     @Override
@@ -213,12 +294,12 @@ public final class RocksDbEngine implements Engine {
 
     @Override
     public void limitOldStates(long bytes) {
-        // Its earlier states are on the disk.
+        // Earlier trees follow the limit of the key cache.
     }
 
     @Override
     public long oldStatesBytes() {
-        return 0;
+        return cache.held().bytes();
     }
 
     @Override
@@ -238,7 +319,7 @@ public final class RocksDbEngine implements Engine {
     private Snapshot snapshot(long skipsMax) {
         Database database = enter();
         try {
-            return new RocksDbSnapshot(database, skipsMax);
+            return new RocksDbSnapshot(database, cache, skipsMax);
         } catch (Throwable e) {
             database.leave();
             throw e;
@@ -252,6 +333,7 @@ public final class RocksDbEngine implements Engine {
             Database old = enter();
             try {
                 use(databases.restore(source));
+                cache.drop(old);
                 DatabaseMaintenance.stop(old);
                 old.closeReplaced();
             } finally {
@@ -260,6 +342,7 @@ public final class RocksDbEngine implements Engine {
         } finally {
             writer.unlock();
         }
+        loader.start();
     }
 
     /** Returns a writer for checkpoints. They contain the state at the time of writing. */
@@ -368,12 +451,14 @@ public final class RocksDbEngine implements Engine {
         }
     }
 
-    /** Memory for blocks, indexes, filters and write buffers. */
+    /** Memory for blocks, indexes, filters, write buffers and slabs. */
     @Override
     public long nativeMemoryBytes() {
         Database database = enter();
         try {
-            return databases.usedBytes() + DatabaseMaintenance.metadataReaderBytes(database);
+            return databases.usedBytes()
+                    + cache.nativeBytes()
+                    + DatabaseMaintenance.metadataReaderBytes(database);
         } finally {
             database.leave();
         }
@@ -389,6 +474,8 @@ public final class RocksDbEngine implements Engine {
                 return;
             }
             current = null;
+            loader.switchTo(null);
+            cache.drop(database);
             try {
                 databases.pace().hurry();
                 DatabaseMaintenance.flush(database);
@@ -400,6 +487,7 @@ public final class RocksDbEngine implements Engine {
             }
         } finally {
             writer.unlock();
+            loader.awaitStep();
         }
     }
 

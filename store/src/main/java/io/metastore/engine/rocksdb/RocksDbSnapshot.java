@@ -11,7 +11,8 @@ import org.rocksdb.ReadTier;
 
 /**
  * The state after one commit. Its database stays open, and its rows stay on disk, until the
- * snapshot and all its cursors are closed.
+ * snapshot and all its cursors are closed. What the {@link KeyTrees} of that commit cover is read
+ * from them.
  */
 final class RocksDbSnapshot implements Snapshot {
     private final Database database;
@@ -21,33 +22,53 @@ final class RocksDbSnapshot implements Snapshot {
     private final ReferenceCount uses = new ReferenceCount(this::release);
 
     /** The published data of exactly this state, or null if another commit came in between. */
-    private final Database.@Nullable Published published;
+    private final @Nullable Mirror mirror;
+
+    private final HeldTrees held;
+    private final HeldTrees.Hold hold;
+    private final TreeReader reader;
+
+    /** What is published, without the trees: only the hold may keep those alive. */
+    private record Mirror(Snapshot meta, long latestRows) {}
 
     /**
      * @param database the database, which the caller has entered. The snapshot leaves it
      * @param skipsMax for the {@link Bounds} of its scans
      */
-    RocksDbSnapshot(Database database, long skipsMax) {
+    RocksDbSnapshot(Database database, LiveKeyCache cache, long skipsMax) {
         this.skipsMax = skipsMax;
         this.database = database;
         this.snapshot = database.rocks().getSnapshot();
         this.options = new ReadOptions().setSnapshot(snapshot);
 
         Database.Published newest = database.published();
-        this.published = newest.sequence() == snapshot.getSequenceNumber() ? newest : null;
-        if (skipsMax != Bounds.ANY_SKIPS) {
+        boolean sameCommit = newest.sequence() == snapshot.getSequenceNumber();
+        this.mirror = sameCommit ? new Mirror(newest.meta(), newest.latestRows()) : null;
+        KeyTrees trees = sameCommit ? newest.trees() : KeyTrees.NONE;
+        this.held = cache.held();
+        this.hold = isBrief() ? new HeldTrees.Hold(trees) : held.hold(trees);
+        this.reader = cache.reader(database, options);
+        if (isBrief()) {
             // Without the mirror, META is read from blocks that no other read keeps in a cache.
             options.setReadTier(
-                    published == null ? ReadTier.BLOCK_CACHE_TIER : database.diskWaits.briefTier());
+                    mirror == null ? ReadTier.BLOCK_CACHE_TIER : database.diskWaits.briefTier());
         }
+    }
+
+    private boolean isBrief() {
+        return skipsMax != Bounds.ANY_SKIPS;
     }
 
     @Override
     public byte @Nullable [] get(Keyspace keyspace, byte[] key) {
         enter();
         try {
-            return keyspace.role() == Keyspace.META && published != null
-                    ? published.meta().get(keyspace, key)
+            KeyTree tree = hold.trees().of(keyspace);
+            if (tree.covers(key)) {
+                return reader.get(tree, keyspace, key);
+            }
+            return keyspace.role() == Keyspace.META && mirror != null
+                    ? mirror.meta().get(keyspace, key)
                     : database.get(keyspace, options, key);
         } finally {
             uses.leave();
@@ -57,9 +78,13 @@ final class RocksDbSnapshot implements Snapshot {
     @Override
     public Cursor scan(Keyspace keyspace, byte[] from, byte @Nullable [] to, Direction direction) {
         enter();
-        if (keyspace.role() == Keyspace.META && published != null) {
+        KeyTree tree = hold.trees().of(keyspace);
+        if (tree.coversUpTo(to)) {
+            return reader.scan(tree.rows.walk(from, to, direction), keyspace, true, uses::leave);
+        }
+        if (keyspace.role() == Keyspace.META && mirror != null) {
             uses.leave();
-            return published.meta().scan(keyspace, from, to, direction);
+            return mirror.meta().scan(keyspace, from, to, direction);
         }
         if (!database.has(keyspace)) {
             uses.leave();
@@ -77,7 +102,10 @@ final class RocksDbSnapshot implements Snapshot {
         }
         enter();
         try {
-            return database.get(family, options, key);
+            KeyTree tree = hold.trees().of(latest);
+            return tree.covers(key)
+                    ? TreeReader.getMetadata(tree, key)
+                    : database.get(family, options, key);
         } finally {
             uses.leave();
         }
@@ -91,12 +119,25 @@ final class RocksDbSnapshot implements Snapshot {
             return scan(latest, from, to, direction);
         }
         enter();
-        return open(family, new Bounds(from, to, direction, skipsMax));
+        KeyTree tree = hold.trees().of(latest);
+        return tree.coversUpTo(to)
+                ? reader.scan(tree.rows.walk(from, to, direction), latest, false, uses::leave)
+                : open(family, new Bounds(from, to, direction, skipsMax));
+    }
+
+    @Override
+    public boolean isInMemory() {
+        return false;
+    }
+
+    @Override
+    public void skipKeyCache() {
+        held.release(hold);
     }
 
     @Override
     public boolean countsWithoutScan() {
-        return false;
+        return hold.trees().areWhole();
     }
 
     private Cursor open(ColumnFamilyHandle family, Bounds bounds) {
@@ -106,6 +147,11 @@ final class RocksDbSnapshot implements Snapshot {
     @Override
     public long countUpTo(Keyspace keyspace, byte[] from, byte @Nullable [] to, long max) {
         enter();
+        KeyTree tree = hold.trees().of(keyspace);
+        if (tree.coversUpTo(to)) {
+            uses.leave();
+            return Math.min(max, tree.rows.count(from, to));
+        }
         if (!database.has(keyspace)) {
             uses.leave();
             return 0;
@@ -145,11 +191,9 @@ final class RocksDbSnapshot implements Snapshot {
     }
 
     private CommitMetadata own() {
-        if (published != null) {
+        if (mirror != null) {
             return new CommitMetadata(
-                    published.meta().appliedIndex(),
-                    published.meta().appliedTerm(),
-                    published.latestRows());
+                    mirror.meta().appliedIndex(), mirror.meta().appliedTerm(), mirror.latestRows());
         }
         return CommitMetadata.decode(
                 database.get(database.ownFamily(), options, CommitMetadata.KEY), database);
@@ -167,6 +211,9 @@ final class RocksDbSnapshot implements Snapshot {
     }
 
     private void release() {
+        if (!isBrief()) {
+            held.release(hold);
+        }
         options.close();
         database.rocks().releaseSnapshot(snapshot);
         database.leave();

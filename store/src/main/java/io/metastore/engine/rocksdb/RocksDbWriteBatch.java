@@ -16,16 +16,22 @@ import org.rocksdb.WriteOptions;
 
 /**
  * Collects the writes twice: as a RocksDB batch for the commit, and sorted for its own reads.
- * Writes to META also go to the batch of the mirror, which serves all reads of META.
+ * Writes to META also go to the batch of the mirror, which serves all reads of META. Committed rows
+ * of LATEST are read from the {@link KeyTrees}, as far as those cover them.
  */
 final class RocksDbWriteBatch implements WriteBatch {
     private final RocksDbEngine engine;
     private final Database database;
-    private final WriteOptions options;
     private final WriteBatch meta;
     private final org.rocksdb.WriteBatch writes = new org.rocksdb.WriteBatch();
     private final Map<Keyspace, UncommittedRows> own = new EnumMap<>(Keyspace.class);
     private final List<BatchCursor> cursors = new ArrayList<>();
+    private final List<RowChange> latestChanges = new ArrayList<>();
+
+    /** Those of the commit before this batch. */
+    private final KeyTrees trees;
+
+    private final TreeReader reader;
     private CommitMetadata commitMetadata;
 
     /**
@@ -42,12 +48,12 @@ final class RocksDbWriteBatch implements WriteBatch {
     /**
      * @param database the database, which the caller has entered. The batch leaves it when it is
      *     closed
-     * @param options the options for the commit
      */
-    RocksDbWriteBatch(RocksDbEngine engine, Database database, WriteOptions options) {
+    RocksDbWriteBatch(RocksDbEngine engine, Database database, LiveKeyCache cache) {
         this.engine = engine;
         this.database = database;
-        this.options = options;
+        this.trees = database.published().trees();
+        this.reader = cache.batchReader(database);
         this.meta = database.meta().begin();
         this.commitMetadata = engine.commitMetadata(database);
     }
@@ -65,7 +71,15 @@ final class RocksDbWriteBatch implements WriteBatch {
     private void put(Keyspace keyspace, byte[] key, byte[] value, byte[] stored) {
         beginWrite();
         try {
+            // The database must get no row that the trees lack, so this may only fail first.
+            RowChange change =
+                    keyspace.role() == Keyspace.LATEST
+                            ? RowChange.put(keyspace, key, value, stored, engine.metadata())
+                            : null;
             writes.put(database.familyForWrites(keyspace), key, stored);
+            if (change != null) {
+                latestChanges.add(change);
+            }
             if (keyspace == Keyspace.LATEST) {
                 countLatest(exists(key) ? 0 : 1);
             }
@@ -90,6 +104,9 @@ final class RocksDbWriteBatch implements WriteBatch {
         beginWrite();
         try {
             writes.delete(database.familyForWrites(keyspace), key);
+            if (keyspace.role() == Keyspace.LATEST) {
+                latestChanges.add(RowChange.of(keyspace, key, null));
+            }
             if (keyspace == Keyspace.LATEST) {
                 countLatest(exists(key) ? -1 : 0);
             }
@@ -143,7 +160,9 @@ final class RocksDbWriteBatch implements WriteBatch {
         if (keyspace.role() == Keyspace.LEASE) {
             return database.leases().get(database, keyspace, key);
         }
-        byte[] committed = database.get(keyspace, key);
+        KeyTree tree = trees.of(keyspace);
+        byte[] committed =
+                tree.covers(key) ? reader.get(tree, keyspace, key) : database.get(keyspace, key);
         remember(keyspace, key, committed != null);
         return committed;
     }
@@ -155,7 +174,9 @@ final class RocksDbWriteBatch implements WriteBatch {
         if (family == null || written(latest, key) != null) {
             return find(latest, key);
         }
-        byte[] committed = database.get(family, key);
+        KeyTree tree = trees.of(latest);
+        byte[] committed =
+                tree.covers(key) ? TreeReader.getMetadata(tree, key) : database.get(family, key);
         remember(latest, key, committed != null);
         return committed;
     }
@@ -187,7 +208,12 @@ final class RocksDbWriteBatch implements WriteBatch {
         if (bounds.isEmpty()) {
             return EmptyCursor.INSTANCE;
         }
-        return withOwnWrites(keyspace, database.scan(keyspace, from, to, direction), bounds);
+        KeyTree tree = trees.of(keyspace);
+        Cursor committed =
+                tree.coversUpTo(to)
+                        ? reader.scan(tree.rows.walk(from, to, direction), keyspace, true, () -> {})
+                        : database.scan(keyspace, from, to, direction);
+        return withOwnWrites(keyspace, committed, bounds);
     }
 
     @Override
@@ -199,8 +225,12 @@ final class RocksDbWriteBatch implements WriteBatch {
         if (family == null || bounds.isEmpty()) {
             return scan(latest, from, to, direction);
         }
-        return withOwnWrites(
-                latest, DatabaseCursor.open(database, family, null, bounds, () -> {}), bounds);
+        KeyTree tree = trees.of(latest);
+        Cursor committed =
+                tree.coversUpTo(to)
+                        ? reader.scan(tree.rows.walk(from, to, direction), latest, false, () -> {})
+                        : DatabaseCursor.open(database, family, null, bounds, () -> {});
+        return withOwnWrites(latest, committed, bounds);
     }
 
     @Override
@@ -230,6 +260,11 @@ final class RocksDbWriteBatch implements WriteBatch {
     public void commit() {
         checkOpen();
         open = false;
+        engine.commit(database, latestChanges, commitMetadata, this::write);
+    }
+
+    /** Returns the size of what it has written. */
+    private long write(WriteOptions options) {
         try {
             writes.put(database.ownFamily(), CommitMetadata.KEY, commitMetadata.encode());
             if (database.has(Keyspace.TENANT_LATEST)) {
@@ -241,7 +276,7 @@ final class RocksDbWriteBatch implements WriteBatch {
         }
         own.forEach(database.leases()::committed);
         meta.commit();
-        engine.committed(database, commitMetadata, writes.getDataSize());
+        return writes.getDataSize();
     }
 
     @Override

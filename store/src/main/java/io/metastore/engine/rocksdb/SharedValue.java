@@ -60,11 +60,11 @@ final class SharedValue {
         return new Values(rows, history);
     }
 
-    private static boolean refers(byte[] row) {
+    static boolean refers(byte[] row) {
         return row.length >= KEY_OFFSET && Arrays.equals(row, 0, MARK.length, MARK, 0, MARK.length);
     }
 
-    private static int valueBytes(byte[] row) {
+    static int valueBytes(byte[] row) {
         return refers(row) ? ByteBuffer.wrap(row).getInt(MARK.length) : row.length;
     }
 

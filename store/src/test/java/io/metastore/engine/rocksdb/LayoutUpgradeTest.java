@@ -92,7 +92,8 @@ class LayoutUpgradeTest {
     }
 
     private Engine open() {
-        return RocksDbEngine.open(directory, MemoryBudget.BYTES_MIN, Rows::metadata);
+        return RocksDbEngine.open(
+                directory, MemoryBudget.BYTES_MIN, Rows::metadata, CacheLimits.NONE);
     }
 
     private RocksDbInspection inspect() {

@@ -75,7 +75,9 @@ class RocksDbEngineTest extends EngineContract {
     @Test
     void the_metadata_of_a_row_is_kept_beside_it() {
         byte[] key = bytes("key");
-        try (Engine engine = open(files)) {
+        try (Engine engine =
+                RocksDbEngine.open(
+                        files, MemoryBudget.BYTES_MIN, Rows::metadata, CacheLimits.NONE)) {
             put(engine, 1, "key", "first value");
             try (Snapshot snapshot = engine.snapshot();
                     WriteBatch batch = engine.begin()) {

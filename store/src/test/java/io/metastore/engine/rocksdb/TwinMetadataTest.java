@@ -171,7 +171,8 @@ final class TwinMetadataTest {
     }
 
     private RocksDbEngine open() {
-        return RocksDbEngine.open(files.resolve("state"), MemoryBudget.BYTES_MIN, Rows::metadata);
+        return RocksDbEngine.open(
+                files.resolve("state"), MemoryBudget.BYTES_MIN, Rows::metadata, CacheLimits.NONE);
     }
 
     private static byte[] bytes(String text) {

@@ -64,7 +64,7 @@ final class KillWriter {
 
     /** What is wrong with the state, or null. */
     static @Nullable String difference(Engine engine) {
-        try (Snapshot snapshot = engine.snapshot()) {
+        try (Snapshot snapshot = engine.pinnedSnapshot()) {
             return NumberedBatches.difference(snapshot, snapshot.appliedIndex());
         }
     }
