@@ -1,10 +1,12 @@
 """A cluster of MetaStore or etcd for a check or a measurement: runs clients against it, and reads what it uses."""
 
+import collections
 import contextlib
 import dataclasses
 import http.client
 import json
 import os
+import re
 import shutil
 import signal
 import ssl
@@ -22,6 +24,8 @@ from report import Report
 COMMAND_SECONDS_MAX = 3600
 # The share of a core below which a member has no work left.
 IDLE_CORES = 0.1
+# Linux keeps 15 characters of the name of a thread.
+COMPILERS = "C CompilerThre"
 
 
 @dataclasses.dataclass(frozen=True)
@@ -77,7 +81,7 @@ class Cluster:
         self.certificates = setup.scratch / "certificates" if tls else None
         self.failed = False
         self.leader = 0
-        self.compilers: dict[Path, float] = {}
+        self.threads: dict[Path, tuple[str, float]] = {}
         # What starts each member.
         self.wrapper: list[object] = []
         if product != "etcd":
@@ -212,14 +216,22 @@ class Cluster:
     def cpu_seconds(self) -> float:
         return sum(cpu_seconds(member.pid()) for member in self.members)
 
-    def compiler_seconds(self) -> float:
-        """The CPU time of Java's compilers in all members. A thread that has ended counts as it was last seen."""
+    def thread_seconds(self) -> dict[str, float]:
+        """The CPU time of all members by the names of their threads, without digits. One that has ended counts as it was last seen."""
         for member in self.members:
             for thread in Path(f"/proc/{member.pid()}/task").iterdir():
                 with contextlib.suppress(OSError):
-                    if b"CompilerThre" in (thread / "comm").read_bytes():
-                        self.compilers[thread] = int((thread / "schedstat").read_text().split()[0]) / 1e9
-        return sum(self.compilers.values())
+                    name = re.sub(r"\d", "", (thread / "comm").read_text()).strip("-# \n")
+                    self.threads[thread] = name, int((thread / "schedstat").read_text().split()[0]) / 1e9
+        sums: dict[str, float] = collections.defaultdict(float)
+        for name, seconds in self.threads.values():
+            sums[name] += seconds
+        return sums
+
+    def written_bytes(self) -> int:
+        """What all members have caused to be written to disks."""
+        lines = (line for member in self.members for line in Path(f"/proc/{member.pid()}/io").read_text().splitlines())
+        return sum(int(line.split()[1]) for line in lines if line.startswith("write_bytes:"))
 
     def mean_memory_bytes(self, field: str) -> float:
         return statistics.mean(member.memory_bytes(field) for member in self.members)

@@ -33,12 +33,16 @@ func timeLists(ctx context.Context, c *clientv3.Client) {
 func listTogether(ctx context.Context, clients []*clientv3.Client) {
 	const folder, runningAge = "/registry/running/", 6
 	putRecorded(ctx, clients[0], folder, runningAge)
+	extent := clientv3.WithLimit(pageObjects)
+	if *countOnly {
+		extent = clientv3.WithCountOnly()
+	}
 	r := start(ctx)
 	r.work(len(clients), func(number int) {
 		for from, revision := folder, int64(0); r.Err() == nil; {
 			asked := time.Now()
 			page := must(clients[number].Get(context.Background(), from,
-				clientv3.WithRange(clientv3.GetPrefixRangeEnd(folder)), clientv3.WithLimit(pageObjects), clientv3.WithRev(revision)))
+				clientv3.WithRange(clientv3.GetPrefixRangeEnd(folder)), extent, clientv3.WithRev(revision)))
 			r.requests.add(time.Since(asked))
 			if page.More {
 				from, revision = string(page.Kvs[len(page.Kvs)-1].Key)+"\x00", cmp.Or(revision, page.Header.Revision)

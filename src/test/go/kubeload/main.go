@@ -54,6 +54,7 @@ var (
 	catchUp    = flag.Bool("catch-up", false, "only let one watcher after the other read two versions of -objects from the history, or ten with -recorded")
 	oldList    = flag.Bool("old-list", false, "after -catch-up -recorded, only list the first versions of these -objects again and again")
 	listers    = flag.Int("listers", 0, "only let this many clients list a folder of -objects recorded pods, in pages of 500")
+	countOnly  = flag.Bool("count-only", false, "with -listers, only count the pods")
 	resume     = flag.Int("resume", 0, "only let -watchers clients resume at once, this many `revisions` behind")
 	fanout     = flag.Bool("fanout", false, "only send changes at -rate to -watchers clients")
 	steady     = flag.Bool("steady", false, "only write and read at -rate from one client of all endpoints, and count its errors")

@@ -10,7 +10,7 @@ import threading
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
-from cluster import Cluster
+from cluster import COMPILERS, Cluster
 from members import Failure
 
 # What a load may take beyond its duration, before and after.
@@ -30,6 +30,9 @@ class Window:
     event_p99_millis: float
     # The part of the CPU time that Java's compilers have taken.
     compiling: float
+    written_bytes: float
+    # The CPU time for a request, by the names of the threads.
+    thread_micros: dict[str, float]
     list_p99_millis: float = 0
 
 
@@ -71,19 +74,22 @@ def windows(cluster: Cluster, ends: Sequence[float], *flags: object, at: Sequenc
             attempts: int = 5) -> dict[float, Window]:
     """One load, in windows that end at these seconds."""
     ends = sorted(set(ends))
-    found, begin, cpu, compiled = {}, 0.0, cluster.cpu_seconds(), cluster.compiler_seconds()
+    found, begin, cpu, threads, written = {}, 0.0, cluster.cpu_seconds(), cluster.thread_seconds(), cluster.written_bytes()
     marks = [word for end in ends for word in ("-at", f"{end}s")]
     with kubeload(cluster, [*flags, *marks], ends[-1], at) as (line, _):
         for end in ends:
             with sampling(lambda: cluster.mean_memory_bytes("VmRSS")) as resident:
                 part = line()
-            used, compiling = cluster.cpu_seconds() - cpu, cluster.compiler_seconds() - compiled
+            used, wrote, earlier = cluster.cpu_seconds() - cpu, cluster.written_bytes() - written, threads
+            threads, count = cluster.thread_seconds(), max(1, part["count"])
+            spent = {name: seconds - earlier.get(name, 0) for name, seconds in threads.items()}
             # Without a response, the requests have taken at least the whole window.
             whole = 1000 * (end - begin)
             median, p99 = (part["p50Millis"], part["p99Millis"]) if part["count"] else (whole, whole)
-            found[end] = Window(part["perSecond"], p99, 1e6 * used / max(1, part["count"]), statistics.mean(resident),
-                                median, part.get("events", {}).get("p99Millis", whole), compiling / used if used else 0)
-            begin, cpu, compiled = end, cpu + used, compiled + compiling
+            found[end] = Window(part["perSecond"], p99, 1e6 * used / count, statistics.mean(resident),
+                                median, part.get("events", {}).get("p99Millis", whole), spent.get(COMPILERS, 0) / used if used else 0,
+                                wrote / count, {name: 1e6 * seconds / count for name, seconds in spent.items()})
+            begin, cpu, written = end, cpu + used, written + wrote
         total = line()
     if not total["count"]:
         if attempts == 1 or ends[-1] > 2:

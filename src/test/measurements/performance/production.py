@@ -7,7 +7,7 @@ import time
 from collections.abc import Sequence
 
 import load
-from cluster import Cluster, Setup
+from cluster import COMPILERS, Cluster, Setup
 from members import POLL_SECONDS, Failure, Member
 from report import Report, Row
 
@@ -15,7 +15,9 @@ PARTS = {
     "full": "pods at full load, in the first minute and when the members are warm; it also runs before the parts down to restart",
     "random": "full load with unrelated values",
     "paced": "150 writes per second",
+    "paced-random": "the same with unrelated values",
     "lists": "six clients list pods in pages of 500",
+    "counts": "six clients count these pods",
     "fanout": "20 changes per second for 300 clients",
     "keepalives": "1,000 keepalives per second",
     "past": "a watcher that catches up, and a list at an old revision",
@@ -23,11 +25,13 @@ PARTS = {
     "restart": "a rolling restart under a steady client",
     "slow-disk": "full load on a new cluster, with 3 ms more for each sync",
 }
-MORE = {"sustained": "a quarter of an hour at full load, with the settings of init and compactions as in Kubernetes"}
+MORE = {"sustained": "a quarter of an hour at full load, with the settings of init and compactions as in Kubernetes",
+        "unchanged": "pods at full load beside 700 MB that never change; it runs after the parts down to resume"}
 # At most 14 s of history are kept: at 4,000 writes per second, less than half of the default quota.
 COMPACT = ["-compact", "7s"]
 SYNC_MILLIS = 3
 PACED_RATE = 150
+RANDOM_BYTES = 12_000
 # Members are warm when Java's compilers take less than this part of their CPU time.
 COMPILING_MAX = 0.05
 # The quota of init, 4 GiB, would not hold ten minutes of full load in etcd.
@@ -60,16 +64,18 @@ class Scale:
     clients: int = 300
     resuming: int = 1500
     missed: int = 20_000
+    unchanged: int = 58_400
 
 
 SMOKE = Scale(minute=1, warm_up=1, light=1, attempts=1, writes=(0.5, 2), paced=(0.5, 2), others=(0.5, 2), past=0.2, between_restarts=0.5,
-              steady=1, steady_rate=20, pods=100, listed_pods=100, past_pods=20, clients=10, resuming=20, missed=200)
+              steady=1, steady_rate=20, pods=100, listed_pods=100, past_pods=20, clients=10, resuming=20, missed=200, unchanged=400)
 
 
 def rows(scale: Scale) -> list[Row]:
     full, slow = "Pods at full load", f"Pods at full load, {SYNC_MILLIS} ms more for a sync"
     sustained = "Pods at full load, compacted every five minutes"
     random, paced = "Unrelated values of 12 kB at full load", f"{PACED_RATE} pod writes per second"
+    paced_random, unchanged = f"{PACED_RATE} unrelated values of 12 kB per second", f"{full}, beside 700 MB that never change"
     fanout, keepalives = f"20 changes per second to {scale.clients} clients", "1,000 keepalives per second"
     resume = f"{scale.resuming:,} watchers resume, {scale.missed:,} revisions behind"
     restart = f"Rolling restart at {scale.steady_rate} calls per second"
@@ -82,7 +88,7 @@ def rows(scale: Scale) -> list[Row]:
         Row("pods-events", f"{full}: p99 from a write to its event, ms"),
         Row("pods-resident", f"{full}: resident memory of a member, MB"),
         Row("pods-own", f"{full}: resident memory without mapped files, at the end, MB", detail=True),
-        *(row for key, label in [("slow-disk", slow), ("random", random)] for row in [
+        *(row for key, label in [("slow-disk", slow), ("random", random), ("unchanged", unchanged)] for row in [
             Row(f"{key}-rate", f"{label}: writes per second"),
             Row(f"{key}-cpu", f"{label}: CPU time for a write, ms"),
             Row(f"{key}-events", f"{label}: p99 from a write to its event, ms", detail=True)]),
@@ -93,8 +99,11 @@ def rows(scale: Scale) -> list[Row]:
         Row("paced-median", f"{paced}: median latency, ms", "", "≤ 1 ×"),
         Row("paced-p99", f"{paced}: p99 latency, ms"),
         Row("paced-cpu", f"{paced}: CPU time for a write, ms", detail=True),
+        Row("paced-random-cpu", f"{paced_random}: CPU time for a write, ms"),
+        Row("paced-random-disk", f"{paced_random}: written to the disks for a write, kB"),
         Row("page-cpu", "Six clients list pods: CPU time for a page of 500, ms", "≤ 1 ×", "≤ 1 ×"),
         Row("page-rate", "Six clients list pods: pages per second", detail=True),
+        Row("count-cpu", f"Six clients count {scale.listed_pods:,} pods: CPU time for a count, µs"),
         Row("fanout-cpu", f"{fanout}: CPU time for an event, µs", "≤ 1 ×", "≤ 1 ×"),
         Row("fanout-p99", f"{fanout}: p99 from a write to its event, ms", detail=True),
         Row("keepalive-cpu", f"{keepalives}: CPU time for one, ms"),
@@ -114,8 +123,8 @@ def rows(scale: Scale) -> list[Row]:
 
 
 def measure(setup: Setup, report: Report, products: Sequence[str], parts: set[str], scale: Scale) -> None:
-    steps = {"random": random, "paced": paced, "lists": lists, "fanout": fanout, "keepalives": keepalives,
-             "past": past, "resume": resume, "restart": rolling_restart}
+    steps = {"random": random, "paced": paced, "paced-random": paced_random, "lists": lists, "counts": counts, "fanout": fanout,
+             "keepalives": keepalives, "past": past, "resume": resume, "unchanged": unchanged, "restart": rolling_restart}
     for product in products if parts - {"slow-disk", "sustained"} else []:
         with Cluster(setup, report, product, [], tls=True) as cluster:
             cluster.add("pods-start", start(cluster))
@@ -177,13 +186,22 @@ def add_writes(cluster: Cluster, part: str, window: load.Window) -> None:
     cluster.add(f"{part}-rate", window.per_second)
     cluster.add(f"{part}-cpu", window.cpu_micros / 1000)
     cluster.add(f"{part}-events", window.event_p99_millis)
+    note_threads(cluster, part, window)
+
+
+def note_threads(cluster: Cluster, part: str, window: load.Window) -> None:
+    """Names the threads that have a hundredth of the CPU time or more. Those of etcd all have one name."""
+    if cluster.product != "etcd":
+        busiest = sorted(window.thread_micros.items(), key=lambda thread: -thread[1])
+        shares = [f"{name} {micros:.0f}" for name, micros in busiest if micros >= window.cpu_micros / 100]
+        cluster.note(f"{part}, µs for a request: {', '.join(shares)}")
 
 
 def full(cluster: Cluster, scale: Scale) -> None:
     cluster.add("pods-cold", load.windows(cluster, [scale.minute], *pods(scale))[scale.minute].per_second)
     warm_up(cluster, scale)
     if cluster.product != "etcd":
-        cluster.add("warm-up-cpu", cluster.compiler_seconds() / len(cluster.members))
+        cluster.add("warm-up-cpu", cluster.thread_seconds()[COMPILERS] / len(cluster.members))
     window = between(cluster, scale.writes, *pods(scale))
     add_writes(cluster, "pods", window)
     cluster.add("pods-resident", window.resident_bytes / 1e6)
@@ -201,7 +219,7 @@ def slow_disk(cluster: Cluster, scale: Scale) -> None:
 
 
 def random(cluster: Cluster, scale: Scale) -> None:
-    add_writes(cluster, "random", between(cluster, scale.writes, "-size", 12_000, "-objects", scale.pods, *COMPACT))
+    add_writes(cluster, "random", between(cluster, scale.writes, "-size", RANDOM_BYTES, "-objects", scale.pods, *COMPACT))
 
 
 def paced(cluster: Cluster, scale: Scale) -> None:
@@ -209,6 +227,18 @@ def paced(cluster: Cluster, scale: Scale) -> None:
     cluster.add("paced-median", window.median_millis)
     cluster.add("paced-p99", window.p99_millis)
     cluster.add("paced-cpu", window.cpu_micros / 1000)
+
+
+def paced_random(cluster: Cluster, scale: Scale) -> None:
+    window = between(cluster, scale.paced, "-size", RANDOM_BYTES, "-objects", scale.pods, *COMPACT, "-rate", PACED_RATE)
+    cluster.add("paced-random-cpu", window.cpu_micros / 1000)
+    cluster.add("paced-random-disk", window.written_bytes / 1000)
+    note_threads(cluster, "paced-random", window)
+
+
+def unchanged(cluster: Cluster, scale: Scale) -> None:
+    load.once(cluster, "-fill", scale.unchanged, "-size", RANDOM_BYTES, seconds=SECONDS_MAX)
+    add_writes(cluster, "unchanged", between(cluster, scale.writes, *pods(scale)))
 
 
 def sustained(cluster: Cluster, scale: Scale) -> None:
@@ -229,6 +259,13 @@ def lists(cluster: Cluster, scale: Scale) -> None:
     window = between(cluster, scale.others, "-listers", 6, "-objects", scale.listed_pods, attempts=scale.attempts)
     cluster.add("page-cpu", window.cpu_micros / 1000)
     cluster.add("page-rate", window.per_second)
+    note_threads(cluster, "lists", window)
+
+
+def counts(cluster: Cluster, scale: Scale) -> None:
+    window = between(cluster, scale.others, "-listers", 6, "-count-only", "-objects", scale.listed_pods, attempts=scale.attempts)
+    cluster.add("count-cpu", window.cpu_micros)
+    note_threads(cluster, "counts", window)
 
 
 def fanout(cluster: Cluster, scale: Scale) -> None:
