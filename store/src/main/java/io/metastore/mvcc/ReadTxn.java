@@ -32,7 +32,7 @@ public final class ReadTxn implements ReadView, AutoCloseable {
     private static final long PAST_BYTES = 64 << 10;
 
     /** What each of the three rows of a deletion takes in a batch, besides the key. */
-    private static final int DELETION_BYTES = 90;
+    private static final int DELETION_BYTES = 105;
 
     private static final int LITTLE_BYTES = 24 << 10;
 

@@ -342,7 +342,7 @@ public final class RocksDbEngine implements Engine {
         } finally {
             writer.unlock();
         }
-        loader.start();
+        loader.wake();
     }
 
     /** Returns a writer for checkpoints. They contain the state at the time of writing. */

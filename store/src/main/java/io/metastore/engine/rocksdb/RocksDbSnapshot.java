@@ -80,7 +80,8 @@ final class RocksDbSnapshot implements Snapshot {
         enter();
         KeyTree tree = hold.trees().of(keyspace);
         if (tree.coversUpTo(to)) {
-            return reader.scan(tree.rows.walk(from, to, direction), keyspace, true, uses::leave);
+            TreeReader values = isBrief() ? TreeReader.WITHOUT_LOOKUPS : reader;
+            return values.scan(tree.rows.walk(from, to, direction), keyspace, true, uses::leave);
         }
         if (keyspace.role() == Keyspace.META && mirror != null) {
             uses.leave();

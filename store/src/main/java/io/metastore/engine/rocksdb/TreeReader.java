@@ -2,6 +2,7 @@ package io.metastore.engine.rocksdb;
 
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Keyspace;
+import io.metastore.engine.LongScanException;
 import io.metastore.engine.Outline;
 import io.metastore.engine.delta.Scratch;
 import io.metastore.engine.memory.RowTree;
@@ -15,6 +16,13 @@ final class TreeReader {
     interface Lookup {
         byte[] value(Keyspace latest, byte[] key, LargeRow row);
     }
+
+    /** For a scan on an event loop, where one lookup after the other could wait for the disk. */
+    static final TreeReader WITHOUT_LOOKUPS =
+            new TreeReader(
+                    (latest, key, row) -> {
+                        throw new LongScanException();
+                    });
 
     private final Lookup lookup;
 

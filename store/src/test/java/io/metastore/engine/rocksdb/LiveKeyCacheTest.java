@@ -1,5 +1,8 @@
 package io.metastore.engine.rocksdb;
 
+import io.metastore.engine.LongScanException;
+import io.metastore.engine.Direction;
+import io.metastore.engine.Cursor;
 import static io.metastore.engine.Keyspace.HISTORY;
 import static io.metastore.engine.Keyspace.LATEST;
 import static io.metastore.engine.Keyspace.TENANT_LATEST;
@@ -94,6 +97,18 @@ final class LiveKeyCacheTest {
         assertThat(engine.get(LATEST, key(3))).isEqualTo(value(3, LARGE));
         assertThat(engine.get(LATEST, key(3))).isEqualTo(value(3, LARGE));
         assertThat(use().valueMisses()).isOne();
+    }
+
+    @Test
+    void a_brief_scan_looks_up_no_value() {
+        open(MIB, 0);
+        put(LATEST, 0, 10, LARGE);
+
+        try (Snapshot brief = engine.briefSnapshot();
+                Cursor rows = brief.scan(LATEST, key(0), null, Direction.FORWARD)) {
+            assertThat(rows.next()).isTrue();
+            assertThatThrownBy(rows::value).isInstanceOf(LongScanException.class);
+        }
     }
 
     @Test
