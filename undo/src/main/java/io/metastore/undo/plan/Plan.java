@@ -73,7 +73,7 @@ public final class Plan {
         // store.
         long value = old.getValue().size();
         long each =
-                230 + 3L * old.getKey().size() + value + Math.max(Math.min(value, 2048), value / 4);
+                230 + 5L * old.getKey().size() + value + Math.max(Math.min(value, 2048), value / 4);
         // Adding its owner references writes an object a second time.
         bytes += step.handling().laterOwners().isEmpty() ? each : 2 * each;
         if ((marked == null || old.getCreateRevision() < marked.getCreateRevision())
