@@ -15,16 +15,43 @@ import io.metastore.client.SessionOptions;
 import io.metastore.client.grpc.ConnectionOptions;
 import io.metastore.client.jetcd.JetcdConnection;
 import io.metastore.client.kv.Bytes;
+import io.metastore.client.kv.KeyValue;
 import io.metastore.client.kv.Put;
 import io.metastore.client.kv.Txn;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Each body of a method is an example. */
 final class Guide {
     private Guide() {}
+
+    static void plain() {
+        try (MetaStore store = MetaStore.connect("http://127.0.0.1:2379")) {
+            store.put("app/limit", "150");
+            Optional<KeyValue> limit = store.get("app/limit");
+            List<KeyValue> all = store.list("app/");
+            System.out.println(limit.orElseThrow().value() + " is one of " + all.size());
+            store.delete("app/limit");
+        }
+    }
+
+    static void count(MetaStore store) {
+        boolean counted = store.compareAndSet("app/visits", 0, "1");
+        while (!counted) {
+            KeyValue seen = store.get("app/visits").orElseThrow();
+            long next = Long.parseLong(seen.value().toString()) + 1;
+            counted = store.compareAndSet("app/visits", seen.modRevision(), Long.toString(next));
+        }
+    }
+
+    static MetaStore certificates() {
+        return MetaStore.connect(
+                ConnectionOptions.of("https://a.example:2379", "https://b.example:2379")
+                        .withTrusted(Path.of("ca.crt"), Path.of("app.crt"), Path.of("app.key")));
+    }
 
     static void fencingToken(Archive archive, String report) throws InterruptedException {
         try (MetaStore store = MetaStore.connect("http://127.0.0.1:2379");

@@ -35,9 +35,30 @@ final class GuideTest {
                 EXAMPLE.matcher(Files.readString(PAGE))
                         .results()
                         .map((MatchResult example) -> withoutIndentation(example.group(1)))
+                        .filter(example -> !example.startsWith("import "))
                         .toList();
 
         assertThat(examples).hasSizeGreaterThan(5).allSatisfy(e -> assertThat(source).contains(e));
+    }
+
+    @Test
+    void the_page_shows_the_imports_that_its_code_needs() throws Exception {
+        // Only the parameters of the methods around the examples need these two.
+        var needed =
+                Files.readAllLines(SOURCE).stream()
+                        .filter(line -> line.startsWith("import "))
+                        .filter(line -> !line.matches(".*[.](Client|Consumer);"));
+
+        assertThat(Files.readAllLines(PAGE)).containsAll(needed.toList());
+    }
+
+    @Test
+    void a_counter_counts() {
+        try (MetaStore store = MetaStore.of(server)) {
+            Guide.count(store);
+            Guide.count(store);
+        }
+        assertThat(server.contents()).containsEntry("app/visits", "2");
     }
 
     private static String withoutIndentation(String code) {
