@@ -723,7 +723,12 @@ paths:
   /api/v1/locks:
     post:
       operationId: lock
-      summary: Waits until the lease owns the lock. The answer has the key of the lock.
+      summary: Waits until the lease owns the lock. The answer has the key of the lock and its fencingToken.
+      parameters:
+        - name: wait
+          in: query
+          description: How long to wait before the answer is LOCK_HELD; 0 only tries. At most 10m, and without it there is no limit.
+          schema: { type: string, pattern: "^[0-9]{1,6}[sm]?$" }
       requestBody:
         required: true
         content:
@@ -961,12 +966,12 @@ components:
     After:
       name: after
       in: query
-      description: Answers with 304 unless the key has changed after this revision.
+      description: Answers with 304 unless the key, or a key of the list, has changed after this revision.
       schema: { type: integer, minimum: 0 }
     Wait:
       name: wait
       in: query
-      description: How long to wait for a change, such as 30s or 5m; at most 10m.
+      description: With after, how long to wait for a change, such as 30s or 5m; at most 10m.
       schema: { type: string, pattern: "^[0-9]{1,6}[sm]?$" }
     Kubernetes:
       name: kubernetes

@@ -35,18 +35,17 @@ final class KeyParameters {
         return Set.copyOf(names);
     }
 
-    /** Whether a request names a single key. Refuses one that names a range, too. */
+    /** Whether a request names a single key. Refuses the parameters of the other kind. */
     static boolean hasKey(Call call) {
         Parameters parameters = call.parameters();
         if (!parameters.has("key") && !parameters.has("key64")) {
+            parameters.refuse("is for a single key, not for a range", "kubernetes", "prevKv");
             return false;
         }
         Range.required(parameters::bytes);
-        for (String name : OF_DELETED_RANGES) {
-            if (parameters.has(name)) {
-                throw Parameters.invalid(name, "is for ranges, and \"key\" names a single key");
-            }
-        }
+        parameters.refuse(
+                "is for ranges, and \"key\" names a single key",
+                union(OF_DELETED_RANGES, LIST).toArray(String[]::new));
         return true;
     }
 }

@@ -213,7 +213,7 @@ public final class RestRoutes {
         routes.add(Route.post("/api/v1/leases/{id}/keepalive", leases::keepAlive));
         LockEndpoints locks = new LockEndpoints(tenant.locks(), tenant.lockPages());
         routes.add(Route.get("/api/v1/locks", locks::list, "name", "name64", "limit", "continue"));
-        routes.add(Route.post("/api/v1/locks", locks::lock));
+        routes.add(Route.post("/api/v1/locks", locks::lock, "wait"));
         routes.add(Route.delete("/api/v1/locks/{key}", locks::unlock));
         routes.addAll(BrowseRoutes.of(tenant.browsing()));
         routes.addAll(new UndoEndpoints(tenant.undos()).routes());
@@ -266,7 +266,7 @@ public final class RestRoutes {
     private static List<Route> keys(Node node, Tenant tenant) {
         KeyEndpoints raw = keyEndpoints(tenant, false);
         KeyEndpoints json = keyEndpoints(tenant, true);
-        ListEndpoints lists = new ListEndpoints(tenant.browsing(), tenant.kv());
+        ListEndpoints lists = new ListEndpoints(tenant.browsing(), tenant.kv(), tenant.watches());
         List<Route> routes = new ArrayList<>();
         routes.addAll(keys("/kv/{key}", raw));
         routes.addAll(keys("/api/v1/keys/{key}", json));

@@ -102,16 +102,16 @@ final class LockQueue {
 
     /**
      * Deletes the key of a place, with as many attempts as it takes. The member does this itself,
-     * because the user may have lost the permission. Completes when the key is gone, or when this
-     * member can no longer write.
+     * because the user may have lost the permission. Completes with true when the key is gone, and
+     * with false when this member can no longer write.
      */
-    CompletionStage<Void> leave(Place place) {
-        var left = new CompletableFuture<Void>();
+    CompletionStage<Boolean> leave(Place place) {
+        var left = new CompletableFuture<Boolean>();
         leave(place, left);
         return left;
     }
 
-    private void leave(Place place, CompletableFuture<Void> left) {
+    private void leave(Place place, CompletableFuture<Boolean> left) {
         Caller member = Caller.ofMember(caller.executor());
         txn(QueueRequests.leave(place.key(), place.createRevision()), member)
                 .whenComplete(
@@ -120,7 +120,7 @@ final class LockQueue {
                                 Runnable again = () -> member.execute(() -> leave(place, left));
                                 environment.timer().after(RETRY_MILLIS, again);
                             } else {
-                                left.complete(null);
+                                left.complete(failure == null);
                             }
                         });
     }

@@ -1,5 +1,6 @@
 package io.metastore.node.lock;
 
+import com.google.protobuf.ByteString;
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.DeleteRangeRequest;
 import io.metastore.api.etcdserverpb.ResponseHeader;
@@ -8,6 +9,7 @@ import io.metastore.api.v3lockpb.LockResponse;
 import io.metastore.api.v3lockpb.UnlockRequest;
 import io.metastore.api.v3lockpb.UnlockResponse;
 import io.metastore.node.access.Caller;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -33,13 +35,42 @@ public final class LockService {
      * queue.
      */
     public CompletableFuture<LockResponse> lock(LockRequest request, Caller caller) {
-        var wish =
-                new Waiter.Wish(
-                        request.getName(),
-                        request.getLease(),
-                        null,
-                        EtcdError.MUTEX_SESSION_EXPIRED);
-        return new Waiter<>(environment, caller, wish, LockService::owned).start();
+        return new Waiter<>(environment, caller, wish(request), LockService::owned).start();
+    }
+
+    /**
+     * A lock that a request has got.
+     *
+     * @param fencingToken grows with each owner
+     */
+    public record Owned(ByteString key, long fencingToken, long revision) {}
+
+    /**
+     * Like {@link #lock}, with a limit. It always looks once whether the lock is free.
+     *
+     * @param timeIsUp completes on the executor of the caller
+     * @return empty if another lease still has the lock then
+     */
+    public CompletableFuture<Optional<Owned>> lockUntil(
+            LockRequest request, Caller caller, CompletionStage<?> timeIsUp) {
+        var waiter =
+                new Waiter<>(
+                        environment,
+                        caller,
+                        wish(request),
+                        (place, header) ->
+                                Optional.of(
+                                        new Owned(
+                                                place.key(),
+                                                place.createRevision(),
+                                                header.getRevision())));
+        timeIsUp.thenRun(() -> waiter.waitNoLonger(Optional.empty()));
+        return waiter.start();
+    }
+
+    private static Waiter.Wish wish(LockRequest request) {
+        return new Waiter.Wish(
+                request.getName(), request.getLease(), null, EtcdError.MUTEX_SESSION_EXPIRED);
     }
 
     private static LockResponse owned(Place place, ResponseHeader header) {

@@ -34,6 +34,9 @@ final class Waiter<T> implements KeyWatch.Listener {
      */
     record Wish(ByteString name, long lease, @Nullable ByteString proposal, EtcdError gone) {}
 
+    /** After this time, a refused request learns that its key may still be in the queue. */
+    private static final long LEAVING_MILLIS_MAX = 7000;
+
     private final LockEnvironment environment;
     private final Caller caller;
     private final Wish wish;
@@ -45,6 +48,9 @@ final class Waiter<T> implements KeyWatch.Listener {
     private @Nullable Place waiting;
 
     private @Nullable KeyWatch watch;
+
+    /** The result in place of further waiting; null while the request may wait. */
+    private @Nullable T refusal;
 
     /**
      * @param answer builds the response from the place in the queue and the latest header
@@ -90,6 +96,34 @@ final class Waiter<T> implements KeyWatch.Listener {
         return result;
     }
 
+    /**
+     * Ends the request with this result, unless a look that is under way finds it first in line.
+     */
+    void waitNoLonger(T otherwise) {
+        refusal = otherwise;
+        Place place = stopWaiting();
+        if (place != null) {
+            refuse(place, otherwise);
+        }
+    }
+
+    /**
+     * Answers after the key is gone, so that its deletion cannot hit the client's next request. The
+     * key also goes if an earlier attempt has put it: its lease would get the lock without knowing.
+     */
+    private void refuse(Place place, T otherwise) {
+        environment
+                .timer()
+                .pause(LEAVING_MILLIS_MAX, caller.executor())
+                .thenRun(() -> fail(EtcdError.TIMEOUT.exception()));
+        queue.leave(place)
+                .thenAccept(
+                        gone -> {
+                            end(gone ? null : EtcdError.TIMEOUT.exception());
+                            result.complete(otherwise);
+                        });
+    }
+
     private void look(Place place, boolean first) {
         queue.look(place, first)
                 .whenComplete(
@@ -105,6 +139,8 @@ final class Waiter<T> implements KeyWatch.Listener {
                                 result.complete(
                                         answer.apply(
                                                 place, first ? place.header() : view.header()));
+                            } else if (refusal != null) {
+                                refuse(place, refusal);
                             } else {
                                 await(place, view.older(), view.header().getRevision() + 1);
                             }

@@ -53,6 +53,7 @@ public final class TimeEndpoints {
         if (revision == 0) {
             throw Parameters.invalid("revision", "or \"at\" must say what to look up");
         }
+        var unused = zone(call.parameters());
         boolean serializable = call.parameters().flag("serializable");
         var request =
                 RevisionTimesRequest.newBuilder()
@@ -124,13 +125,19 @@ public final class TimeEndpoints {
         String text =
                 Objects.requireNonNull(parameters.text(name))
                         .replaceFirst("(:\\d\\d(?:\\.\\d+)?) +(\\d\\d(?::?\\d\\d)?)$", "$1+$2");
-        String zone = Objects.requireNonNullElse(parameters.text("zone"), "UTC");
+        ZoneId zone = zone(parameters);
         try {
-            return Times.parse(text, times.now().withZone(ZoneId.of(zone)));
+            return Times.parse(text, times.now().withZone(zone));
+        } catch (DateTimeException | IllegalArgumentException wrong) {
+            throw Parameters.invalid(name, "is wrong: " + wrong.getMessage());
+        }
+    }
+
+    private static ZoneId zone(Parameters parameters) {
+        try {
+            return ZoneId.of(Objects.requireNonNullElse(parameters.text("zone"), "UTC"));
         } catch (DateTimeException unknown) {
             throw Parameters.invalid("zone", "must be a time zone such as Europe/Berlin");
-        } catch (IllegalArgumentException wrong) {
-            throw Parameters.invalid(name, "is wrong: " + wrong.getMessage());
         }
     }
 }

@@ -20,6 +20,7 @@ public final class Parameters {
 
     private static final Pattern DURATION = Pattern.compile("([0-9]{1,6})([sm]?)");
 
+    private static final long WAIT_SECONDS_MAX = 600;
     private static final int LIMIT = 100;
     private static final int LIMIT_MAX = 1_000;
 
@@ -162,6 +163,24 @@ public final class Parameters {
         }
         long number = Long.parseLong(duration.group(1));
         return "m".equals(duration.group(2)) ? number * 60 : number;
+    }
+
+    /** How long the client wants to wait for others; 0 if it does not say. */
+    public long waitMillis() {
+        long seconds = seconds("wait", 0);
+        if (seconds > WAIT_SECONDS_MAX) {
+            throw invalid("wait", "must be at most " + WAIT_SECONDS_MAX + "s");
+        }
+        return seconds * 1_000;
+    }
+
+    /** For parameters that the path knows, but that would have no effect in this request. */
+    public void refuse(String reason, String... names) {
+        for (String name : names) {
+            if (has(name)) {
+                throw invalid(name, reason);
+            }
+        }
     }
 
     public static ProblemException invalid(String name, String reason) {

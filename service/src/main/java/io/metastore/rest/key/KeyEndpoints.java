@@ -33,7 +33,7 @@ public final class KeyEndpoints {
         KeyReplies replies = KeyReplies.of(call, json);
         ByteString key = call.key();
         CompletionStage<KeyAnswer> answer =
-                call.parameters().has("after")
+                ChangeWait.isAsked(call.parameters())
                         ? waiting.get(call, key)
                         : keys.get(key, ReadPoint.of(call.parameters()), call.caller());
         return answer.thenApply(read -> replies.get(call, read));

@@ -2,8 +2,8 @@ package io.metastore.rest.key;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.input.Range;
 import io.metastore.rest.exchange.Call;
-import io.metastore.rest.exchange.Parameters;
 import io.metastore.rest.key.KeyAnswer.Outcome;
 import io.metastore.watch.WatchHub;
 import java.util.concurrent.CompletableFuture;
@@ -14,8 +14,6 @@ import java.util.concurrent.CompletionStage;
  * cannot receive events. Event loop.
  */
 final class WaitingRead {
-    private static final long WAIT_SECONDS_MAX = 600;
-
     private final KeyOperations keys;
     private final WatchHub hub;
 
@@ -27,20 +25,13 @@ final class WaitingRead {
     /** The answer is UNCHANGED if the time is over. */
     CompletionStage<KeyAnswer> get(Call call, ByteString key) {
         long after = call.parameters().number("after", 0);
-        long waitSeconds = call.parameters().seconds("wait", 0);
-        if (waitSeconds > WAIT_SECONDS_MAX) {
-            throw Parameters.invalid("wait", "must be at most " + WAIT_SECONDS_MAX + "s");
-        }
-        if (call.parameters().has("revision")) {
-            throw Parameters.invalid("revision", "and \"after\" exclude each other");
-        }
         ReadPoint at = ReadPoint.of(call.parameters());
         return keys.get(key, at, call.caller())
                 .thenCompose(
                         answer ->
                                 isNews(answer, after)
                                         ? CompletableFuture.completedFuture(answer)
-                                        : await(call, key, answer, waitSeconds));
+                                        : await(call, key, answer));
     }
 
     private static boolean isNews(KeyAnswer answer, long after) {
@@ -48,8 +39,7 @@ final class WaitingRead {
         return entry != null && entry.getModRevision() > after;
     }
 
-    private CompletionStage<KeyAnswer> await(
-            Call call, ByteString key, KeyAnswer seen, long waitSeconds) {
+    private CompletionStage<KeyAnswer> await(Call call, ByteString key, KeyAnswer seen) {
         // An existing key has not changed up to the revision of the answer. A missing one may have
         // been deleted after the revision that the client knows.
         long after = call.parameters().number("after", 0);
@@ -58,7 +48,7 @@ final class WaitingRead {
         KeyValue entry = seen.entry();
         KeyValue head = entry == null ? null : entry.toBuilder().setKey(key).clearValue().build();
         var unchanged = new KeyAnswer(Outcome.UNCHANGED, seen.revision(), head, null);
-        return ChangeWait.from(hub, call, key, from, waitSeconds * 1_000)
+        return ChangeWait.from(hub, call, Range.ofKey(key), from, seen.revision())
                 .thenCompose(
                         changed ->
                                 changed

@@ -14,7 +14,9 @@ import io.metastore.rest.exchange.Call;
 import io.metastore.rest.exchange.JsonReply;
 import io.metastore.rest.exchange.Parameters;
 import io.metastore.rest.exchange.Reply;
+import io.metastore.rest.key.ChangeWait;
 import io.metastore.rest.problem.EtcdProblems;
+import io.metastore.watch.WatchHub;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -23,13 +25,16 @@ import org.jspecify.annotations.Nullable;
 /** Lists and deletes ranges of keys. Event loop. */
 public final class ListEndpoints {
     private static final int OK = 200;
+    private static final int NOT_MODIFIED = 304;
 
     private final BrowseService browse;
+    private final WatchHub hub;
     private final PageReader pages;
     private final PageReader pieces;
     private final RangeDeletion deletion;
 
-    public ListEndpoints(BrowseService browse, KvService kv) {
+    public ListEndpoints(BrowseService browse, KvService kv, WatchHub hub) {
+        this.hub = hub;
         this.browse = browse;
         this.pages = new PageReader(browse, kv, PageBudget.SHOWN_BYTES_MAX);
         this.pieces = new PageReader(browse, kv, Lines.PIECE_BYTES);
@@ -39,6 +44,30 @@ public final class ListEndpoints {
     public CompletionStage<Reply> get(Call call) {
         boolean lines = Lines.TYPE.equals(call.header("Accept"));
         ListRequest request = ListRequest.of(call.parameters(), lines);
+        // Only the first page waits.
+        if (!ChangeWait.isAsked(call.parameters()) || call.parameters().has("continue")) {
+            return read(call, request, lines);
+        }
+        return pages.read(request.probe(), call.caller())
+                .thenCompose(first -> readIfChanged(call, request, lines, first.revision()));
+    }
+
+    private CompletionStage<Reply> readIfChanged(
+            Call call, ListRequest request, boolean lines, long revision) {
+        long after = call.parameters().number("after", 0);
+        if (after > revision) {
+            throw EtcdError.FUTURE_REVISION.exception();
+        }
+        Reply unchanged = exchange -> exchange.begin(NOT_MODIFIED, revision).end();
+        return ChangeWait.from(hub, call, request.range(), after + 1, revision)
+                .thenCompose(
+                        changed ->
+                                changed
+                                        ? read(call, request, lines)
+                                        : CompletableFuture.completedFuture(unchanged));
+    }
+
+    private CompletionStage<Reply> read(Call call, ListRequest request, boolean lines) {
         return (lines ? pieces : pages)
                 .read(request, call.caller())
                 .thenCompose(
@@ -98,6 +127,7 @@ public final class ListEndpoints {
         call.refuseBody();
         Parameters parameters = call.parameters();
         Range range = Range.of(parameters::bytes);
+        parameters.encoding();
         boolean all = parameters.flag("all");
         if ((range == null) != all) {
             throw Parameters.invalid(

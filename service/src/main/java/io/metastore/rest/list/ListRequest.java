@@ -41,6 +41,9 @@ record ListRequest(
         if (lines && parameters.has("limit")) {
             throw Parameters.invalid("limit", "is for pages; lines go on to the end of the range");
         }
+        if (parameters.flag("count") && lines) {
+            throw Parameters.invalid("count", "is for pages; count the lines instead");
+        }
         if (limit < 1 || limit > LIMIT_MAX) {
             throw Parameters.invalid("limit", "must be between 1 and " + LIMIT_MAX);
         }
@@ -64,6 +67,12 @@ record ListRequest(
     /** The same request for the page at another position. */
     ListRequest at(Position next) {
         return new ListRequest(range, delimiter, descending, limit, next, at, shown);
+    }
+
+    /** The cheapest request that checks the same rights, and finds the same revision. */
+    ListRequest probe() {
+        var keysOnly = new Shown(shown.format(), false);
+        return new ListRequest(range, delimiter, false, 1, position, at, keysOnly);
     }
 
     /** The revision to read; 0 for the present. */

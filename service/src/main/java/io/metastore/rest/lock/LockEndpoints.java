@@ -2,7 +2,6 @@ package io.metastore.rest.lock;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.v3lockpb.LockRequest;
-import io.metastore.api.v3lockpb.LockResponse;
 import io.metastore.api.v3lockpb.UnlockRequest;
 import io.metastore.input.Ids;
 import io.metastore.input.JsonInput;
@@ -16,11 +15,16 @@ import io.metastore.rest.exchange.Parameters;
 import io.metastore.rest.exchange.Reply;
 import io.metastore.rest.json.BytesFormat;
 import io.metastore.rest.json.JsonContent;
+import io.metastore.rest.problem.ProblemCode;
+import io.metastore.rest.problem.ProblemException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 
 /** The paths below {@code /api/v1/locks}. Event loop. */
 public final class LockEndpoints {
+    private static final long UNLEASED_MILLIS_MAX = 30_000;
 
     private final LockService locks;
     private final LockPages pages;
@@ -34,6 +38,9 @@ public final class LockEndpoints {
     public CompletionStage<Reply> list(Call call) {
         Parameters parameters = call.parameters();
         ByteString name = parameters.bytes("name");
+        if (name != null) {
+            parameters.refuse("is for the list of all locks, not for one", "limit", "continue");
+        }
         var request =
                 new LockPageRequest(
                         ContinueToken.parse(parameters.text("continue")), parameters.limit());
@@ -41,28 +48,45 @@ public final class LockEndpoints {
                 .thenApply(LockJson::page);
     }
 
-    /** Answers when the lease owns the lock. A client that leaves before gives up its place. */
+    /**
+     * Answers when the lease owns the lock, or when its time to wait is over. A client that leaves
+     * before gives up its place.
+     */
     public CompletionStage<Reply> lock(Call call) {
+        long millis =
+                call.parameters().has("wait") ? call.parameters().waitMillis() : Long.MAX_VALUE;
         return call.json()
-                .thenApply(LockEndpoints::request)
-                .thenCompose(
-                        request -> {
-                            CompletableFuture<LockResponse> owned =
-                                    locks.lock(request, call.caller());
-                            call.exchange()
-                                    .request()
-                                    .response()
-                                    .closeHandler(closed -> owned.cancel(false));
-                            return owned;
-                        })
-                .thenApply(LockEndpoints::locked);
+                .thenCompose(input -> lock(call, request(input), millis))
+                .thenApply(owned -> locked(owned.orElseThrow(LockEndpoints::held)));
     }
 
-    private static Reply locked(LockResponse owned) {
+    private CompletionStage<Optional<LockService.Owned>> lock(
+            Call call, LockRequest request, long millis) {
+        if (request.getLease() == 0 && call.parameters().waitMillis() > UNLEASED_MILLIS_MAX) {
+            throw Parameters.invalid(
+                    "wait",
+                    "must be at most 30s without a lease, because the lock ends 60s after the request");
+        }
+        var timeIsUp = new CompletableFuture<Void>();
+        var owned = locks.lockUntil(request, call.caller(), timeIsUp);
+        Runnable end = () -> timeIsUp.complete(null);
+        var timer = call.exchange().eventLoop().schedule(end, millis, TimeUnit.MILLISECONDS);
+        call.exchange().request().response().closeHandler(closed -> owned.cancel(false));
+        return owned.whenComplete((done, failure) -> timer.cancel(false));
+    }
+
+    private static ProblemException held() {
+        return ProblemCode.LOCK_HELD.exception("the lock was not free within the time to wait");
+    }
+
+    private static Reply locked(LockService.Owned owned) {
         return JsonReply.object(
-                owned.getHeader().getRevision(),
+                owned.revision(),
                 0,
-                json -> BytesFormat.TEXT.write(json, "key", owned.getKey()));
+                json -> {
+                    BytesFormat.TEXT.write(json, "key", owned.key());
+                    json.writeNumberField("fencingToken", owned.fencingToken());
+                });
     }
 
     private static LockRequest request(JsonInput input) {

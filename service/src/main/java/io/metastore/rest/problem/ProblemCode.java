@@ -45,6 +45,10 @@ public enum ProblemCode {
             409,
             "The cluster is not in the state that this needs",
             "The detail says what is missing."),
+    LOCK_HELD(
+            409,
+            "Another lease has the lock",
+            "The request has left the queue. Try again later, or allow it more time with \"wait\"."),
     TOO_MANY_KEYS(
             409,
             "There are more keys than expected",

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -60,6 +61,35 @@ final class OpenApiTest {
                         .isEqualTo(operation.exampleStatus());
             }
         }
+    }
+
+    @Test
+    void each_route_refuses_a_parameter_that_it_does_not_know_or_cannot_read() throws Exception {
+        Map<String, Integer> accepted = new TreeMap<>();
+        for (Operation operation : Operation.all()) {
+            Set<String> names = new TreeSet<>(operation.typedQuery());
+            names.add("unheardOf");
+            for (String name : names) {
+                String example =
+                        operation.examplePath().replaceAll("(?<=[?&])" + name + "=[^&]*", "");
+                String path = example + (example.contains("?") ? "&" : "?") + name + "=ba*nana";
+                int status = status(operation, path);
+                if (status != 400) {
+                    accepted.put(operation.method() + " " + path, status);
+                }
+            }
+        }
+        assertThat(accepted).isEmpty();
+    }
+
+    private static int status(Operation operation, String path) throws Exception {
+        Operation.Body body = operation.exampleBody();
+        var request = REST.http().request(path).header("Content-Type", body.type());
+        request.method(
+                operation.method().toUpperCase(Locale.ROOT), BodyPublishers.ofString(body.text()));
+        var response = REST.http().client().send(request.build(), BodyHandlers.ofInputStream());
+        response.body().close();
+        return response.statusCode();
     }
 
     @Test

@@ -108,6 +108,21 @@ record Operation(
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** The query parameters for which not every text is a value. */
+    Set<String> typedQuery() {
+        return parameters.stream()
+                .filter(parameter -> parameter.get("in").equals("query"))
+                .filter(parameter -> !isText(parameter))
+                .map(parameter -> (String) parameter.get("name"))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static boolean isText(Map<String, Object> parameter) {
+        String name = (String) parameter.get("name");
+        return map(parameter.get("schema")).equals(Map.of("type", "string"))
+                && !name.matches(".*64|at|since|zone|continue|limit|lease");
+    }
+
     /** The path with the examples of its parameters. */
     String examplePath() {
         String filled = path.replace("{name}", "app").replace("members/{id}", "members/m1");
