@@ -31,7 +31,7 @@ public record ObjectLocation(String bucket, String key) {
     }
 
     /** Whether the bucket is one of S3 Express One Zone. AWS reserves this suffix for them. */
-    boolean isInDirectoryBucket() {
+    public boolean isInDirectoryBucket() {
         return bucket.endsWith("--x-s3");
     }
 

@@ -766,6 +766,32 @@ class ContinuousBackupTest {
     }
 
     @Test
+    void the_agent_refuses_a_directory_bucket_before_it_connects() {
+        assertThat(
+                        tool.run(
+                                "backup",
+                                "run",
+                                "s3://b--euw1-az1--x-s3/p",
+                                "--endpoints=" + LOST,
+                                "--s3-endpoint=http://" + LOST))
+                .isEqualTo(2);
+        assertThat(tool.err()).contains("use a general purpose bucket");
+    }
+
+    @Test
+    void an_empty_timeline_is_not_offered() throws IOException {
+        var empty = new Feed(tenSeconds().location, 0, 60);
+        empty.mark();
+        empty.base();
+        empty.mark();
+
+        assertThat(run("backup restore", "--data-dir=" + directory.resolve("data"))).isEqualTo(2);
+        assertThat(tool.err())
+                .contains("--timeline 1: ", "Timeline 2 has no keys and no tenants")
+                .doesNotContain("--timeline 2: ");
+    }
+
+    @Test
     void a_history_that_nobody_has_accepted_demands_a_choice() throws IOException {
         Feed lost = withTenant();
         var empty = new Feed(lost.location, 0, 60);

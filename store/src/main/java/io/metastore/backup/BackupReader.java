@@ -2,7 +2,6 @@ package io.metastore.backup;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.metastore.api.EtcdVersion;
 import io.metastore.api.TenantNames;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.api.tenant.TenantSettings;
@@ -40,7 +39,8 @@ public final class BackupReader implements StateSource {
     private static final int READ_BYTES = 256 * 1024;
 
     /** The supported schema versions. Files older than 3.6 do not have one. */
-    private static final Set<String> STORAGE_VERSIONS = Set.of("", "3.5.0", "3.6.0", "3.7.0");
+    private static final Set<String> STORAGE_VERSIONS =
+            Set.of("", "3.5.0", "3.6.0", "3.7.0", "3.8.0");
 
     private final Path file;
     private final BoltReader database;
@@ -303,10 +303,9 @@ public final class BackupReader implements StateSource {
 
     private void loadRows(Engine engine, RestoreOptions options, ProgressListener watcher) {
         BackupMeta meta = BackupMeta.of(database);
-        if (!STORAGE_VERSIONS.contains(meta.storageVersion())) {
-            throw new IllegalArgumentException(
-                    "%s: written by etcd %s, but only versions up to %s are supported"
-                            .formatted(file, meta.storageVersion(), EtcdVersion.CLUSTER));
+        Optional<String> obstacle = whyNotLoadable();
+        if (obstacle.isPresent()) {
+            throw new IllegalArgumentException(file + ": " + obstacle.get());
         }
         try {
             new BackupLoader(engine, watcher).load(database, meta.compaction());
@@ -318,6 +317,16 @@ public final class BackupReader implements StateSource {
             throw new CorruptBackupException(file + ": " + e.getMessage(), e);
         }
         engine.flush();
+    }
+
+    /** Present if its rows may mean something that this program does not know. */
+    public Optional<String> whyNotLoadable() {
+        String version = BackupMeta.of(database).storageVersion();
+        return STORAGE_VERSIONS.contains(version)
+                ? Optional.empty()
+                : Optional.of(
+                        "written by etcd %s, but only versions up to 3.8 are supported"
+                                .formatted(version));
     }
 
     /** The size of its database. */

@@ -99,10 +99,13 @@ final class Succession {
         }
     }
 
+    /**
+     * Whether the timeline has never had a key or a tenant. Users alone are not worth a restore. A
+     * tenant's own segments can lag, so each tenant of the location counts for each timeline.
+     */
     private static boolean isEmpty(Location location, SegmentHeaderOrBuilder last)
             throws IOException {
-        return last.getHighestRevision() <= 1
-                && BackupAgent.position(last).getProvenance().getAuthRevision() <= 1
+        return Math.max(last.getPosition().getRevision(), last.getLastMark().getRevision()) <= 1
                 && TenantLocations.in(location.shelf()).isEmpty();
     }
 }

@@ -272,6 +272,8 @@ public final class Feed implements AutoCloseable {
         } catch (StatusRuntimeException ofFeed) {
             // The snapshot waits for the next mark.
             throw ofFeed;
+        } catch (UnsupportedCluster lasting) {
+            throw lasting;
         } catch (RuntimeException e) {
             job = null;
             jobPauseMillis = Math.min(SNAPSHOT_PAUSE_MILLIS_MAX, 2 * jobPauseMillis + 1000);

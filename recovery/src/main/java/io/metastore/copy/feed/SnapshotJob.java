@@ -8,9 +8,11 @@ import io.metastore.feed.Access;
 import io.metastore.feed.Base;
 import io.metastore.feed.Position;
 import io.metastore.text.ExplainedFailure;
+import io.metastore.text.UnsupportedCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -80,6 +82,12 @@ final class SnapshotJob {
             Access.Builder users = Access.newBuilder();
             long revision;
             try (BackupReader snapshot = BackupReader.open(file)) {
+                Optional<String> obstacle = snapshot.whyNotLoadable();
+                if (obstacle.isPresent()) {
+                    throw new UnsupportedCluster(
+                            "no restore would accept the snapshot of %s: it was %s. Upgrade this program; what it has stored so far stays valid"
+                                    .formatted(site, obstacle.get()));
+                }
                 snapshot.visitAuth(
                         (key, value) ->
                                 users.addRowsBuilder()

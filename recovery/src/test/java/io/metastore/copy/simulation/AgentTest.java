@@ -3,9 +3,13 @@ package io.metastore.copy.simulation;
 import static io.metastore.copy.simulation.Stage.DAY;
 import static io.metastore.copy.simulation.Stage.MINUTE;
 import static io.metastore.copy.simulation.Stage.SECOND;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import com.google.common.hash.Hashing;
+import com.google.common.primitives.Bytes;
 import io.metastore.continuous.BackupKey;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.Location;
@@ -142,6 +146,60 @@ class AgentTest {
         stage.work(5 * MINUTE);
 
         assertThat(List.of(agent, second)).as("%s", stage).filteredOn(Service::isReady).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false, 0", "true, false, 1", "true, true, 0"})
+    void a_timeline_with_only_users_is_not_held_but_passes_a_hold_on(
+            boolean afterData, boolean accepted, long held) throws IOException {
+        stage.work(10 * SECOND);
+        Path saved = stage.save();
+        if (afterData) {
+            start();
+        }
+        source.cluster.id++;
+        source.restore(null);
+        agent.start();
+        source.changeUsers();
+        world.sleep(MINUTE);
+        if (accepted) {
+            stage.accept();
+            world.sleep(10 * MINUTE);
+        }
+
+        source.cluster.id++;
+        source.restore(saved);
+        stage.work(MINUTE);
+
+        assertThat(stage.catalog().head().header().getTimeline()).isEqualTo(afterData ? 3 : 2);
+        assertThat(stage.catalog().heldTimeline()).as("%s", stage).isEqualTo(held);
+    }
+
+    @Test
+    void it_stores_a_base_of_etcd_3_8() throws IOException {
+        source.cluster.sentSnapshot = file -> writtenBy("3.8.0", file);
+        start();
+        stage.work(10 * SECOND);
+
+        stage.assertBackedUp(10 * SECOND);
+    }
+
+    @Test
+    void it_stops_before_it_stores_a_base_that_no_restore_accepts() {
+        source.cluster.sentSnapshot = file -> writtenBy("3.9.0", file);
+        var ended = agent.machine.start("agent", () -> catchThrowable(() -> agent.run(directory)));
+
+        stage.await("ended", MINUTE, ended::isDone);
+
+        assertThat(ended.join()).hasMessageContainingAll("no restore would accept", "3.9.0");
+        assertThat(bucket.names("bases")).isEmpty();
+    }
+
+    /** A snapshot ends with the SHA-256 of its database. */
+    private static byte[] writtenBy(String storageVersion, byte[] snapshot) {
+        String database = new String(snapshot, 0, snapshot.length - 32, ISO_8859_1);
+        byte[] changed = database.replace("3.6.0", storageVersion).getBytes(ISO_8859_1);
+        return Bytes.concat(changed, Hashing.sha256().hashBytes(changed).asBytes());
     }
 
     @Test

@@ -249,7 +249,7 @@ final class Answers {
     }
 
     private void snapshot() {
-        byte[] file = member.snapshot();
+        byte[] file = cluster.sentSnapshot.apply(member.snapshot());
         for (int from = 0; from < file.length; from += PART_BYTES) {
             ready.add(
                     SnapshotResponse.newBuilder()

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,6 +97,9 @@ class Cluster {
 
     /** A proxy sends each request for a snapshot to this member; -1 for none. */
     int snapshotsFrom = -1;
+
+    /** Changes the bytes of each snapshot that a member sends. */
+    UnaryOperator<byte[]> sentSnapshot = UnaryOperator.identity();
 
     /** Tokens from before a restart have another one. */
     int incarnation;

@@ -1,8 +1,5 @@
 package io.metastore.engine.rocksdb;
 
-import io.metastore.engine.LongScanException;
-import io.metastore.engine.Direction;
-import io.metastore.engine.Cursor;
 import static io.metastore.engine.Keyspace.HISTORY;
 import static io.metastore.engine.Keyspace.LATEST;
 import static io.metastore.engine.Keyspace.TENANT_LATEST;
@@ -12,9 +9,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
 import io.metastore.Eventually;
+import io.metastore.engine.Cursor;
+import io.metastore.engine.Direction;
 import io.metastore.engine.EngineException;
 import io.metastore.engine.KeyCache;
 import io.metastore.engine.Keyspace;
+import io.metastore.engine.LongScanException;
 import io.metastore.engine.Rows;
 import io.metastore.engine.Snapshot;
 import io.metastore.engine.WriteBatch;

@@ -27,6 +27,7 @@ import io.metastore.copy.agent.AgentStatus;
 import io.metastore.copy.agent.BackupAgent;
 import io.metastore.copy.agent.Reporter;
 import io.metastore.copy.agent.TenantBackups;
+import io.metastore.s3.ObjectLocation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -85,6 +86,12 @@ public final class BackupRunCommand {
     private static int run(Invocation call) {
         Arguments flags = call.arguments();
         String location = LocationOptions.named(call);
+        if (ObjectLocation.isMeant(location)
+                && ObjectLocation.parse(location).isInDirectoryBucket()) {
+            throw new ToolUsageException(
+                    "%s is in a directory bucket, which cannot list from a given name on, so the agent could never check its files; use a general purpose bucket"
+                            .formatted(location));
+        }
         String reported =
                 location.contains("://") ? location : Path.of(location).toAbsolutePath().toString();
         var connection = ConnectionOptions.of(flags);

@@ -9,6 +9,7 @@ import io.metastore.continuous.PointSearch;
 import io.metastore.continuous.Replay;
 import io.metastore.continuous.RestorePoint;
 import io.metastore.continuous.Rolls;
+import io.metastore.continuous.TenantLocations;
 import io.metastore.continuous.WorkDirectory;
 import io.metastore.copy.AgentLog;
 import io.metastore.feed.SegmentHeader;
@@ -35,14 +36,28 @@ final class TimelineChoice {
         var text = new StringBuilder();
         for (long timeline :
                 ends.tailMap(Objects.requireNonNullElse(ends.floorKey(held), held)).keySet()) {
-            text.append("\n  --timeline %d: ".formatted(timeline));
+            String choice = "\n  --timeline %d: ".formatted(timeline);
             try {
-                text.append(describe(catalog, new PointSearch(catalog, timeline).newest()));
+                RestorePoint point = new PointSearch(catalog, timeline).newest();
+                text.append(
+                        timeline != held && isEmpty(catalog, point)
+                                ? "\n  Timeline %d has no keys and no tenants.".formatted(timeline)
+                                : choice + describe(catalog, point));
             } catch (LocationException damage) {
-                text.append(damage.getMessage());
+                text.append(choice).append(damage.getMessage());
             }
         }
         return text.toString();
+    }
+
+    private static boolean isEmpty(Catalog catalog, RestorePoint point) throws IOException {
+        if (point.revision() > 1) {
+            return false;
+        }
+        TenantRoll roll = catalog.location().isOfTenant() ? null : Rolls.at(catalog, point);
+        return roll == null
+                ? TenantLocations.in(catalog.location().shelf()).isEmpty()
+                : roll.getTenantsCount() == 0;
     }
 
     private static String describe(Catalog catalog, RestorePoint point) throws IOException {
