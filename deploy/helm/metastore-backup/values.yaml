@@ -20,7 +20,7 @@ settingsSecret: metastore-backup
 volume: {}
 
 etcd:
-  # As the node reaches them, with commas between them.
+  # As the node reaches them, with commas between them. In a cluster with IPv6, kubeadm's etcd is at https://[::1]:2379.
   endpoints: https://127.0.0.1:2379
   # The directory of the node with the next three files. In their names, $(NODE) stands for the name of the node.
   directory: /etc/kubernetes/pki/etcd
@@ -36,8 +36,8 @@ flags: []
 # When the whole backup is verified, as for a CronJob. The alert expects it at least once a day.
 verifySchedule: "17 3 * * *"
 
-# The port of the node for /metrics and /readyz. The etcd of kubeadm has 2379 to 2381, and that of k3s and RKE2 also 2382.
-port: 2383
+# The port of the node for /metrics and /readyz. The etcd of kubeadm has 2379 to 2381, that of k3s and RKE2 also 2382, and Kubespray's for events 2383.
+port: 2388
 
 monitoring:
   # Whether to create a PodMonitor and a PrometheusRule. With auto, they are created if the cluster knows these kinds.

@@ -78,7 +78,7 @@ class ControlNode(Node):
         process = re.search(r"pid=(\d+)", self.shell("ss -Hltnp sport 2380"))[1]
         self.shell(f"kill -{name} {process}")
 
-    def metrics(self, name, port=2383):
+    def metrics(self, name, port=2388):
         """The values of a metric of its agent."""
         with urllib.request.urlopen(f"http://{self.network.address}:{port}/metrics", timeout=10) as page:
             found = re.findall(rf"^metastore_{name}(?:{{.*}})? (\S+)", page.read().decode(), re.MULTILINE)
