@@ -4,6 +4,7 @@
 #
 #   lost.sh [alerts|survivor|backup|disks|standby]...
 #   lost.sh --production      checks that example itself, and diagnose; the logs stay in target/production
+#   lost.sh --migration       moves kubeadm's etcd to it, as docs/running/migrate.md says; the logs stay in target/migration
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=/dev/null
@@ -11,6 +12,10 @@ source "$here/../tools/prometheus.sh"
 
 script=$here/lost/drill.py logs=lost
 [[ ${1:-} != --production ]] || script=$here/lost/production.py logs=production
+if [[ ${1:-} == --migration ]]; then
+    script=$here/lost/migration.py logs=migration
+    for tool in etcd kubernetes; do PATH=$("$here/../builders/build.sh" $tool):$PATH; done
+fi
 
 # A build needs the network.
 "$here/../../../metastore" version >/dev/null

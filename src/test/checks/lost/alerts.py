@@ -27,7 +27,9 @@ def wait_until(what: str, holds: Callable[[], object]) -> None:
                 print(f"  {what}, after {time.monotonic() - start:.0f} s")
                 return
         time.sleep(1)
-    raise Failure(f"waited in vain until {what}; the alerts are {active()}")
+    with contextlib.suppress(OSError):
+        what += f"; the alerts are {active()}"
+    raise Failure(f"waited in vain until {what}")
 
 
 def ask(path: str, **parameters: object) -> Any:

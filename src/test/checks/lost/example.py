@@ -58,15 +58,15 @@ def agent_readiness() -> str:
 
 
 class Example:
-    def __init__(self) -> None:
-        """Starts the members and the agent."""
+    def __init__(self, other_init: str = "") -> None:
+        """Starts the members and the agent. Another page may have its own first step."""
         self.page = Page("production.md")
         self.steps = self.page.below("Set up a cluster")
         init, installations, self.prometheus_start, _ = self.steps
         self.members = MEMBERS
         # Whether each key that was written must exist.
         self.keys: dict[str, bool] = {}
-        self.advice = machines.run(DESK, init.text)
+        self.advice = machines.run(DESK, other_init or init.text)
         for command in installations.text.splitlines():
             name = command.rpartition("# on ")[2]
             machines.run(name, f"cp -r prod/{name} .\n{command}")

@@ -15,7 +15,7 @@ from members import Failure
 
 # The administrator's own machine.
 DESK = "desk"
-ADDRESSES = {"m1": "10.0.0.1", "m2": "10.0.0.2", "m3": "10.0.0.3", "backup": "10.0.0.4", "s1": "10.0.1.1", DESK: "10.0.2.1"}
+ADDRESSES = {"m1": "10.0.0.1", "m2": "10.0.0.2", "m3": "10.0.0.3", "backup": "10.0.0.4", "s1": "10.0.1.1", "cp1": "10.0.1.2", DESK: "10.0.2.1"}
 LOGS = Path(os.environ["LOGS"]).resolve()
 SYSTEMCTL = REPOSITORY / "src/test/checks/lost/systemctl.sh"
 SCP = REPOSITORY / "src/test/checks/lost/scp.sh"

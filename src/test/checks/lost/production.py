@@ -54,7 +54,7 @@ def check_complete(cluster: Example) -> None:
     if not {"MemberDown", "BackupMissing"} <= alerts.rules().keys():
         raise Failure("Prometheus has not loaded both files of rules")
     said = machines.run(DESK, cluster.steps[-1].text)
-    if not said.startswith("Nothing is missing"):
+    if not said.startswith("Nothing is missing") or "backup (only its agent's last report" not in said:
         raise Failure(said)
 
 

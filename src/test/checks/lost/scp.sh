@@ -1,5 +1,11 @@
 #!/usr/bin/env bash
-# Stands in for "scp [-r] MACHINE:PATH TARGET", with a path below /var/lib/metastore-backup.
+# Stands in for "scp [-r] MACHINE:PATH... TARGET". Each machine has its own /var/lib/metastore-backup, and all share the rest.
 set -euo pipefail
-remote=${*: -2:1}
-exec cp "${@:1:$#-2}" "/run/disks/${remote%%:*}/backup/${remote#*:/var/lib/metastore-backup/}" "${@: -1}"
+words=()
+for word; do
+    case $word in
+        *:/var/lib/metastore-backup/*) words+=("/run/disks/${word%%:*}/backup/${word#*:/var/lib/metastore-backup/}") ;;
+        *) words+=("${word#*:}") ;;
+    esac
+done
+exec cp "${words[@]}"

@@ -100,6 +100,14 @@ final class EtcdSwitchTest {
     }
 
     @Test
+    void a_dry_run_tries_the_settings_of_the_source_at_the_target() throws Exception {
+        BackgroundRun dry = start("switch", 0, "--dry-run", "--skip-hash-check");
+
+        assertThat(dry.exitCode()).as(dry.run.err()).isZero();
+        assertThat(dry.run.out()).contains("The target accepts", "Authentication will be off");
+    }
+
+    @Test
     void etcd_may_be_gone_right_after_the_seal() throws Exception {
         etcd.replaced = () -> target.status().getState().getSealed();
 

@@ -85,6 +85,33 @@ final class InitTest {
     }
 
     @Test
+    void an_existing_authority_serves_the_clients_and_a_new_one_the_peers() throws Exception {
+        assertThat(tool.run("cert", "ca", "--dir=" + directory)).isZero();
+        var given = new KeyFiles(directory.resolve("ca.crt"), directory.resolve("ca.key"));
+        String flags = " --client-ca=%1$s/ca.crt --client-ca-key=%1$s/ca.key".formatted(directory);
+
+        assertThat(init(MIXED + flags)).as(tool.err()).isZero();
+
+        X509Certificate clients = Identity.read(given).certificate();
+        X509Certificate peers = certificate("admin/peers/ca");
+        certificate("m2/m2").verify(clients.getPublicKey());
+        certificate("admin/root").verify(clients.getPublicKey());
+        certificate("m2/m2.peer").verify(peers.getPublicKey());
+        assertThat(peers).isNotEqualTo(clients);
+        assertThat(file("m2/ca.peer.crt")).hasSameTextualContentAs(file("admin/peers/ca.crt"));
+        assertThat(file("m2/metastore.yaml")).content().endsWith("/etc/metastore/ca.peer.crt\n");
+    }
+
+    @Test
+    void an_authority_that_cannot_be_used_leaves_no_files() {
+        assertThat(init(MIXED + " --client-ca=absent.crt")).isEqualTo(2);
+        assertThat(init(MIXED + " --client-ca=absent.crt --client-ca-key=absent.key")).isOne();
+
+        assertThat(tool.err()).contains("--client-ca", "absent.");
+        assertThat(file("")).doesNotExist();
+    }
+
+    @Test
     void the_nightly_verification_gets_the_key_of_the_agent() {
         assertThat(init(MIXED + " --agent vault")).isZero();
 

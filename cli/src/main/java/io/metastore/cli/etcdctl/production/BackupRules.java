@@ -22,6 +22,10 @@ record BackupRules(Findings findings) {
                 "Add --backup LOCATION, and --key-file if it is encrypted; docs/running/etcd.md shows how to set one up. If you schedule snapshots instead, use --skip backup.");
     }
 
+    void onlyReported() {
+        findings.checkedInPart(BACKUP, "only its agent's last report; --backup lists its files");
+    }
+
     void unreadable(String reason) {
         findings.add(
                 BACKUP,

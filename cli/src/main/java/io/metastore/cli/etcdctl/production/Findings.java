@@ -3,6 +3,7 @@ package io.metastore.cli.etcdctl.production;
 import io.metastore.text.ControlCharacters;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ public final class Findings {
     private final List<Safeguard> skipped;
     private final Map<Finding, Set<String>> affected = new LinkedHashMap<>();
     private final List<String> unchecked = new ArrayList<>();
+    private final Map<Safeguard, String> inPart = new EnumMap<>(Safeguard.class);
     private final Set<String> notes = new TreeSet<>();
 
     Findings(List<Safeguard> skipped) {
@@ -38,7 +40,7 @@ public final class Findings {
         if (isEmpty()) {
             return Stream.of(Safeguard.values())
                     .filter(safeguard -> !skipped.contains(safeguard))
-                    .map(Safeguard::toString)
+                    .map(safeguard -> safeguard + inPart.getOrDefault(safeguard, ""))
                     .collect(Collectors.joining(", ", "Nothing is missing. Checked: ", ".\n"));
         }
         Stream<String> lines =
@@ -74,6 +76,11 @@ public final class Findings {
     void leaveOut(Safeguard safeguard, String reason) {
         note(safeguard, reason);
         skipped.add(safeguard);
+    }
+
+    /** Says how far a check has gone, so that the verdict claims no more. */
+    void checkedInPart(Safeguard safeguard, String extent) {
+        inPart.put(safeguard, " (" + extent + ")");
     }
 
     boolean isWanted(Safeguard safeguard) {

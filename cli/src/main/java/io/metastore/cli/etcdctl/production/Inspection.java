@@ -174,6 +174,8 @@ public final class Inspection {
         if (location == null) {
             if (etcd) {
                 rules.notNamed();
+            } else {
+                rules.onlyReported();
             }
             return;
         }

@@ -68,7 +68,9 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
                 .with(
                         AllTenants.FLAG,
                         Flag.bool("yes", "Do not ask.").or('y'),
-                        Flag.bool("dry-run", "Only check, and say what would be done."),
+                        Flag.bool(
+                                "dry-run",
+                                "Only check, and say what would be done. With etcd, it fails if the target refuses the certificates of --from."),
                         Flag.bool("abort", "Undo a switch that has not promoted the standby."),
                         Flag.bool(
                                 "target-gone",
@@ -255,6 +257,12 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
             return undo(change, sites, ExitCode.OK);
         }
         describe(sites, standby, stopped ? null : fence);
+        boolean clientsCanFollow = true;
+        if (!stopped && fence instanceof AlarmFence && !fence.isClosed()) {
+            var access = ClientAccess.of(sites);
+            terminal.print(access.text());
+            clientsCanFollow = access.works();
+        }
         if (!AllTenants.areDemanded(flags)) {
             AllTenants.noteLeftOut(
                     sites.target(), sites.to(), terminal, tenant -> !TenantFacts.isPrimary(tenant));
@@ -263,7 +271,7 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
             }
         }
         if (flags.isOn("dry-run")) {
-            return ExitCode.OK;
+            return clientsCanFollow ? ExitCode.OK : ExitCode.FAILURE;
         }
         confirm();
         String advice =

@@ -31,16 +31,21 @@ final class ClusterFolders {
     private final Path directory;
     private final SettingsTexts texts;
     private final CertificateAuthority authority;
+    private final CertificateAuthority peerAuthority;
 
     ClusterFolders(ClusterPlan plan, Path directory, Clock clock) {
         this.plan = plan;
         this.directory = directory;
         this.texts = new SettingsTexts(plan);
-        this.authority =
+        this.peerAuthority =
                 CertificateAuthority.create(
                         "MetaStore CA " + plan.name(),
                         Duration.ofDays(CertDefaults.DAYS_OF_AUTHORITY),
                         clock);
+        this.authority =
+                plan.clientAuthority()
+                        .map(files -> new CertificateAuthority(Identity.read(files), clock))
+                        .orElse(peerAuthority);
     }
 
     void write() throws IOException {
@@ -60,6 +65,10 @@ final class ClusterFolders {
         Path folder = privateFolder(member.name());
         var profile = CertDefaults.member(member.name(), List.of(member.host()), VALIDITY);
         writeIdentity(folder, member.name(), authority.issue(profile));
+        if (plan.hasPeerAuthority()) {
+            writeIdentity(folder, member.name() + ".peer", peerAuthority.issue(profile));
+            PemFiles.write(folder.resolve("ca.peer.crt"), peerAuthority.identity().chain());
+        }
         Files.writeString(folder.resolve("metastore.yaml"), texts.member(member));
     }
 
@@ -77,6 +86,9 @@ final class ClusterFolders {
         }
         writeSecret(agent.resolve("backup.env"), texts.agent());
         writeIdentity(admin, "ca", authority.identity());
+        if (plan.hasPeerAuthority()) {
+            writeIdentity(privateFolder("admin/peers"), "ca", peerAuthority.identity());
+        }
         Files.writeString(admin.resolve("env"), texts.shell(admin));
     }
 

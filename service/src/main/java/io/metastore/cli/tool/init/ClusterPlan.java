@@ -2,9 +2,11 @@ package io.metastore.cli.tool.init;
 
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.tls.KeyFiles;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -14,8 +16,14 @@ import java.util.stream.Stream;
  *
  * @param agent the machine of the backup agent, which may be that of a member
  * @param location where the backup is kept
+ * @param clientAuthority the CA that the clients have already, if any
  */
-record ClusterPlan(String name, List<Machine> members, Machine agent, String location) {
+record ClusterPlan(
+        String name,
+        List<Machine> members,
+        Machine agent,
+        String location,
+        Optional<KeyFiles> clientAuthority) {
     /** The Debian package lets the agent write only here. */
     static final String BACKUP_DIRECTORY = "/var/lib/metastore-backup";
 
@@ -36,7 +44,8 @@ record ClusterPlan(String name, List<Machine> members, Machine agent, String loc
                         arguments.word(0, ClusterPlan::checkedName),
                         members,
                         agent == null ? members.get(members.size() - 1) : agent,
-                        checkedLocation(arguments.text("backup")));
+                        checkedLocation(arguments.text("backup")),
+                        clientAuthority(arguments));
         requireDistinct(plan.machines());
         return plan;
     }
@@ -50,6 +59,23 @@ record ClusterPlan(String name, List<Machine> members, Machine agent, String loc
 
     boolean usesS3() {
         return location.startsWith("s3://");
+    }
+
+    /** The members then have a CA of their own, so that none of its clients can act as a peer. */
+    boolean hasPeerAuthority() {
+        return clientAuthority.isPresent();
+    }
+
+    private static Optional<KeyFiles> clientAuthority(Arguments arguments) {
+        String certificate = arguments.text("client-ca");
+        String key = arguments.text("client-ca-key");
+        if (certificate.isEmpty() != key.isEmpty()) {
+            throw new ToolUsageException(
+                    "--client-ca and --client-ca-key must be used together, because that CA issues the members' certificates");
+        }
+        return key.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new KeyFiles(Path.of(certificate), Path.of(key)));
     }
 
     private static Machine agent(String text, List<Machine> members) {

@@ -8,6 +8,7 @@ import io.metastore.cli.flags.Flag;
 import io.metastore.disk.DirectoryTree;
 import io.metastore.text.Reasons;
 import io.metastore.text.ShellWord;
+import io.metastore.tls.UnusableCertificateException;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -40,11 +41,18 @@ public final class InitCommand {
                                 "agent",
                                 "The machine of the backup agent (default: that of the last member)."),
                         Flag.text(
+                                "client-ca",
+                                "The certificate of a CA that your clients have already, such as etcd's. It issues the members' certificates, and the peers get a new CA."),
+                        Flag.text("client-ca-key", "Private key of --client-ca."),
+                        Flag.text(
                                 "dir",
                                 "The directory to create (default: the name of the cluster)."))
                 .examples(
                         "init prod --members m1=10.0.0.1,m2=10.0.0.2,m3=10.0.0.3 --backup s3://backups/prod",
-                        "init prod --members m1,m2,m3 --agent vault --backup /var/lib/metastore-backup/prod");
+                        "init prod --members m1,m2,m3 --agent vault --backup /var/lib/metastore-backup/prod",
+                        "# For the clients of kubeadm's etcd:",
+                        "init prod --members m1,m2,m3 --backup s3://backups/prod \\",
+                        "  --client-ca etcd/ca.crt --client-ca-key etcd/ca.key");
     }
 
     private static int run(Invocation call) {
@@ -58,6 +66,8 @@ public final class InitCommand {
                     "%s exists already, and init overwrites nothing; choose another --dir"
                             .formatted(e.getFile()),
                     e);
+        } catch (UnusableCertificateException e) {
+            throw new CommandFailure("--client-ca: " + e.getMessage(), e);
         } catch (IOException e) {
             throw new CommandFailure("cannot create " + Reasons.of(directory, e), e);
         }
@@ -69,7 +79,7 @@ public final class InitCommand {
         Files.createDirectory(directory);
         try {
             new ClusterFolders(plan, directory, Clock.systemUTC()).write();
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) {
             // A part of the files would block the next attempt.
             DirectoryTree.delete(directory);
             throw e;

@@ -52,9 +52,9 @@ record SettingsTexts(ClusterPlan plan) {
                   trusted-ca-file: /etc/metastore/ca.crt
                   client-cert-auth: true
                 peer-transport-security:
-                  cert-file: /etc/metastore/%1$s.crt
-                  key-file: /etc/metastore/%1$s.key
-                  trusted-ca-file: /etc/metastore/ca.crt
+                  cert-file: /etc/metastore/%1$s%9$s.crt
+                  key-file: /etc/metastore/%1$s%9$s.key
+                  trusted-ca-file: /etc/metastore/ca%9$s.crt
                 """
                 .formatted(
                         member.name(),
@@ -65,7 +65,8 @@ record SettingsTexts(ClusterPlan plan) {
                         member.listenAddress(METRICS_PORT),
                         eachMember(
                                 ",", peer -> peer.name() + "=https://" + peer.address(PEER_PORT)),
-                        plan.name());
+                        plan.name(),
+                        plan.hasPeerAuthority() ? ".peer" : "");
     }
 
     String agent() {

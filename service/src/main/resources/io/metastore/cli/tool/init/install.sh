@@ -24,9 +24,12 @@ setting() {
 
 is_installed_setting() { [ "$(setting metastore.yaml "$1")" = "$(setting $etc/metastore.yaml "$1")" ]; }
 
+# Several clusters may share the CA of their clients.
+has_same_authorities() { cmp -s ca.crt $etc/ca.crt && { [ ! -e ca.peer.crt ] || cmp -s ca.peer.crt $etc/ca.peer.crt; }; }
+
 # Certificates alone prove nothing, because they may have been copied here for a client.
 member_is_installed() {
-    cmp -s ca.crt $etc/ca.crt && is_installed_setting name && is_installed_setting initial-advertise-peer-urls
+    has_same_authorities && is_installed_setting name && is_installed_setting initial-advertise-peer-urls
 }
 
 member_has_data() { [ -e "$(setting $etc/metastore.yaml data-dir)/member" ]; }
@@ -94,7 +97,7 @@ refuse_other_encoding() {
 refuse_other_keys() {
     for file in *.crt *.key; do
         # With the same CA, a certificate that differs has been renewed.
-        if [ "$file" != backup.key ] && cmp -s ca.crt $etc/ca.crt; then continue; fi
+        if [ "$file" != backup.key ] && has_same_authorities; then continue; fi
         [ ! -e "$etc/$file" ] || cmp -s "$file" "$etc/$file" ||
             fail "$etc/$file belongs to another cluster; nothing was changed"
     done
