@@ -37,7 +37,7 @@
     <!-- The version of MetaStore. deploy/version.sh changes it, with its copies in manifests and pages. -->
     <revision>0.8.0</revision>
 
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- For tiers that run after the unit tests have passed. -->
     <skipUnitTests>false</skipUnitTests>
@@ -74,10 +74,10 @@
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <bouncycastle.version>1.87</bouncycastle.version>
 
-    <!-- Images: only the modules that are programs have one. The base is any JRE 17 or newer, also
+    <!-- Images: only the modules that are programs have one. The base is any JRE 25 or newer, also
          tar:///path/of/base.tar, which needs no registry. -->
     <jib.skip>true</jib.skip>
-    <image.base>eclipse-temurin:17-jre</image.base>
+    <image.base>eclipse-temurin:25-jre</image.base>
     <image.options>@/app/jvm.options</image.options>
     <image.prefix>metastore/</image.prefix>
 
@@ -89,7 +89,6 @@
     <tink.version>1.24.0</tink.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <java-diff-utils.version>4.16</java-diff-utils.version>
-    <jna.version>5.19.1</jna.version>
     <jetcd.version>0.8.5</jetcd.version>
     <preact.version>10.28.0</preact.version>
     <htm.version>3.1.1</htm.version>
@@ -388,11 +387,6 @@
         <version>${tink.version}</version>
       </dependency>
       <dependency>
-        <groupId>net.java.dev.jna</groupId>
-        <artifactId>jna</artifactId>
-        <version>${jna.version}</version>
-      </dependency>
-      <dependency>
         <groupId>io.etcd</groupId>
         <artifactId>jetcd-core</artifactId>
         <version>${jetcd.version}</version>
@@ -641,10 +635,10 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.9,)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
                 <requireJavaVersion>
-                  <version>[17,)</version>
+                  <version>[25,)</version>
                 </requireJavaVersion>
                 <bannedDependencies>
                   <excludes>

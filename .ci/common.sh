@@ -21,13 +21,7 @@ need_root() {
   ((EUID == 0)) || { echo "this tier needs root: $1" >&2; exit 1; }
 }
 
-# Prints the home of a Java 25.
-java_25() {
-  local installed=(/usr/lib/jvm/*25*) home
-  home=${JAVA25_HOME:-${installed[0]}}
-  [ -x "$home/bin/java" ] || { echo "this tier needs a Java 25: set JAVA25_HOME" >&2; exit 1; }
-  echo "$home"
-}
+java_home() { dirname "$(dirname "$(readlink -f "$(command -v "${JAVA_HOME:+$JAVA_HOME/bin/}java")")")"; }
 
 # need_packages PACKAGE...: installs those of Debian that are missing.
 need_packages() {
@@ -43,9 +37,10 @@ tool() { src/test/builders/build.sh "$@"; }
 # For members that end before Java's second compiler would pay off. The packages and the soak test keep the real options.
 short_lived() { METASTORE_JAVA_OPTS=-XX:TieredStopAtLevel=1 "$@"; }
 
-# make_archive JAVA: the class archive for that Java.
+# The class archive, as ./metastore makes it.
 make_archive() {
-  "$1" -cp service/target/quarkus-app/quarkus-run.jar io.metastore.cli.archive.ClassArchive @service/src/main/jvm/jvm.options
+  "${JAVA_HOME:+$JAVA_HOME/bin/}java" --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED \
+    -cp service/target/quarkus-app/quarkus-run.jar io.metastore.cli.archive.ClassArchive @service/src/main/jvm/jvm.options
 }
 
 # Compiles and packages all modules and their tests, unless the tier verify just has.
@@ -53,7 +48,7 @@ build_all() {
   [[ " $CI_PASSED " == *' verify '* ]] || ./mvnw -B -ntp verify -DskipTests
   # The launcher takes the program for outdated if the build had no reason to write it again.
   touch service/target/built
-  make_archive "${JAVA_HOME:+$JAVA_HOME/bin/}java"
+  make_archive
 }
 
 # With a short name, Maven would download all plugins to find it.

@@ -71,11 +71,6 @@
       <artifactId>rocksdbjni</artifactId>
       <optional>true</optional>
     </dependency>
-    <dependency>
-      <groupId>net.java.dev.jna</groupId>
-      <artifactId>jna</artifactId>
-      <optional>true</optional>
-    </dependency>
 
     <dependency>
       <groupId>org.junit.jupiter</groupId>

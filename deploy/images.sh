@@ -84,7 +84,7 @@ use_class_archive "$work/metastore-service"
 java_version=$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$work/jre/release")
 ihop=InitiatingHeapOccupancyPercent
 ((java_version < 27)) || ihop=G1IHOP
-printf '%s\n' "-XX:$ihop=65" -XX:-G1UseAdaptiveIHOP -XX:TrimNativeHeapInterval=60000 >>"$work/metastore-service/jvm.options"
+printf '%s\n' "-XX:$ihop=65" -XX:-G1UseAdaptiveIHOP >>"$work/metastore-service/jvm.options"
 use_class_archive "$work/metastore-operator"
 maven -pl service,operator -am -Pown-java -Dmaven.main.skip -Dquarkus.build.skip \
     "com.google.cloud.tools:jib-maven-plugin:$goal" "-Dimage.program=$work" \

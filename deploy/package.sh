@@ -3,16 +3,16 @@
 #
 # usage: deploy/package.sh [--java HOME] [--output DIRECTORY] [--archives-only | --plain]
 #
-#   metastore-VERSION.tar.gz              runs with any Java, 17 or newer
+#   metastore-VERSION.tar.gz              runs with any Java, 25 or newer
 #   metastore-VERSION-linux-ARCH.tar.gz   has its own Java and needs nothing
 #   metastore_VERSION_ARCH.deb            the same for Debian and Ubuntu, with services for systemd
 #   SHA256SUMS                            their checksums
 #
 #   --java HOME          JDK that the last two get their Java from, 25 or newer; by default
-#                        $JAVA25_HOME or one in /usr/lib/jvm
+#                        $JAVA_HOME, or that of the java on the path
 #   --output DIRECTORY   target/packages by default
 #   --archives-only      leaves out the Debian package, and so does not need dpkg-deb
-#   --plain              makes only the first, and needs neither JDK 25, Linux nor GNU's tools
+#   --plain              makes only the first, and needs neither Linux nor GNU's tools
 #
 # SOURCE_DATE_EPOCH sets the time of all files. By default, it is the time of the last commit.
 set -euo pipefail
@@ -23,7 +23,7 @@ fail() {
 }
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
-java=${JAVA25_HOME:-$(ls -d /usr/lib/jvm/*25* 2>/dev/null | head -n 1 || true)}
+java=${JAVA_HOME:-}
 output=$root/target/packages
 debian=true
 plain=false
@@ -43,9 +43,9 @@ if $plain; then
     jar_tool=$(command -v "${JAVA_HOME:+$JAVA_HOME/bin/}jar") || fail "jar is missing; install a JDK, or set JAVA_HOME"
 else
     [[ $(uname -s) == Linux ]] || fail "the packages with their own Java can only be made on Linux; use --plain"
-    # An older Java cannot use a class archive that was made in another directory.
+    [[ $java ]] || java=$(java -XshowSettings:properties -version 2>&1 | sed -n 's/^ *java.home = //p' || true)
     build=$(sed -n 's/^JAVA_RUNTIME_VERSION="\(.*\)"/\1/p' "$java/release" 2>/dev/null || true)
-    ((${build%%[!0-9]*} + 0 >= 25)) || fail "\"$java\" is not a JDK 25 or newer; see --java and --plain"
+    ((${build%%[!0-9]*} + 0 >= 25)) || fail "\"$java\" is not a JDK 25 or newer; see --java"
     jar_tool=$java/bin/jar
 fi
 if $debian && ! command -v dpkg-deb >/dev/null; then

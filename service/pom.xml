@@ -71,11 +71,6 @@
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java-util</artifactId>
     </dependency>
-    <dependency>
-      <!-- Calls execv. A member loads it only to start again after a repair (docs/adr/0062). -->
-      <groupId>net.java.dev.jna</groupId>
-      <artifactId>jna</artifactId>
-    </dependency>
 
     <!-- Tracing. Members load these only if it is on (docs/adr/0065). -->
     <dependency>
@@ -438,18 +433,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <!-- What ./metastore adds for the Java of the default base. Another base may not know these options. -->
-      <id>default-base</id>
-      <activation>
-        <property>
-          <name>!image.base</name>
-        </property>
-      </activation>
-      <properties>
-        <image.options>@/app/jvm.options,${image.marking},-XX:TrimNativeHeapInterval=60000,-XX:-G1UsePreventiveGC</image.options>
-      </properties>
     </profile>
     <profile>
       <!-- Benchmarks in the place of the tests; src/test/README.md has the commands. -->

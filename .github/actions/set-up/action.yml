@@ -7,25 +7,21 @@ runs:
       run: |
         git config --global --add safe.directory "$GITHUB_WORKSPACE"
         apt-get -qq update
-        apt-get -qq install -y --no-install-recommends iproute2 procps python3-venv
+        apt-get -qq install -y --no-install-recommends iproute2 procps
     - uses: actions/setup-java@v5
       with:
         distribution: temurin
         java-version: 25
-    - shell: bash
-      run: echo "JAVA25_HOME=$JAVA_HOME" >>"$GITHUB_ENV"
-    # The last one becomes the default.
-    - uses: actions/setup-java@v5
+    - uses: actions/setup-python@v6
       with:
-        distribution: temurin
-        java-version: 17
+        python-version-file: .python-version
     - uses: actions/setup-go@v6
       with:
-        go-version: "1.26"
+        go-version: "1.27"
         cache-dependency-path: src/test/**/go.sum
     - uses: actions/setup-node@v6
       with:
-        node-version: 20
+        node-version: 26
     - uses: mamba-org/setup-micromamba@v2
       with:
         init-shell: none

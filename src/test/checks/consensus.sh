@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Simulates clusters with the real consensus code (src/test/README.md). Needs Java 25, and the compiled tests.
+# Simulates clusters with the real consensus code (src/test/README.md). Needs the compiled tests.
 #
 # usage: consensus.sh [FIRST_SEED [COUNT]]     whole numbers; without them, the fixed seeds
 #
@@ -17,7 +17,6 @@ help() { sed -n '2,8s/^# \?//p' src/test/checks/consensus.sh; echo "            
 [[ $* =~ ^([0-9]{1,18}( [1-9][0-9]{0,6})?)?$ && ${TIMES:-1} =~ ^[1-9][0-9]{0,6}$ && "  $workarounds " == *" ${WITHOUT:-} "* ]] ||
   { help >&2; exit 2; }
 
-java25=$(java_25)
 [[ -f service/target/test.cp ]] || { echo "nothing is built yet: ./mvnw verify -DskipTests" >&2; exit 1; }
 memory=/dev/shm
 [[ -w $memory ]] || memory=${TMPDIR:-/tmp}
@@ -41,7 +40,7 @@ speed=(-Xms1g -XX:TieredStopAtLevel=1)
 
 # Pools follow the processors, so their number is the same on each machine. Libraries recycle no objects, because the garbage
 # collector would decide which.
-"$java25/bin/java" "-javaagent:$work/agent.jar=${WITHOUT:-}" "-Xbootclasspath/a:$work/boot" \
+"${JAVA_HOME:+$JAVA_HOME/bin/}java" "-javaagent:$work/agent.jar=${WITHOUT:-}" "-Xbootclasspath/a:$work/boot" \
   --add-opens java.base/java.lang=ALL-UNNAMED --add-opens java.base/jdk.internal.vm=ALL-UNNAMED \
   --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
   -XX:ActiveProcessorCount=2 "-Xmx$heap" "${speed[@]}" -XX:+UseSerialGC -XX:ReservedCodeCacheSize=256m \

@@ -2,9 +2,9 @@
 # Checks that the commands can use their class archives, and that a member's JVM fully optimizes the methods that
 # requests use most: those of the cipher even before the first request.
 #
-#   optimized.sh LAUNCHER     of a package with its own Java, or ./metastore with a Java 25 in JAVA_HOME
+#   optimized.sh LAUNCHER     of a package with its own Java, or ./metastore
 #
-# A class archive of Java 25 also contains how far each method was optimized when the archive was made. A wrong one made
+# A class archive also contains how far each method was optimized when the archive was made. A wrong one made
 # members 40 % slower for as long as they ran.
 set -euo pipefail
 

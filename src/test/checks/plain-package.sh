@@ -13,7 +13,7 @@ for tool in cp date dirname find grep gzip head ls mkdir mktemp mv readlink rm s
 done
 for tool in bash git jar java shasum; do ln -s "$(PATH=${JAVA_HOME:-/usr}/bin:$PATH command -v $tool)" "$work/bin"; done
 ln -s "$(command -v bsdtar)" "$work/bin/tar"
-PATH=$work/bin JAVA25_HOME=/nonexistent "$root/deploy/package.sh" --plain --output "$work/packages"
+PATH=$work/bin "$root/deploy/package.sh" --plain --output "$work/packages"
 
 cd "$work/packages"
 name=metastore-$("$root/deploy/version.sh")

@@ -6,7 +6,7 @@
 #   --picture   writes docs/using/console.png anew
 #   name        only the files that begin so, such as keys or cluster
 #
-# Needs Node.js 20, Python, curl and Chromium. Prefers the variant without windows, which takes half of the time. Installs it with apt
+# Needs Node.js 26, Python, curl and Chromium. Prefers the variant without windows, which takes half of the time. Installs it with apt
 # if there is none and the user is root.
 set -euo pipefail
 cd "$(dirname "$0")"

@@ -5,7 +5,7 @@
 #
 #   tools      pause, etcdctl, and the clients that record acknowledged writes
 #   maven      members and operator, as Maven builds them with the Java of the base
-#   packaged   the same as deploy/images.sh builds them, with a class archive; needs a JDK 25
+#   packaged   the same as deploy/images.sh builds them, with a class archive
 #   release    members and operator of the last release
 #
 # METASTORE_ETCDCTL names etcdctl.

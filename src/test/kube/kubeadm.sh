@@ -3,7 +3,7 @@
 #
 # usage: kubeadm.sh [STEP...]     all steps of kubeadm/run.py by default
 #
-# Needs what operator-acceptance.sh needs, a JDK 25, micromamba and systemd-nspawn. With METASTORE_LAB=DIRECTORY, the packages
+# Needs what operator-acceptance.sh needs, micromamba and systemd-nspawn. With METASTORE_LAB=DIRECTORY, the packages
 # and images stay there for the next run.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)

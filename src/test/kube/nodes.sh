@@ -3,7 +3,7 @@
 #
 # usage: nodes.sh [--list] [--shared NAME] [CASE...]     all cases by default
 #
-# Needs what operator-acceptance.sh needs, a JDK 25, the history of the repository, and Helm 4 or micromamba.
+# Needs what operator-acceptance.sh needs, the history of the repository, and Helm 4 or micromamba.
 # With METASTORE_LAB=DIRECTORY, the lab stays up for the next run.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)

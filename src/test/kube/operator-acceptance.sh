@@ -4,7 +4,7 @@
 #
 # usage: operator-acceptance.sh [PAGE.md]
 #
-# Needs root, Go, Python 3.11, openssl, curl and binutils; Debian's packages of the container runtime
+# Needs root, Go, Python, openssl, curl and binutils; Debian's packages of the container runtime
 # are installed when they are missing, and so is Kubernetes. Takes 15 minutes.
 # The logs of a failed run stay in the directory that is named.
 set -euo pipefail

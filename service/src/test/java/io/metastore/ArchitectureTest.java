@@ -33,7 +33,6 @@ import io.vertx.ext.web.Route;
 
 /** The rules of docs/developing/ARCHITECTURE.md that the POMs of the modules cannot enforce. */
 @AnalyzeClasses(packages = "io.metastore", importOptions = DoNotIncludeTests.class)
-@ArchTag("any-java")
 @ArchTag("slow")
 final class ArchitectureTest {
     @ArchTest

@@ -21,7 +21,6 @@ import java.util.TreeSet;
 
 /** The structure of the commands, and their class path. */
 @AnalyzeClasses(packages = "io.metastore", importOptions = DoNotIncludeTests.class)
-@ArchTag("any-java")
 @ArchTag("slow")
 final class ArchitectureTest {
     @ArchTest

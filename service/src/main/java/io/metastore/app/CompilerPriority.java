@@ -30,10 +30,9 @@ final class CompilerPriority {
         try (var threads = Files.newDirectoryStream(THREADS, CompilerPriority::isCompiler)) {
             for (Path thread : threads) {
                 int id = Integer.parseInt(thread.getFileName().toString());
-                SystemLibrary.function("setpriority")
-                        .invokeInt(new Object[] {PRIO_PROCESS, id, NICENESS});
+                SystemLibrary.call("setpriority", PRIO_PROCESS, id, NICENESS);
             }
-        } catch (IOException | RuntimeException | LinkageError e) {
+        } catch (IOException | RuntimeException e) {
             LOG.debugf("the compiler keeps its priority: %s", e);
         }
     }

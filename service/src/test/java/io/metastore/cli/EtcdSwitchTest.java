@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A switch from etcd, while things go wrong. {@code --from} names only its first member. */
-@Tag("any-java")
 @Tag("real-time")
 final class EtcdSwitchTest {
     @TempDir private Path directory;

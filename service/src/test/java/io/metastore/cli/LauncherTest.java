@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisabledOnOs(OS.WINDOWS)
 @Tag("slow")
 class LauncherTest {
-    private static final String BUILD = "17.0.15+6";
+    private static final String BUILD = "25.0.3+9-LTS";
 
     @TempDir private Path root;
     private Path app;
@@ -98,45 +98,29 @@ class LauncherTest {
 
     @Test
     void one_jvm_is_started_and_given_the_archive_that_it_has_made() throws Exception {
-        archiveOf(BUILD, "metastore.jsa");
-        String archive = "-XX:SharedArchiveFile=" + app.toRealPath().resolve("metastore.jsa ");
+        archiveOf(BUILD, "metastore.aot");
+        String archive = "-XX:AOTCache=" + app.toRealPath().resolve("metastore.aot ");
         assertThat(calls("server", "--name", "a b")).hasSize(1);
         assertThat(calls("check")).hasSize(2).allMatch(call -> call.contains(archive));
         assertThat(said).isEmpty();
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "17+35, false, true",
-        "17.0.8.1+1, false, true",
-        "17.0.9+9, true, true",
-        "17.0.15+6, true, true",
-        "19.0.2+7, false, true",
-        "20.0.2+9, false, false",
-        "21+35-LTS, false, false",
-        "21.0.1+12-LTS, true, false",
-        "25+36, true, false"
-    })
-    void each_java_gets_only_options_that_it_knows(String build, boolean trims, boolean early)
-            throws Exception {
-        release(build);
-        archiveOf(build, build.startsWith("25") ? "metastore.aot" : "metastore.jsa");
+    @Test
+    void unused_memory_is_given_back_and_no_option_is_ignored() throws Exception {
+        archiveOf(BUILD, "metastore.aot");
+        String options = Files.readString(Path.of("src/main/jvm/jvm.options"));
         calls("server");
 
         List<String> calls = calls("backup", "run", "there");
 
-        assertThat(calls).hasSize(2).allMatch(call -> call.contains("TrimNativeHeap") == trims);
-        assertThat(calls.get(0).contains("G1UsePreventiveGC")).isEqualTo(early);
-        assertThat(calls)
-                .allMatch(
-                        call -> call.contains("-XX:-AOTAdapterCaching") == build.startsWith("25"));
-        assertThat(calls + Files.readString(Path.of("src/main/jvm/jvm.options")))
-                .doesNotContain("IgnoreUnrecognized");
+        assertThat(List.of(options, calls.get(1))).allMatch(all -> all.contains("TrimNativeHeap"));
+        assertThat(calls).hasSize(2).allMatch(call -> call.contains("-XX:-AOTAdapterCaching"));
+        assertThat(calls + options).doesNotContain("IgnoreUnrecognized");
     }
 
     @ParameterizedTest
     @CsvSource({
-        "17.0.15+6, InitiatingHeapOccupancyPercent, G1IHOP",
+        "25.0.3+9-LTS, InitiatingHeapOccupancyPercent, G1IHOP",
         "26.0.1+8, InitiatingHeapOccupancyPercent, G1IHOP",
         "27+35, G1IHOP, InitiatingHeapOccupancyPercent",
         "29-ea+3, G1IHOP, InitiatingHeapOccupancyPercent"
@@ -151,7 +135,7 @@ class LauncherTest {
 
         assertThat(calls).hasSize(2).noneMatch(call -> call.contains(otherName));
         assertThat(calls.get(0)).contains("-XX:" + name + "=65 -XX:-G1UseAdaptiveIHOP");
-        assertThat(calls.get(1)).contains("-XX:" + name + "=10 -XX:-G1UseAdaptiveIHOP");
+        assertThat(calls.get(1)).containsSubsequence("=65 -XX:-G1UseAdaptiveIHOP", "-XX:" + name + "=10 ");
         assertThat(Files.readString(Path.of("src/main/jvm/jvm.options")))
                 .doesNotContain(name, otherName);
     }
@@ -236,13 +220,13 @@ class LauncherTest {
 
     @Test
     void a_member_on_another_java_has_an_archive_made_first() throws Exception {
-        archiveOf("17.0.14+7", "metastore.jsa");
+        archiveOf("25.0.2+10", "metastore.aot");
         assertThat(calls("server"))
                 .satisfiesExactly(
                         making ->
                                 assertThat(making)
                                         .contains("io.metastore.cli.archive.ClassArchive"),
-                        member -> assertThat(member).doesNotContain("SharedArchiveFile"));
+                        member -> assertThat(member).doesNotContain("AOTCache"));
         assertThat(said).contains("creating a class archive for Java " + BUILD);
     }
 
@@ -282,37 +266,34 @@ class LauncherTest {
     /** The JVM compares the paths and would quietly do without. */
     @Test
     void a_program_that_was_moved_has_an_archive_made_first() throws Exception {
-        archiveOf(BUILD, Path.of("/before"), "metastore.jsa");
+        archiveOf(BUILD, Path.of("/before"), "metastore.aot");
         assertThat(calls("server")).hasSize(2);
         assertThat(said).contains("creating a class archive");
     }
 
     @Test
     void an_archive_that_could_not_be_made_is_tried_again_after_a_day() throws Exception {
-        packageOf(BUILD, "metastore.jsa", Instant.now());
+        packageOf(BUILD, "metastore.aot", Instant.now());
         assertThat(calls("server")).hasSize(1);
 
-        packageOf(BUILD, "metastore.jsa", Instant.now().minus(2, ChronoUnit.DAYS));
+        packageOf(BUILD, "metastore.aot", Instant.now().minus(2, ChronoUnit.DAYS));
         assertThat(calls("server")).hasSize(3).element(1).asString().contains("ClassArchive");
     }
 
     @Test
     void a_tool_on_another_java_starts_at_once() throws Exception {
-        archiveOf("17.0.14+7", "metastore.jsa");
-        assertThat(calls("version")).singleElement().asString().doesNotContain("SharedArchiveFile");
+        archiveOf("25.0.2+10", "metastore.aot");
+        assertThat(calls("version")).singleElement().asString().doesNotContain("AOTCache");
         assertThat(said).isEmpty();
     }
 
-    @ParameterizedTest
-    @CsvSource({"25.0.3+9-LTS, aot", "17.0.15+6, jsa"})
-    void most_commands_have_fewer_libraries_and_their_own_archive(String build, String ending)
-            throws Exception {
-        release(build);
+    @Test
+    void most_commands_have_fewer_libraries_and_their_own_archive() throws Exception {
         Files.createFile(app.resolve("tools.jar"));
-        archiveOf(build, "metastore." + ending);
-        Files.createFile(app.resolve("metastore.tools." + ending));
+        archiveOf(BUILD, "metastore.aot");
+        Files.createFile(app.resolve("metastore.tools.aot"));
 
-        String whole = "/metastore." + ending + " .*/quarkus-run.jar ";
+        String whole = "/metastore.aot .*/quarkus-run.jar ";
         assertThat(calls("server")).last().asString().containsPattern(whole);
         assertThat(calls("help", "server")).last().asString().containsPattern(whole);
         assertThat(calls("--hex", "--help")).last().asString().containsPattern(whole);
@@ -320,7 +301,7 @@ class LauncherTest {
         assertThat(calls("--endpoints=a", "get", "a"))
                 .last()
                 .asString()
-                .containsPattern("/metastore.tools." + ending + " .*/tools.jar ");
+                .containsPattern("/metastore.tools.aot .*/tools.jar ");
     }
 
     @Test
@@ -345,24 +326,24 @@ class LauncherTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void an_archive_is_not_used_after_a_library_has_changed(boolean anywhere) throws Exception {
-        archiveOf(BUILD, "metastore.jsa");
+        archiveOf(BUILD, "metastore.aot");
         Instant made = Instant.now().minusSeconds(60);
         if (anywhere) {
-            packageOf(BUILD, "metastore.jsa", made);
+            packageOf(BUILD, "metastore.aot", made);
         }
-        assertThat(calls("version")).last().asString().contains("SharedArchiveFile");
+        assertThat(calls("version")).last().asString().contains("AOTCache");
 
         // An archive for another Java comes with this file.
         Files.createFile(app.resolve("tools.jar"));
         Files.setLastModifiedTime(app.resolve("tools.jar"), FileTime.from(made));
-        assertThat(calls("version")).last().asString().contains("SharedArchiveFile");
+        assertThat(calls("version")).last().asString().contains("AOTCache");
 
         Path library = Files.createDirectories(app.resolve("lib/main")).resolve("a.jar");
         Files.createFile(library);
         // Often, a new library has been built long before it is installed.
         Files.setLastModifiedTime(library, FileTime.from(made.minusSeconds(60)));
 
-        assertThat(calls("version")).last().asString().doesNotContain("SharedArchiveFile");
+        assertThat(calls("version")).last().asString().doesNotContain("AOTCache");
         assertThat(calls("server")).anyMatch(call -> call.contains("ClassArchive"));
     }
 
@@ -372,15 +353,15 @@ class LauncherTest {
         javaHome = Path.of("/nonexistent");
         assertThat(calls("server")).isEmpty();
         assertThat(said)
-                .contains("no Java found at \"/nonexistent/bin/java\"; install a JDK, 17 or newer")
+                .contains("no Java found at \"/nonexistent/bin/java\"; install a JDK, 25 or newer")
                 .contains("metastore-VERSION-linux-ARCH.tar.gz, contains its own Java");
     }
 
     @Test
     void an_old_java_is_refused_by_name() throws Exception {
-        release("11.0.2+9");
+        release("21.0.2+9");
         assertThat(calls("server")).isEmpty();
-        assertThat(said).contains("is Java 11.0.2+9; 17 or newer is required");
+        assertThat(said).contains("is Java 21.0.2+9; 25 or newer is required");
     }
 
     /**
@@ -388,7 +369,7 @@ class LauncherTest {
      */
     @Test
     void only_for_a_member_the_messages_of_the_system_are_not_translated() throws Exception {
-        archiveOf(BUILD, "metastore.jsa");
+        archiveOf(BUILD, "metastore.aot");
         Files.writeString(javaHome.resolve("bin/java"), "#!/bin/sh\nprintf %s \"$LANGUAGE\"\n");
         calls("server");
         assertThat(said).isEqualTo("C");

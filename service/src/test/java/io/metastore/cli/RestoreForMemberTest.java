@@ -37,7 +37,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A restore fits the settings and the old directories of its member, and says how to go on. */
-@Tag("any-java")
 @Tag("slow")
 class RestoreForMemberTest {
     private static final String CLUSTER = "m1=http://127.0.0.1:1,m2=http://127.0.0.1:2";

@@ -24,7 +24,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("any-java")
 @Tag("slow")
 class SnapshotRestoreTest {
     @TempDir private Path directory;

@@ -56,7 +56,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands of a standby, with real members. */
-@Tag("any-java")
 @Tag("real-time")
 final class StandbyTest {
     @TempDir private Path directory;

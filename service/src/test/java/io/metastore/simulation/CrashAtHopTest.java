@@ -16,7 +16,6 @@ import org.junit.jupiter.api.TestInfo;
  * A member crashes after every hop there is, as leader, as follower and while it catches up. Each
  * seed stands for a hop. With a fixed seed, one such crash after it is enough.
  */
-@Tag("any-java")
 @Tag("slow")
 class CrashAtHopTest {
     private static final int HOPS = Hops.ALL.size();

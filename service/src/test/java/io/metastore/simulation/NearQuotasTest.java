@@ -36,7 +36,6 @@ import org.junit.jupiter.api.TestInfo;
  * compacts, again and again. Another is a standby that gets each compaction late. The cluster has
  * just the room for these two, and also holds the copy of a killed restore.
  */
-@Tag("any-java")
 class NearQuotasTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("k");
 

@@ -11,7 +11,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The simulation finds what it is there for. */
-@Tag("any-java")
 class PlantedBugsTest {
     private static final int SEEDS_MAX = 200;
 

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
 /** Many lives of a cluster, each from a seed. A failure tells the last steps. */
-@Tag("any-java")
 class SimulationTest {
     /**
      * A cluster that gets less done has hardly lived. Faults may do that to one life in a hundred,

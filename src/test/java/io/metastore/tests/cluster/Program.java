@@ -10,7 +10,6 @@ import java.util.List;
 
 /** The packaged MetaStore program, run with the same Java as the tests. */
 public final class Program {
-    private static final int FIRST_WITH_AOT_CACHES = 25;
 
     private Program() {}
 
@@ -68,16 +67,13 @@ public final class Program {
 
     /** The class archive from the build. It halves the CPU time of a start. */
     private static List<String> archive(Path program) {
-        boolean aot = Runtime.version().feature() >= FIRST_WITH_AOT_CACHES;
-        Path archive = program.resolveSibling(aot ? "metastore.aot" : "metastore.jsa");
+        Path archive = program.resolveSibling("metastore.aot");
         if (!isUsable(archive, program)) {
             return List.of();
         }
         // If the program has changed since, the JVM ignores the archive. It must not print a
         // warning, because some tests check the whole output of a tool.
-        return aot
-                ? List.of("-XX:AOTCache=" + archive, "-Xlog:aot*=off")
-                : List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:cds*=off");
+        return List.of("-XX:AOTCache=" + archive, "-Xlog:aot*=off");
     }
 
     /** The archive only works with this Java version and the program next to it. */

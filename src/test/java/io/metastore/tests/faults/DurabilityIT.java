@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
  * {@code -De2e.seed=S} repeats a run.
  */
 @OnCluster(storages = {Storage.MEMORY, Storage.MIXED})
-@Tag("java-25")
 @Tag("tenant-long")
 @Tag("real-time")
 @Tag("seeded")

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 
 /** The JSON gateway. */
 @OnCluster
-@Tag("java-25")
 @Tag("tenant")
 final class GatewayIT {
     private final Cluster cluster;

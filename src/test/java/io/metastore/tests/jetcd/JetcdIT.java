@@ -39,7 +39,6 @@ import org.junit.jupiter.api.Test;
 
 /** jetcd with all members as its endpoints. */
 @OnCluster
-@Tag("java-25")
 @Tag("tenant")
 final class JetcdIT {
     private static final Duration MAX = Duration.ofSeconds(60);

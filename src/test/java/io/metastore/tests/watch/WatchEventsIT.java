@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
 
 /** Live and replayed events, with and without filters and previous values. */
 @OnCluster
-@Tag("java-25")
 @Tag("tenant")
 final class WatchEventsIT {
     private final Client client;

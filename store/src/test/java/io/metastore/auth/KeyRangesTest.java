@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 
-@Tag("any-java")
 class KeyRangesTest {
     /** All keys of up to three letters, which is more than any bound below can tell apart. */
     private static final List<ByteString> KEYS = keys("", 3);

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
-@Tag("any-java")
 @Tag("slow")
 final class BoltDamageTest {
     private static final int PAGE = BoltWriter.PAGE_BYTES;

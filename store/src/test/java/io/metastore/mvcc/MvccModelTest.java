@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /** Random work on the store and on {@link HistoryModel}; every answer must be the same. */
-@Tag("any-java")
 final class MvccModelTest {
     private static final int SEEDS = 200;
     private static final int STEPS = 120;

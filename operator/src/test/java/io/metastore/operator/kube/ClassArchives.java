@@ -28,8 +28,8 @@ final class ClassArchives {
                                 // Otherwise each start copies the archive to another address.
                                 "-XX:+UnlockDiagnosticVMOptions",
                                 "-XX:ArchiveRelocationMode=0",
-                                "-XX:SharedArchiveFile=" + archive,
-                                "-Xlog:cds*=off"),
+                                (archive.toString().endsWith(".aot") ? "-XX:AOTCache=" : "-XX:SharedArchiveFile=") + archive,
+                                "-Xlog:cds*=off,aot*=off"),
                         Stream.of(options))
                 .toList();
     }
@@ -40,7 +40,7 @@ final class ClassArchives {
 
     /** The archive that the build has made for members. */
     static Path ofMember(Path jar) {
-        return jar.resolveSibling("metastore.jsa");
+        return jar.resolveSibling("metastore.aot");
     }
 
     /** Records the classes of a start that ends because there is no API server. */

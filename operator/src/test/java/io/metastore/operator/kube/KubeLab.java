@@ -92,6 +92,8 @@ final class KubeLab implements AutoCloseable {
         Path jar = program.toAbsolutePath().normalize();
         return ClassArchives.command(
                 ClassArchives.ofMember(jar),
+                "--add-opens=java.base/java.nio=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
                 "-Xmx192m",
                 "-Djdk.net.hosts.file=HOSTS",
                 "-jar",

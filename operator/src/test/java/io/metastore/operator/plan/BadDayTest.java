@@ -17,7 +17,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * dies before and within its steps. Unlike in {@link ConvergenceTest}, faults may take the majority
  * away. The checks go by the model's own state, not by the planner's view.
  */
-@Tag("any-java")
 final class BadDayTest {
     private static final int EVENTS = 16;
     private static final int ROUNDS_MAX = 800;

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /** The planner on a simulated cluster, with faults and crashes between any two steps. */
-@Tag("any-java")
 final class ConvergenceTest {
     private static final int ROUNDS_MAX = 600;
     private static final int EVENTS = 12;

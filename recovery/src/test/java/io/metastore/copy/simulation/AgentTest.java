@@ -34,7 +34,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The agent in virtual time, with one fault in each test. */
-@Tag("any-java")
 @Tag("slow")
 class AgentTest {
     @TempDir private Path directory;

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
  * The real agent, follower and restore after accidents. {@code -Dcareless.seeds=N} sets the number
  * of lives.
  */
-@Tag("any-java")
 @Tag("careless-copies")
 @Tag("slow")
 class CarelessLifeTest {

@@ -21,7 +21,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The follower in virtual time, with one fault in each test. */
-@Tag("any-java")
 @Tag("slow")
 class FollowerTest {
     @TempDir private Path directory;

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
  * of a life, {@code -Dlives.seeds=N} their number, and {@code -Dlives.verbose=true} prints what
  * happens.
  */
-@Tag("any-java")
 @Tag("lives")
 @Tag("slow")
 class LifeTest {

@@ -33,7 +33,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * The real move in virtual time, with users. {@link Pool} checks that there are never two writers.
  */
-@Tag("any-java")
 @Tag("slow")
 class MoveTest {
     /** More requests than an undisturbed move makes. */

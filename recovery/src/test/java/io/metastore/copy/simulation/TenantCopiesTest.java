@@ -33,7 +33,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The agent and the follower of a cluster with tenants, in virtual time. */
-@Tag("any-java")
 @Tag("slow")
 class TenantCopiesTest {
     @TempDir private Path directory;

@@ -26,10 +26,9 @@ public final class ReloadSignal {
      */
     public static boolean reclaim() {
         try {
-            SystemLibrary.function("signal")
-                    .invokePointer(new Object[] {SIGHUP, SystemLibrary.function("getpid")});
+            SystemLibrary.call("signal", SIGHUP, SystemLibrary.function("getpid"));
             return handle();
-        } catch (RuntimeException | LinkageError e) {
+        } catch (RuntimeException e) {
             return false;
         }
     }

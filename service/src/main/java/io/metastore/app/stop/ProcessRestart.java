@@ -1,8 +1,8 @@
 package io.metastore.app.stop;
 
-import com.sun.jna.Function;
-import com.sun.jna.Native;
-import com.sun.jna.StringArray;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import io.metastore.disk.library.SystemLibrary;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -25,31 +25,35 @@ public final class ProcessRestart {
 
     /** Does not return if it succeeds. Otherwise it returns the reason. */
     public static String inPlace() {
-        try {
-            Function execv = SystemLibrary.function("execv");
+        try (Arena arena = Arena.ofConfined()) {
             String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-            StringArray arguments = arguments();
-            closeFilesOnExec(SystemLibrary.function("fcntl"));
-            execv.invokeInt(new Object[] {java, arguments});
-            return "execv of %s failed with error %d".formatted(java, Native.getLastError());
-        } catch (IOException | RuntimeException | LinkageError e) {
+            MemorySegment arguments = arguments(arena);
+            closeFilesOnExec();
+            int error = SystemLibrary.call("execv", arena.allocateFrom(java), arguments);
+            return "execv of %s failed with error %d".formatted(java, error);
+        } catch (IOException | RuntimeException e) {
             return e.toString();
         }
     }
 
-    /** In an encoding that keeps every byte. */
-    private static StringArray arguments() throws IOException {
+    /** In an encoding that keeps every byte. A null pointer ends them. */
+    private static MemorySegment arguments(Arena arena) throws IOException {
         String line = Files.readString(SELF.resolve("cmdline"), StandardCharsets.ISO_8859_1);
         String[] words = line.substring(0, line.length() - 1).split("\0", -1);
-        return new StringArray(words, StandardCharsets.ISO_8859_1.name());
+        MemorySegment pointers = arena.allocate(ValueLayout.ADDRESS, words.length + 1L);
+        for (int i = 0; i < words.length; i++) {
+            MemorySegment word = arena.allocateFrom(words[i], StandardCharsets.ISO_8859_1);
+            pointers.setAtIndex(ValueLayout.ADDRESS, i, word);
+        }
+        return pointers;
     }
 
     /** Java leaves them open, with their locks and ports. */
-    private static void closeFilesOnExec(Function fcntl) throws IOException {
+    private static void closeFilesOnExec() throws IOException {
         try (Stream<Path> open = Files.list(SELF.resolve("fd"))) {
             open.map(file -> Integer.valueOf(file.getFileName().toString()))
                     .filter(number -> number > STANDARD_ERROR)
-                    .forEach(number -> fcntl.invokeInt(new Object[] {number, F_SETFD, FD_CLOEXEC}));
+                    .forEach(number -> SystemLibrary.call("fcntl", number, F_SETFD, FD_CLOEXEC));
         }
     }
 }

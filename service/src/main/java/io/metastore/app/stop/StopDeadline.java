@@ -58,8 +58,7 @@ public final class StopDeadline {
         var unused =
                 CompletableFuture.runAsync(
                         () ->
-                                SystemLibrary.function("_exit")
-                                        .invokeVoid(new Object[] {MemberExitCodes.FAILURE}),
+                                SystemLibrary.call("_exit", MemberExitCodes.FAILURE),
                         task -> new Thread(task, "metastore-exit").start());
         sleep(EXIT_MILLIS_MAX);
         Runtime.getRuntime().halt(MemberExitCodes.FAILURE);

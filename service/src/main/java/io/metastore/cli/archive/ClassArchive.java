@@ -10,9 +10,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /**
- * Creates the class archives for the current JVM, next to the program: {@code metastore.jsa} for
- * members and {@code metastore.tools.jsa} for other commands, with the ending {@code aot} from Java
- * 25 on. The arguments are JVM options, which must be the same as for members. Started from the
+ * Creates the class archives for the current JVM, next to the program: {@code metastore.aot} for
+ * members and {@code metastore.tools.aot} for other commands. The arguments are JVM options, which must be the same as for members. Started from the
  * program's own class path:
  *
  * <pre>java -cp quarkus-run.jar io.metastore.cli.archive.ClassArchive [option...]</pre>
@@ -59,8 +58,8 @@ public final class ClassArchive {
 
     private static void make(Path jar, Path directory, List<String> options)
             throws IOException, InterruptedException {
-        Path archive = directory.resolve("metastore." + TrainingProcess.ENDING);
-        Path tools = directory.resolve("metastore.tools." + TrainingProcess.ENDING);
+        Path archive = directory.resolve("metastore.aot");
+        Path tools = directory.resolve("metastore.tools.aot");
         Path maker = directory.resolve(archive.getFileName() + ".java");
         try (var interrupted = new ExitHook(() -> forget(maker, archive, tools))) {
             // This file tells the launcher which Java version and path the archive is for. It is
@@ -88,7 +87,7 @@ public final class ClassArchive {
     private static void deleteUnfinished(Path archive) throws IOException {
         Path unfinished = unfinished(archive);
         Files.deleteIfExists(unfinished);
-        // Java 25 writes the cache in two steps, with this file in between.
+        // Java writes the cache in two steps, with this file in between.
         Files.deleteIfExists(unfinished.resolveSibling(unfinished.getFileName() + ".config"));
     }
 

@@ -19,12 +19,6 @@ final class TrainingProcess {
 
     private static final int LINES_SHOWN = 30;
 
-    /** From Java 25 on, the class archive is an ahead-of-time cache. */
-    private static final boolean AOT = Runtime.version().feature() >= 25;
-
-    /** How the names of class archives end. */
-    static final String ENDING = AOT ? "aot" : "jsa";
-
     /**
      * A cache also has profiles, and tells how far each method was optimized. With half of the
      * usual thresholds, the methods of requests get to the last level in half of the time.
@@ -38,19 +32,14 @@ final class TrainingProcess {
 
     private static final int PROFILED_WRITES = 8000;
 
-    /** Enough to load the classes. */
-    private static final int LOADING_WRITES = 60;
-
     private TrainingProcess() {}
 
     /** The first words of a command that runs the current Java and writes a class archive. */
     static List<String> recording(Path archive) {
         List<String> command = java();
-        if (AOT) {
-            // Machine code in the cache would crash an older processor (JDK-8350209).
-            command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching"));
-        }
-        command.add((AOT ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=") + archive);
+        // Machine code in the cache would crash an older processor (JDK-8350209).
+        command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching"));
+        command.add("-XX:AOTCacheOutput=" + archive);
         return command;
     }
 
@@ -60,9 +49,7 @@ final class TrainingProcess {
         command.add("-XX:TieredStopAtLevel=1");
         // Warnings about hundreds of classes that cannot be archived would hide real errors.
         command.add("-Xlog:disable");
-        if (Runtime.version().feature() >= 24) {
-            command.add("--sun-misc-unsafe-memory-access=allow");
-        }
+        command.add("--sun-misc-unsafe-memory-access=allow");
         return command;
     }
 
@@ -82,24 +69,19 @@ final class TrainingProcess {
         member.issueCertificate();
         List<String> command = recording(archive);
         command.addAll(1, options);
-        if (AOT) {
-            command.addAll(PROFILING);
-        }
+        command.addAll(PROFILING);
         command.addAll(List.of("-jar", jar.toString()));
         command.addAll(member.command(partner));
         List<String> beside = java();
-        if (AOT) {
-            // The cipher needs the optimizing compiler, which then gets only idle time.
-            beside.addAll(
-                    List.of("-XX:TieredStopAtLevel=4", "-Dio.metastore.compiler.niceness=19"));
-        }
+        // The cipher needs the optimizing compiler, which then gets only idle time.
+        beside.addAll(List.of("-XX:TieredStopAtLevel=4", "-Dio.metastore.compiler.niceness=19"));
         beside.addAll(List.of("-XX:+UseSerialGC", "-jar", jar.toString()));
         beside.addAll(partner.command(member));
         try (var interrupted = new ExitHook(() -> end(directory))) {
             Process process = member.builder(command).start();
             Process other = partner.builder(beside).start();
             new TrainingRequests(member, partner, () -> process.isAlive() && other.isAlive())
-                    .send(tools, AOT ? PROFILED_WRITES : LOADING_WRITES);
+                    .send(tools, PROFILED_WRITES);
             process.destroy();
             if (!process.waitFor(MINUTES_MAX, TimeUnit.MINUTES)) {
                 throw new TrainingFailure("the member did not end");
@@ -117,7 +99,7 @@ final class TrainingProcess {
     }
 
     /**
-     * Kills the member and the commands, and also the child JVM that Java 25 starts to write the
+     * Kills the member and the commands, and also the child JVM that Java starts to write the
      * cache.
      */
     static void killAll() {

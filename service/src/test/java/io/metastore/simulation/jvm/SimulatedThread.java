@@ -73,7 +73,7 @@ public final class SimulatedThread {
             return MethodHandles.lookup().unreflect(method);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(
-                    "this needs Java 25; use src/test/checks/consensus.sh", e);
+                    "this needs the options of src/test/checks/consensus.sh", e);
         }
     }
 

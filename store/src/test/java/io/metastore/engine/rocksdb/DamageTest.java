@@ -23,7 +23,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A damaged file is reported with its name, or does no harm; wrong rows are never read. */
-@Tag("any-java")
 @Tag("slow")
 class DamageTest {
     private static final String DATABASE = "generation-2";

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 
-@Tag("any-java")
 @Tag("slow")
 final class StoreHasherTest {
     private final StoreFixture fixture = new StoreFixture();

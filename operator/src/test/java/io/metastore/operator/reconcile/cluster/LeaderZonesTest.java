@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The zones of nodes become the priorities of members. */
-@Tag("any-java")
 final class LeaderZonesTest extends ReconcilerFixture {
     @BeforeEach
     void place() {

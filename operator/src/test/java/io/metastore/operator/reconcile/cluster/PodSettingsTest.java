@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which changes of a specification reach the members without a restart. */
-@Tag("any-java")
 final class PodSettingsTest extends ReconcilerFixture {
     private List<String> before = List.of();
 

@@ -8,7 +8,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the operator does and says about members that repair themselves. */
-@Tag("any-java")
 final class RepairsTest extends ReconcilerFixture {
 
     @Test

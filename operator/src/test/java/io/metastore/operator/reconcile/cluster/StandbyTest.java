@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A standby follows, and is promoted only as often as the user asks for it. */
-@Tag("any-java")
 final class StandbyTest extends ReconcilerFixture {
     private static final String FROM = "http://primary:2379";
 

@@ -31,7 +31,7 @@ final class ApplicationTest {
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                     "-XX:TieredStopAtLevel=1",
                     "-XX:+UseSerialGC",
-                    "-XX:SharedArchiveFile=" + JAR.resolveSibling("metastore.jsa"),
+                    "--sun-misc-unsafe-memory-access=allow",
                     "-Xmx256m",
                     "-jar",
                     JAR.toString());
