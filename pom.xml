@@ -41,6 +41,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- For tiers that run after the unit tests have passed. -->
     <skipUnitTests>false</skipUnitTests>
+    <skipTests>false</skipTests>
 
     <!-- How much a build tests; the profile full has the other amounts. The seed chooses what is
          random, the same in each build, so that a failure is due to the change: 7 kills engines at
@@ -63,14 +64,13 @@
     <e2e.storage>gate</e2e.storage>
 
     <quarkus.version>3.33.2</quarkus.version>
-    <!-- The version of protoc must be the one that the platform brings. -->
-    <protobuf.version>4.33.2</protobuf.version>
-    <!-- These replace the platform's versions, which lack security fixes. Remove each once the platform has caught up. -->
+    <!-- These replace the platform's older versions. Remove each once the platform has caught up. -->
+    <protobuf.version>4.37.1</protobuf.version>
     <netty.version>4.1.142.Final</netty.version>
-    <vertx.version>4.5.36</vertx.version>
-    <grpc.version>1.81.0</grpc.version>
-    <jackson.version>2.21.9</jackson.version>
-    <micrometer.version>1.16.9</micrometer.version>
+    <vertx.version>4.5.38</vertx.version>
+    <grpc.version>1.82.4</grpc.version>
+    <jackson.version>2.23.1</jackson.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <bouncycastle.version>1.87</bouncycastle.version>
 
@@ -84,44 +84,44 @@
     <disruptor.version>3.4.4</disruptor.version>
     <jctools.version>4.0.7</jctools.version>
     <metrics-core.version>4.2.40</metrics-core.version>
-    <rocksdbjni.version>11.8.1</rocksdbjni.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <rocksdbjni.version>11.14.0</rocksdbjni.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
     <tink.version>1.24.0</tink.version>
     <cron-utils.version>9.2.1</cron-utils.version>
-    <java-diff-utils.version>4.16</java-diff-utils.version>
+    <java-diff-utils.version>4.18</java-diff-utils.version>
     <jetcd.version>0.8.5</jetcd.version>
     <preact.version>10.28.0</preact.version>
     <htm.version>3.1.1</htm.version>
 
     <jmh.version>1.37</jmh.version>
 
-    <archunit.version>1.4.1</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <error-prone.version>2.42.0</error-prone.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
+    <error-prone.version>2.54.0</error-prone.version>
+    <google-java-format.version>1.36.1</google-java-format.version>
 
-    <antrun-plugin.version>3.1.0</antrun-plugin.version>
-    <build-helper-plugin.version>3.6.1</build-helper-plugin.version>
-    <compiler-plugin.version>3.14.1</compiler-plugin.version>
-    <dependency-plugin.version>3.7.0</dependency-plugin.version>
-    <exec-plugin.version>3.5.1</exec-plugin.version>
-    <flatten-plugin.version>1.7.3</flatten-plugin.version>
-    <cyclonedx-plugin.version>2.9.1</cyclonedx-plugin.version>
-    <jacoco-plugin.version>0.8.14</jacoco-plugin.version>
-    <enforcer-plugin.version>3.6.2</enforcer-plugin.version>
-    <jib-plugin.version>3.5.2</jib-plugin.version>
+    <antrun-plugin.version>3.2.0</antrun-plugin.version>
+    <build-helper-plugin.version>3.9.1</build-helper-plugin.version>
+    <compiler-plugin.version>3.16.0</compiler-plugin.version>
+    <dependency-plugin.version>3.11.0</dependency-plugin.version>
+    <exec-plugin.version>3.8.1</exec-plugin.version>
+    <flatten-plugin.version>1.10.2</flatten-plugin.version>
+    <cyclonedx-plugin.version>2.9.3</cyclonedx-plugin.version>
+    <jacoco-plugin.version>0.8.16</jacoco-plugin.version>
+    <enforcer-plugin.version>3.8.0</enforcer-plugin.version>
+    <jib-plugin.version>3.5.4</jib-plugin.version>
     <jib-layer-filter.version>0.3.0</jib-layer-filter.version>
-    <jandex-plugin.version>3.5.0</jandex-plugin.version>
-    <jar-plugin.version>3.4.1</jar-plugin.version>
-    <javadoc-plugin.version>3.11.3</javadoc-plugin.version>
-    <protobuf-plugin.version>3.10.2</protobuf-plugin.version>
-    <source-plugin.version>3.3.1</source-plugin.version>
-    <spotless-plugin.version>2.46.1</spotless-plugin.version>
-    <surefire-plugin.version>3.5.4</surefire-plugin.version>
+    <jandex-plugin.version>3.5.3</jandex-plugin.version>
+    <jar-plugin.version>3.5.1</jar-plugin.version>
+    <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
+    <protobuf-plugin.version>5.1.14</protobuf-plugin.version>
+    <source-plugin.version>3.5.0</source-plugin.version>
+    <spotless-plugin.version>3.12.0</spotless-plugin.version>
+    <surefire-plugin.version>3.7.0</surefire-plugin.version>
 
     <!-- Test processes end before the second compiler would pay off. Without it, Java has only 48 MB for compiled code.
          Each TLS context puts its key into a key store in memory, whose 10,000 rounds of hashing protect nothing here. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UseSerialGC -Dkeystore.pkcs12.keyPbeIterationCount=1</argLine>
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UseSerialGC -Dkeystore.pkcs12.keyPbeIterationCount=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
   </properties>
 
   <dependencyManagement>
@@ -131,6 +131,13 @@
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
         <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.google.protobuf</groupId>
+        <artifactId>protobuf-bom</artifactId>
+        <version>${protobuf.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -424,10 +431,10 @@
           <version>${compiler-plugin.version}</version>
           <configuration>
             <parameters>true</parameters>
-            <!-- Error Prone would double the time of a build. src/test/lint/run.sh runs it. -->
+            <!-- Error Prone would double the time of a build. src/test/lint/run.sh runs it, and it finds fall-throughs outside generated code. -->
             <proc>none</proc>
             <compilerArgs>
-              <arg>-Xlint:all,-processing,-serial,-classfile,-options</arg>
+              <arg>-Xlint:all,-processing,-serial,-classfile,-options,-fallthrough</arg>
             </compilerArgs>
           </configuration>
         </plugin>
@@ -505,6 +512,8 @@
           <version>${surefire-plugin.version}</version>
           <configuration>
             <reportsDirectory>${project.build.directory}/failsafe-reports/${tests.tier}</reportsDirectory>
+            <!-- By itself, it ignores this property. -->
+            <skipTests>${skipTests}</skipTests>
             <summaryFile>${project.build.directory}/failsafe-reports/${tests.tier}/failsafe-summary.xml</summaryFile>
             <tempDir>failsafe-${tests.tier}</tempDir>
           </configuration>

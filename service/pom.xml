@@ -118,7 +118,7 @@
 
     <dependency>
       <groupId>io.quarkus</groupId>
-      <artifactId>quarkus-junit5</artifactId>
+      <artifactId>quarkus-junit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -169,7 +169,7 @@
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
-          <protocVersion>${protobuf.version}</protocVersion>
+          <protoc>${protobuf.version}</protoc>
         </configuration>
         <executions>
           <execution>
@@ -188,14 +188,14 @@
               <javaEnabled>false</javaEnabled>
               <incrementalCompilation>false</incrementalCompilation>
               <outputDirectory>${project.build.directory}/generated-sources/mutiny</outputDirectory>
-              <jvmMavenPlugins>
-                <jvmMavenPlugin>
+              <plugins>
+                <plugin kind="jvm-maven">
                   <groupId>io.quarkus</groupId>
                   <artifactId>quarkus-grpc-protoc-plugin</artifactId>
                   <version>${quarkus.version}</version>
                   <mainClass>io.quarkus.grpc.protoc.plugin.MutinyGrpcGenerator</mainClass>
-                </jvmMavenPlugin>
-              </jvmMavenPlugins>
+                </plugin>
+              </plugins>
             </configuration>
           </execution>
         </executions>
@@ -274,7 +274,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
-        <version>3.3.1</version>
+        <version>3.5.0</version>
         <executions>
           <execution>
             <!-- "metastore init" writes them for Prometheus. -->
@@ -318,7 +318,7 @@
         <!-- Describes the REST resources, and merges META-INF/openapi.yaml (docs/adr/0035). -->
         <groupId>io.smallrye</groupId>
         <artifactId>smallrye-open-api-maven-plugin</artifactId>
-        <version>4.2.4</version>
+        <version>4.3.5</version>
         <configuration>
           <outputDirectory>${project.build.outputDirectory}/rest</outputDirectory>
           <outputFileTypeFilter>YAML</outputFileTypeFilter>

@@ -26,7 +26,7 @@ tests='(^|/)src/(test|fixtures)/'
 java_errors=(PatternMatchingInstanceof StatementSwitchToExpressionSwitch ArrayRecordComponent UnusedVariable UnusedMethod
     MissingOverride FutureReturnValueIgnored DefaultCharset CatchAndPrintStackTrace EqualsGetClass OperatorPrecedence
     ReferenceEquality StringSplitter WaitNotInLoop ThreadJoinLoop)
-python_checkers=(ruff==0.17.5 mypy==2.4.1)
+python_checkers=(ruff==0.17.9 mypy==2.5.0)
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/metastore/lint
 
 # Git recognises a move by similar content. Following it commit by commit also finds a file that was rewritten later.
@@ -145,13 +145,13 @@ check_python() {
     scripts py 'python3?' >"$work/scripts"
     [[ -s $work/scripts ]] || return 0
     local status=0 tools
-    tools=$cache/python$(printf -- '-%s' "${python_checkers[@]//==/-}")
+    tools=$cache/python$(python3 -c 'import sys; print(*sys.version_info[:2], sep=".")')$(printf -- '-%s' "${python_checkers[@]//==/-}")
     if [[ ! -x $tools/bin/mypy || ! -x $tools/bin/ruff ]]; then
         python3 -m venv "$tools"
         retry "$tools/bin/pip" -q install "${python_checkers[@]}"
     fi
     # Without src, it would take the Java modules for Python's, and sort imports such as that of store.py apart.
-    xargs "$tools/bin/ruff" check --quiet --isolated --no-cache --config 'src = []' <"$work/scripts" || status=1
+    xargs "$tools/bin/ruff" check --quiet --isolated --no-cache --target-version py315 --config 'src = []' <"$work/scripts" || status=1
     awk -v tests="$tests" '$0 !~ tests' "$work/scripts" | xargs -r "$tools/bin/mypy" --strict --scripts-are-modules \
         --follow-imports=silent --no-error-summary --cache-dir "$tools/cache" || status=1
     return "$status"

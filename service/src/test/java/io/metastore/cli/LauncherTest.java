@@ -135,7 +135,8 @@ class LauncherTest {
 
         assertThat(calls).hasSize(2).noneMatch(call -> call.contains(otherName));
         assertThat(calls.get(0)).contains("-XX:" + name + "=65 -XX:-G1UseAdaptiveIHOP");
-        assertThat(calls.get(1)).containsSubsequence("=65 -XX:-G1UseAdaptiveIHOP", "-XX:" + name + "=10 ");
+        assertThat(calls.get(1))
+                .containsSubsequence("=65 -XX:-G1UseAdaptiveIHOP", "-XX:" + name + "=10 ");
         assertThat(Files.readString(Path.of("src/main/jvm/jvm.options")))
                 .doesNotContain(name, otherName);
     }

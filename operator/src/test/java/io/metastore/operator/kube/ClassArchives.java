@@ -28,7 +28,10 @@ final class ClassArchives {
                                 // Otherwise each start copies the archive to another address.
                                 "-XX:+UnlockDiagnosticVMOptions",
                                 "-XX:ArchiveRelocationMode=0",
-                                (archive.toString().endsWith(".aot") ? "-XX:AOTCache=" : "-XX:SharedArchiveFile=") + archive,
+                                (archive.toString().endsWith(".aot")
+                                                ? "-XX:AOTCache="
+                                                : "-XX:SharedArchiveFile=")
+                                        + archive,
                                 "-Xlog:cds*=off,aot*=off"),
                         Stream.of(options))
                 .toList();

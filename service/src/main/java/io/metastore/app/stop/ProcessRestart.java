@@ -1,10 +1,10 @@
 package io.metastore.app.stop;
 
+import io.metastore.disk.library.SystemLibrary;
+import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
-import io.metastore.disk.library.SystemLibrary;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -57,8 +57,7 @@ public final class StopDeadline {
         // Java's halt lets RocksDB wait for its threads, which may wait for the disk.
         var unused =
                 CompletableFuture.runAsync(
-                        () ->
-                                SystemLibrary.call("_exit", MemberExitCodes.FAILURE),
+                        () -> SystemLibrary.call("_exit", MemberExitCodes.FAILURE),
                         task -> new Thread(task, "metastore-exit").start());
         sleep(EXIT_MILLIS_MAX);
         Runtime.getRuntime().halt(MemberExitCodes.FAILURE);

@@ -11,8 +11,8 @@ import java.util.List;
 
 /**
  * Creates the class archives for the current JVM, next to the program: {@code metastore.aot} for
- * members and {@code metastore.tools.aot} for other commands. The arguments are JVM options, which must be the same as for members. Started from the
- * program's own class path:
+ * members and {@code metastore.tools.aot} for other commands. The arguments are JVM options, which
+ * must be the same as for members. Started from the program's own class path:
  *
  * <pre>java -cp quarkus-run.jar io.metastore.cli.archive.ClassArchive [option...]</pre>
  *

@@ -12,7 +12,6 @@ import io.metastore.operator.api.TenantNumbers;
 import io.metastore.operator.member.ModeReport;
 import io.metastore.operator.member.ModeReport.Stage;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A standby follows, and is promoted only as often as the user asks for it. */
