@@ -154,7 +154,7 @@ def starts(etcd: str, case: str) -> bool:
                 process.kill()
 
 
-def becomes_ready(process: "subprocess.Popen[bytes]", ready: socket.socket) -> bool:
+def becomes_ready(process: subprocess.Popen[bytes], ready: socket.socket) -> bool:
     deadline = time.monotonic() + START_SECONDS_MAX
     while process.poll() is None and time.monotonic() < deadline:
         if select.select([ready], [], [], 0.1)[0]:

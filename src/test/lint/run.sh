@@ -26,6 +26,8 @@ tests='(^|/)src/(test|fixtures)/'
 java_errors=(PatternMatchingInstanceof StatementSwitchToExpressionSwitch ArrayRecordComponent UnusedVariable UnusedMethod
     MissingOverride FutureReturnValueIgnored DefaultCharset CatchAndPrintStackTrace EqualsGetClass OperatorPrecedence
     ReferenceEquality StringSplitter WaitNotInLoop ThreadJoinLoop)
+# It would put each named template, also a whole configuration file, into the middle of the call that fills it in.
+java_off=-Xep:InlineFormatString:OFF
 python_checkers=(ruff==0.17.9 mypy==2.5.0)
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/metastore/lint
 
@@ -56,7 +58,7 @@ compile() {
     mapfile -t options < <(sed 's/^/-J/' .mvn/jvm.config)
     javac "${options[@]}" -encoding UTF-8 -proc:none -implicit:none -Xmaxwarns 1000 -XDcompilePolicy=simple -XDignore.symbol.file \
         --should-stop=ifError=FLOW --should-stop=ifNoError=FLOW -XDaddTypeAnnotationsToSymbol=true -processorpath "$(<"$plugins")" \
-        "-Xplugin:ErrorProne $(printf -- '-Xep:%s:ERROR ' "${java_errors[@]}")$2" -d "$work/$1.classes" "@$work/class-path" "@$work/$1" \
+        "-Xplugin:ErrorProne $(printf -- '-Xep:%s:ERROR ' "${java_errors[@]}")$java_off $2" -d "$work/$1.classes" "@$work/class-path" "@$work/$1" \
         2>&1 | sed '/^Note: /d' | (! grep '')
 }
 

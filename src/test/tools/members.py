@@ -54,7 +54,7 @@ class Member:
         # Where other members reach it.
         self.advertised = self.peer
 
-    def command(self, program: Sequence[object], scheme: str, cluster: Sequence["Member"], state: str = "new") -> list[object]:
+    def command(self, program: Sequence[object], scheme: str, cluster: Sequence[Member], state: str = "new") -> list[object]:
         client = f"{scheme}://{self.client}"
         return [*program, "--name", self.name, "--data-dir", self.data,
                 "--listen-client-urls", client, "--advertise-client-urls", client,

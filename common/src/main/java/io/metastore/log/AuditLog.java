@@ -113,6 +113,7 @@ public final class AuditLog implements AutoCloseable {
         return dropped.sum();
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void write() {
         long failed = 0;
         try {

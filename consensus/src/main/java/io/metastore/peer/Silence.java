@@ -23,6 +23,7 @@ final class Silence {
     }
 
     /** Must be called regularly, because it compares what is leaving with the last time. */
+    @SuppressWarnings("ReferenceEquality")
     long nanos(long nowNanos) {
         ChannelOutboundBuffer buffer = channel.unsafe().outboundBuffer();
         Object message = buffer == null ? null : buffer.current();

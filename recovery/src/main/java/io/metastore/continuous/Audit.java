@@ -59,7 +59,7 @@ public final class Audit {
                             try {
                                 Optional<SegmentHeader> due = later.get();
                                 if (due.isPresent()) {
-                                    var unused = checkSegments(due.get(), responded);
+                                    var _ = checkSegments(due.get(), responded);
                                 }
                             } catch (IOException e) {
                                 throw new UncheckedIOException(e);
@@ -94,7 +94,7 @@ public final class Audit {
         for (long number = first; number <= newest.getNumber(); number++) {
             String name = Location.segmentName(number);
             if (isNew(name, listed)) {
-                var unused = location.segment(number);
+                var _ = location.segment(number);
                 responded.run();
                 keep(name, listed);
             }

@@ -28,7 +28,7 @@ public final class Decisions {
      * no decision. Unlike a cluster, a tenant does not remember where it was restored from.
      */
     public static void noteRestore(Location location, long tenantId) throws IOException {
-        var unused = location.shelf().create(restoreNote(tenantId), new byte[0]);
+        var _ = location.shelf().create(restoreNote(tenantId), new byte[0]);
     }
 
     public static boolean hasRestored(Location location, long tenantId) throws IOException {
@@ -40,7 +40,7 @@ public final class Decisions {
     }
 
     public static void accept(Location location, long timeline) throws IOException {
-        var unused =
+        var _ =
                 location.shelf()
                         .create(
                                 Location.FORMATS + "/" + ACCEPTED + Location.digits(timeline),

@@ -113,7 +113,7 @@ public final class EncryptedSnapshot {
         }
         try {
             byte[] check = HexFormat.of().parseHex(header.group(2));
-            var unused = key.decrypting(new ByteArrayInputStream(check), CHECK).read();
+            var _ = key.decrypting(new ByteArrayInputStream(check), CHECK).read();
         } catch (IOException e) {
             throw new LocationException(
                     "wrong key: %s was encrypted with another one".formatted(file));

@@ -94,7 +94,7 @@ public final class Location {
     /** Whether there is a backup that opens without a key. */
     public static boolean isPlain(Shelf shelf) throws IOException {
         try {
-            var unused = open(shelf, null);
+            var _ = open(shelf, null);
             return true;
         } catch (LocationException missingOrEncrypted) {
             return false;
@@ -186,7 +186,7 @@ public final class Location {
             byte[] file = read(shelf, segmentName(segments[i]));
             if (file != null && isWhole(file)) {
                 try {
-                    var unused = parse(segments[i], file);
+                    var _ = parse(segments[i], file);
                     return Optional.of(false);
                 } catch (Damage unreadable) {
                     return Optional.of(true);

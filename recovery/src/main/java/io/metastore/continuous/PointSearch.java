@@ -246,7 +246,7 @@ public final class PointSearch {
         if (found.isEmpty()) {
             throw failure(before, RestorePoint.show(time) + " is not in the backup");
         }
-        return found;
+        return List.copyOf(found);
     }
 
     private static String choice(RestorePoint point) {

@@ -128,7 +128,7 @@ public final class Replay implements StateSource {
             load(engine, RestoreOptions.DEFAULT);
             try (Snapshot state = engine.snapshot();
                     FileChannel channel = PrivateFiles.create(file)) {
-                var unused = BackupWriter.alone(state).writeDatabase(channel);
+                var _ = BackupWriter.alone(state).writeDatabase(channel);
             }
         }
     }

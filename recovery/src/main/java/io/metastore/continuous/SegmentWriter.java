@@ -118,7 +118,7 @@ public final class SegmentWriter {
         bodyBytes += step.getSerializedSize();
         partial = step.getPartial();
         if (plain.size() >= BUFFER_BYTES) {
-            var unused = compress();
+            var _ = compress();
         }
     }
 

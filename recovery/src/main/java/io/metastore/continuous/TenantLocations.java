@@ -78,10 +78,10 @@ public final class TenantLocations {
                                 ? lastSegment
                                 : Arrays.stream(location.segmentNumbers()).max().orElse(0) + 1;
                 String file = NAMES + "/" + name + UNTIL + Location.digits(lastSegment);
-                var unused = cluster.create(file, new byte[0]);
+                var _ = cluster.create(file, new byte[0]);
             }
             if (!files.contains(name + now.suffix)) {
-                var unused = cluster.create(NAMES + "/" + name + now.suffix, new byte[0]);
+                var _ = cluster.create(NAMES + "/" + name + now.suffix, new byte[0]);
             }
             for (State other : State.values()) {
                 if (other != now && files.contains(name + other.suffix)) {

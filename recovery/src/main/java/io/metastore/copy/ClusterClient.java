@@ -330,7 +330,7 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     private StandbyState stateNow() {
-        var unused = ask(KVGrpc.getRangeMethod(), CURRENT);
+        var _ = ask(KVGrpc.getRangeMethod(), CURRENT);
         return askStatus().orElse(StandbyStatusResponse.getDefaultInstance()).getState();
     }
 

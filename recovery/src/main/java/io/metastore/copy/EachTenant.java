@@ -246,7 +246,7 @@ public final class EachTenant implements Health, AutoCloseable {
 
     private boolean visitOften(Work work) {
         while (true) {
-            var unused = signal.await(this::hasVisit, Platform.FOREVER);
+            var _ = signal.await(this::hasVisit, Platform.FOREVER);
             Visit visit = nextVisit();
             if (visit != null) {
                 carryOut(visit, work);

@@ -36,7 +36,7 @@ public interface Platform {
     long freeBytes(Path file);
 
     default void sleep(long millis) {
-        var unused = await(new CompletableFuture<>(), millis);
+        var _ = await(new CompletableFuture<>(), millis);
     }
 
     /**
@@ -56,7 +56,7 @@ public interface Platform {
     /** Throws what has ended a thread, so that none dies unnoticed. */
     static void check(CompletableFuture<?> thread) {
         if (thread.isDone()) {
-            var unused = result(thread);
+            var _ = result(thread);
         }
     }
 }

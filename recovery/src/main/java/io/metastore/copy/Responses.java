@@ -66,7 +66,7 @@ public final class Responses<Q, A> implements AutoCloseable {
                         onError(failure("the member has not responded"));
                     }
                 });
-        var unused =
+        var _ =
                 response.whenComplete(
                         (value, failure) -> {
                             if (response.isCancelled()) {
@@ -92,7 +92,7 @@ public final class Responses<Q, A> implements AutoCloseable {
 
     /** Null if nothing arrives in time, or the call is complete. */
     public @Nullable A next(long millis) {
-        var unused = signal.await(() -> !arrived.isEmpty() || end != null, millis);
+        var _ = signal.await(() -> !arrived.isEmpty() || end != null, millis);
         Status status = end;
         A next = arrived.poll();
         if (next != null) {

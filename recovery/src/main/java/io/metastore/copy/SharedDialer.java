@@ -92,10 +92,10 @@ final class SharedDialer implements Dialer {
         var own = new CompletableFuture<Boolean>();
         CompletableFuture<Boolean> before = Objects.requireNonNull(lastTurn.getAndSet(own));
         try {
-            var unused = platform.await(before, Platform.FOREVER);
+            var _ = platform.await(before, Platform.FOREVER);
             work.run();
         } finally {
-            var unused = before.thenAccept(own::complete);
+            var _ = before.thenAccept(own::complete);
         }
     }
 

@@ -31,7 +31,7 @@ public final class Signal {
             if (rest <= 0) {
                 return false;
             }
-            var unused = platform.await(raised, rest);
+            var _ = platform.await(raised, rest);
         }
     }
 }

@@ -120,7 +120,7 @@ public final class Spool<T> implements AutoCloseable {
                 } catch (IOException unwritten) {
                     // Nobody reads it.
                 }
-                var unused = file.toFile().delete();
+                var _ = file.toFile().delete();
             }
         }
     }
@@ -151,7 +151,7 @@ public final class Spool<T> implements AutoCloseable {
 
     /** The oldest item, which stays until it is removed; null if there is none in time. */
     public @Nullable Item<T> first(long millis) {
-        var unused = signal.await(() -> !items.isEmpty(), millis);
+        var _ = signal.await(() -> !items.isEmpty(), millis);
         return items.peek();
     }
 
@@ -159,7 +159,7 @@ public final class Spool<T> implements AutoCloseable {
         Item<T> first = items.remove();
         Path file = first.file();
         if (file != null) {
-            var unused = file.toFile().delete();
+            var _ = file.toFile().delete();
         }
         grow(-first.bytes());
         signal.raise();

@@ -43,7 +43,7 @@ public final class SystemPlatform implements Platform {
                                 result.completeExceptionally(e);
                             }
                         });
-        var unused =
+        var _ =
                 result.whenComplete(
                         (value, failure) -> {
                             if (result.isCancelled()) {
@@ -59,7 +59,7 @@ public final class SystemPlatform implements Platform {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
-            var unused = event.get(millis, TimeUnit.MILLISECONDS);
+            var _ = event.get(millis, TimeUnit.MILLISECONDS);
             return true;
         } catch (ExecutionException | CancellationException | TimeoutException e) {
             return event.isDone();

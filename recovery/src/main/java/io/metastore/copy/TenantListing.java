@@ -56,7 +56,7 @@ final class TenantListing {
     private TenantRoll.Builder ask() {
         var now = TenantRoll.newBuilder().setListedMillis(cluster.platform().wallMillis());
         // A member without a leader lists what it last knew, so a read has to succeed there first.
-        var unused = cluster.acceptingStandby().ask(KVGrpc.getRangeMethod(), ClusterClient.CURRENT);
+        var _ = cluster.acceptingStandby().ask(KVGrpc.getRangeMethod(), ClusterClient.CURRENT);
         ListTenantsResponse brief = cluster.askTenants(true);
         if (brief.getChangedIndex() != settings.getChangedIndex()) {
             settings =

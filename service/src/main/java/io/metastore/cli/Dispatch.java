@@ -105,7 +105,7 @@ public final class Dispatch {
         if (first.equals("help")) {
             List<String> command = new ArrayList<>(arguments.subList(1, arguments.size()));
             command.add("--help");
-            return command;
+            return List.copyOf(command);
         }
         if (HELP.contains(first)) {
             return List.of("--help");
@@ -118,6 +118,6 @@ public final class Dispatch {
         }
         List<String> server = new ArrayList<>(List.of(ServerCommand.NAME));
         server.addAll(arguments);
-        return server;
+        return List.copyOf(server);
     }
 }

@@ -44,8 +44,7 @@ final class BusyConnections {
      * Unlike a plain task, a scheduled one never runs in the turn of the task that has added it.
      */
     private void resumeAfterReads(EventLoop loop) {
-        var unused =
-                loop.schedule(Background.logged(() -> resumeSome(loop)), 0, TimeUnit.NANOSECONDS);
+        var _ = loop.schedule(Background.logged(() -> resumeSome(loop)), 0, TimeUnit.NANOSECONDS);
     }
 
     private void resumeSome(EventLoop loop) {

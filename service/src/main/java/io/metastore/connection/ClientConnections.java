@@ -236,7 +236,7 @@ public final class ClientConnections {
             http2.gracefulShutdownTimeoutMillis(millisMax);
         }
         if (requests == null || requests.closeWhenAnswered()) {
-            var unused = channel.close();
+            var _ = channel.close();
         }
     }
 }

@@ -86,7 +86,7 @@ public final class ClientPipeline extends ChannelInboundHandlerAdapter {
             Channel channel = VertxInternals.channel(routing.request());
             if (isOfFormerMember(channel)) {
                 // Browsers repeat the request on a new connection.
-                var unused = channel.close();
+                var _ = channel.close();
                 return;
             }
             begin(clients, routing.request());
@@ -272,7 +272,7 @@ public final class ClientPipeline extends ChannelInboundHandlerAdapter {
                                     }
                                 });
             }
-            var unused = context.write(message, promise);
+            var _ = context.write(message, promise);
             if (!context.isRemoved()) {
                 context.pipeline().remove(this);
             }

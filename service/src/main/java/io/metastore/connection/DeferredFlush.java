@@ -42,7 +42,7 @@ final class DeferredFlush extends ChannelOutboundHandlerAdapter {
     @Override
     public void close(ChannelHandlerContext context, ChannelPromise closed) {
         flushIfRequested(context);
-        var unused = context.close(closed);
+        var _ = context.close(closed);
     }
 
     private void flushIfRequested(ChannelHandlerContext context) {

@@ -59,7 +59,7 @@ final class GoAway {
 
     private void awaitQuiet() {
         int lastCall = lastCall();
-        var unused =
+        var _ =
                 context.executor()
                         .schedule(
                                 Background.logged(() -> look(lastCall)),
@@ -81,7 +81,7 @@ final class GoAway {
     }
 
     private void notice(int lastCall) {
-        var unused =
+        var _ =
                 http2.goAway(
                         context,
                         lastCall,

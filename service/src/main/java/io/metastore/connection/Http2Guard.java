@@ -103,7 +103,7 @@ final class Http2Guard extends ChannelDuplexHandler {
         } else {
             long millis = Math.min(PAUSE_MILLIS_MAX, 1 - (long) (budget * 1_000 / bytesPerSecond));
             gate.pause(Reason.OVERHEAD);
-            var unused = after(context, millis, () -> gate.resume(Reason.OVERHEAD));
+            var _ = after(context, millis, () -> gate.resume(Reason.OVERHEAD));
         }
     }
 
@@ -112,7 +112,7 @@ final class Http2Guard extends ChannelDuplexHandler {
         if (message instanceof ByteBuf bytes) {
             allow(bytes.readableBytes() * RESPONSE_SHARE);
         }
-        var unused = context.write(message, promise);
+        var _ = context.write(message, promise);
     }
 
     @Override

@@ -51,6 +51,6 @@ final class LateWindowProbe extends ChannelOutboundHandlerAdapter {
 
     private void answer(ChannelHandlerContext context, ByteBuf bytes, ChannelPromise promise) {
         holds = false;
-        var unused = context.writeAndFlush(bytes, promise);
+        var _ = context.writeAndFlush(bytes, promise);
     }
 }

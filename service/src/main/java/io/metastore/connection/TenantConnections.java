@@ -163,7 +163,7 @@ public final class TenantConnections {
 
     private static void dropAfter(Channel channel, long millis) {
         Runnable drop = () -> ClientPipeline.drop(channel);
-        var unused =
+        var _ =
                 channel.eventLoop()
                         .schedule(Background.logged(drop), millis, TimeUnit.MILLISECONDS);
     }

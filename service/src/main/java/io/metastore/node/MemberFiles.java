@@ -82,7 +82,7 @@ final class MemberFiles implements StoredData {
             return consensus.dropLog(how);
         }
         var advanced = new CompletableFuture<Void>();
-        var unused =
+        var _ =
                 alarms.listThroughLog()
                         // The response comes before Raft counts the entry as applied.
                         .thenCompose(listed -> consensus.readBarrier())

@@ -10,6 +10,7 @@ public interface RequestTrace {
     void passed(Phase phase, long startNanos, long endNanos);
 
     /** Whether the phases are wanted. If not, nobody needs to read a clock for them. */
+    @SuppressWarnings("ReferenceEquality")
     default boolean isOn() {
         return this != NONE;
     }

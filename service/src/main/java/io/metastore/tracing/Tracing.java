@@ -17,6 +17,7 @@ public interface Tracing extends AutoCloseable {
      */
     @Nullable RequestSpan begin(String name, Function<String, @Nullable String> headers);
 
+    @SuppressWarnings("ReferenceEquality")
     default boolean isOn() {
         return this != OFF;
     }

@@ -419,7 +419,7 @@ class ContinuousBackupTest {
 
     @Test
     void history_and_the_list_read_the_backup_alone_when_no_member_answers() throws Exception {
-        var unused = twoBases();
+        var _ = twoBases();
 
         String versions =
                 run(
@@ -504,7 +504,7 @@ class ContinuousBackupTest {
 
     @Test
     void history_goes_on_after_damage_and_names_the_gap() throws Exception {
-        var unused = twoBases();
+        var _ = twoBases();
         Files.writeString(place().resolve("segments/000000000002"), "damaged");
         try (var server = new SoloServer(SoloMember.ofCluster(7))) {
             String said = history(server, 1);
@@ -849,7 +849,7 @@ class ContinuousBackupTest {
     @Test
     void verify_fails_for_a_tenant_that_stays_behind() throws IOException {
         Feed cluster = withTenant();
-        var unused = cluster.tenants.get(0).write("never stored");
+        var _ = cluster.tenants.get(0).write("never stored");
 
         cluster.puts(10);
         assertThat(run("backup verify")).as(tool.err()).isZero();

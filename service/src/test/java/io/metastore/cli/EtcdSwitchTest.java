@@ -207,7 +207,7 @@ final class EtcdSwitchTest {
         BackgroundRun change =
                 start("switch", 0, "--yes", "--skip-hash-check", "--from-user=root:secret");
         change.await("waits", () -> change.run.out().contains("Stop all members of etcd now"));
-        var unused =
+        var _ =
                 data.authAsRoot("secret")
                         .roleAdd(AuthRoleAddRequest.newBuilder().setName("intruder").build());
         assertEnds(change, 1, "etcd 3.5 lets any client do that");

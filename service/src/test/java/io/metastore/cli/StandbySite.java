@@ -132,7 +132,7 @@ final class StandbySite implements AutoCloseable {
     }
 
     void put(String key, String value, long lease) {
-        var unused =
+        var _ =
                 kv().put(
                                 PutRequest.newBuilder()
                                         .setKey(bytes(key))
@@ -142,28 +142,28 @@ final class StandbySite implements AutoCloseable {
     }
 
     void delete(String key) {
-        var unused = kv().deleteRange(DeleteRangeRequest.newBuilder().setKey(bytes(key)).build());
+        var _ = kv().deleteRange(DeleteRangeRequest.newBuilder().setKey(bytes(key)).build());
     }
 
     void grant(long id, long seconds) {
-        var unused =
+        var _ =
                 leases().leaseGrant(
                                 LeaseGrantRequest.newBuilder().setID(id).setTTL(seconds).build());
     }
 
     void compact(long revision) {
-        var unused = kv().compact(CompactionRequest.newBuilder().setRevision(revision).build());
+        var _ = kv().compact(CompactionRequest.newBuilder().setRevision(revision).build());
     }
 
     void addIndex(String name) {
         var index = Index.newBuilder().setName(name).setField("f");
-        var unused =
+        var _ =
                 AdminGrpc.newBlockingStub(channel)
                         .addIndex(AddIndexRequest.newBuilder().setIndex(index).build());
     }
 
     void removeIndex(String name) {
-        var unused =
+        var _ =
                 AdminGrpc.newBlockingStub(channel)
                         .removeIndex(RemoveIndexRequest.newBuilder().setName(name).build());
     }

@@ -124,7 +124,7 @@ final class StandbyTest {
         a.grant(6, 700);
         a.grant(7, 800);
         a.put("large", "y".repeat(SoloMember.REQUEST_BYTES_MAX - 40), 6);
-        var unused = a.auth().roleAdd(AuthRoleAddRequest.newBuilder().setName("late").build());
+        var _ = a.auth().roleAdd(AuthRoleAddRequest.newBuilder().setName("late").build());
         a.compact(5);
         awaitEqual(follower);
         assertThat(run("switch", a, b)).isOne();
@@ -561,7 +561,7 @@ final class StandbyTest {
 
     @Test
     void a_first_copy_can_be_cancelled_and_the_cluster_keeps_its_users() throws IOException {
-        var unused = b.auth().roleAdd(AuthRoleAddRequest.newBuilder().setName("own").build());
+        var _ = b.auth().roleAdd(AuthRoleAddRequest.newBuilder().setName("own").build());
         long users = b.status().getAuthRevision();
         b.change(Action.FOLLOW, a);
         var row =
@@ -651,7 +651,7 @@ final class StandbyTest {
         awaitEqualUsers(follower);
 
         Files.writeString(password, "new");
-        var unused =
+        var _ =
                 a.authAsRoot("old")
                         .userDelete(AuthUserDeleteRequest.newBuilder().setName("other").build());
         awaitEqualUsers(follower);

@@ -100,7 +100,7 @@ final class ClientSocketTest {
 
     @Test
     void a_forced_flush_finds_room_that_the_kernel_does_not_report() throws Exception {
-        var unused = onLoop(() -> channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[8 << 20])));
+        var _ = onLoop(() -> channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[8 << 20])));
         long full = writtenAfterFlush();
 
         // The kernel reports room when a third of the buffer is free, which is 140 kB or more.

@@ -55,7 +55,7 @@ final class DeferredFlushTest {
                 () -> {
                     headers(3).addListener(sent -> reset(3));
                     channel.pipeline().flush();
-                    var unused = data(1, "the previous value");
+                    var _ = data(1, "the previous value");
                     nextWriteFillsTheChannel();
                     writeWhatFlowControlHolds();
                 });
@@ -71,7 +71,7 @@ final class DeferredFlushTest {
                 () -> {
                     headers(1).addListener(sent -> order.add("listener"));
                     for (int i = 0; i < 4 * DeferredFlush.HELD_WRITES_MAX; i++) {
-                        var unused = data(1, "x");
+                        var _ = data(1, "x");
                         channel.pipeline().flush();
                     }
                     order.add("writer");
@@ -152,7 +152,7 @@ final class DeferredFlushTest {
     }
 
     private void reset(int stream) {
-        var unused = http2.encoder().writeRstStream(transport, stream, 0, transport.newPromise());
+        var _ = http2.encoder().writeRstStream(transport, stream, 0, transport.newPromise());
         channel.pipeline().flush();
     }
 

@@ -47,7 +47,7 @@ final class GoAwayTest {
 
     @Test
     void a_client_that_goes_on_calling_gets_the_second_notice_anyway() {
-        var unused = clients.dismiss(60_000);
+        var _ = clients.dismiss(60_000);
         for (int call : new int[] {1, 3}) {
             channel.runPendingTasks();
             channel.writeInbound(Frames.call(call));
@@ -60,7 +60,7 @@ final class GoAwayTest {
     @ParameterizedTest
     @CsvSource({"false,2000", "true,100"})
     void an_idle_connection_is_closed_after_the_quiet_time(boolean quickly, long millis) {
-        var unused = quickly ? clients.dismissQuickly(60_000) : clients.dismiss(60_000);
+        var _ = quickly ? clients.dismissQuickly(60_000) : clients.dismiss(60_000);
         channel.runPendingTasks();
 
         channel.advanceTimeBy(millis - 1, TimeUnit.MILLISECONDS);

@@ -58,7 +58,7 @@ final class LateWindowProbeTest {
         var transport = channel.pipeline().context(Http2ConnectionHandler.class);
         var http2 = (Http2ConnectionHandler) transport.handler();
 
-        var unused =
+        var _ =
                 http2.encoder()
                         .writeData(
                                 transport,

@@ -67,7 +67,7 @@ final class WindowGrowthTest {
     private void write(int bytes) {
         ChannelHandlerContext transport = channel.pipeline().context(http2);
         ByteBuf data = Unpooled.wrappedBuffer(new byte[bytes]);
-        var unused = http2.encoder().writeData(transport, 1, data, 0, false, channel.newPromise());
+        var _ = http2.encoder().writeData(transport, 1, data, 0, false, channel.newPromise());
         channel.flush();
         channel.runPendingTasks();
     }

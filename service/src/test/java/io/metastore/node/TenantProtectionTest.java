@@ -42,7 +42,7 @@ final class TenantProtectionTest {
 
     @Test
     void protecting_a_tenant_fails_if_authentication_was_turned_off_meanwhile() {
-        var unused = disable(outer);
+        var _ = disable(outer);
         var protecting = enable(shop);
 
         assertThatThrownBy(() -> member.await(protecting))

@@ -115,6 +115,7 @@ final class Client {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void connect() {
         List<SimulatedMember> running = cluster.serving(requests.tenant());
         if (running.isEmpty()) {
@@ -134,6 +135,7 @@ final class Client {
                 });
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void forget(Executor ended) {
         if (connection == null || connection == ended) {
             connection = null;
@@ -157,6 +159,7 @@ final class Client {
                 });
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private <T> void arrive(
             Request<T> request,
             Request.Sent sent,

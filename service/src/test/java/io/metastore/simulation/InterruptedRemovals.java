@@ -85,7 +85,7 @@ final class InterruptedRemovals implements Script {
                 .execute(
                         () -> {
                             if (consensus.status().role() == Role.LEADER) {
-                                var unused = consensus.readBarrier();
+                                var _ = consensus.readBarrier();
                             }
                         });
     }

@@ -24,8 +24,7 @@ final class Standstill implements AutoCloseable {
     Standstill(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         lookedNanos = nanoTime.getAsLong();
-        var unused =
-                thread.scheduleWithFixedDelay(this::look, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = thread.scheduleWithFixedDelay(this::look, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Includes a standstill from which the thread has yet to wake up. */

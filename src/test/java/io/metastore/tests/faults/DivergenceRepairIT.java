@@ -92,7 +92,7 @@ final class DivergenceRepairIT {
 
     private static Code write(Client client) {
         try {
-            var unused = client.kv().put(put("probe", "v"));
+            var _ = client.kv().put(put("probe", "v"));
             return Code.OK;
         } catch (StatusRuntimeException e) {
             return e.getStatus().getCode();
@@ -128,7 +128,7 @@ final class DivergenceRepairIT {
 
     private static boolean isMoved(Member leader, MoveLeaderRequest move) {
         try {
-            var unused = leader.client().maintenance().moveLeader(move);
+            var _ = leader.client().maintenance().moveLeader(move);
         } catch (StatusRuntimeException e) {
             Await.pause(Duration.ofMillis(100));
         }

@@ -41,7 +41,7 @@ final class Leaders {
     /** Makes one attempt. */
     static void move(Member from, Member to) {
         var move = MoveLeaderRequest.newBuilder().setTargetID(to.client().memberId()).build();
-        var unused = from.client().maintenance().moveLeader(move);
+        var _ = from.client().maintenance().moveLeader(move);
     }
 
     private static boolean isWell(Member member) {

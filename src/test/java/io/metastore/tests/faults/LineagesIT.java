@@ -58,7 +58,7 @@ final class LineagesIT {
             Folders.copy(copies.resolve(member.name()), member.dataDir());
         }
         start(majority);
-        var unused = write(majority.get(0), "new");
+        var _ = write(majority.get(0), "new");
         assertThat(since(majority.get(0), kept).getRelation()).isEqualTo(Relation.CONTINUES);
         assertThat(since(majority.get(0), dropped).getRelation()).isEqualTo(Relation.BRANCHED);
 
@@ -77,7 +77,7 @@ final class LineagesIT {
         Member odd = cluster.member(2);
         HistoryPosition before = write(odd, "first");
         Path first = save(odd);
-        var unused = write(odd, "second");
+        var _ = write(odd, "second");
         Path second = save(odd);
         for (Member member : cluster.members()) {
             member.kill();

@@ -35,7 +35,7 @@ final class TopOfClusterIT {
     @Test
     @Tag("real-time")
     void each_member_counts_its_clients_on_every_interface() {
-        var unused = cluster.client().kv().put(Requests.put(KEY, "value"));
+        var _ = cluster.client().kv().put(Requests.put(KEY, "value"));
 
         // The first request of its kind can take longer than the interval.
         readOnEveryInterface();
@@ -59,7 +59,7 @@ final class TopOfClusterIT {
     private void readOnEveryInterface() {
         rest.get("/kv?prefix=" + KEY);
         gateway.call("/v3/kv/range", "{\"key\":\"" + Http.base64(KEY) + "\"}");
-        var unused = cluster.member(2).client().kv().range(Requests.get(KEY));
+        var _ = cluster.member(2).client().kv().range(Requests.get(KEY));
     }
 
     private boolean seesAllReaders() {
@@ -87,9 +87,9 @@ final class TopOfClusterIT {
     @Test
     void all_members_find_the_same_live_data() {
         for (String key : new String[] {"/top-space/a", "/top-space/a", "/top-space/b"}) {
-            var unused = cluster.client().kv().put(Requests.put(key, "x".repeat(2_000)));
+            var _ = cluster.client().kv().put(Requests.put(key, "x".repeat(2_000)));
         }
-        var unused = cluster.client().kv().deleteRange(Requests.delete("/top-space/b"));
+        var _ = cluster.client().kv().deleteRange(Requests.delete("/top-space/b"));
         var request =
                 SpaceRequest.newBuilder().setPrefix(ByteString.copyFromUtf8("/top-space/")).build();
 

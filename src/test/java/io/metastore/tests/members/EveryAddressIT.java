@@ -186,7 +186,7 @@ final class EveryAddressIT {
             try (var store =
                     MetaStore.connect(
                             ConnectionOptions.of(arguments).withTimeout(Duration.ofMinutes(1)))) {
-                var unused =
+                var _ =
                         store.connection()
                                 .grant(Duration.ofMinutes(1))
                                 .toCompletableFuture()

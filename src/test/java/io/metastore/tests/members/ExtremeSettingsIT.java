@@ -50,7 +50,7 @@ final class ExtremeSettingsIT {
             member.awaitReady();
 
             assertThat(member.client().isWritten(Duration.ofMinutes(1), "key", bound)).isTrue();
-            var unused =
+            var _ =
                     member.client()
                             .kv()
                             .compact(

@@ -231,7 +231,7 @@ final class Greed implements AutoCloseable {
     private void fanOut() {
         fill(12_000, 1);
         watch(5000, watchPrefix("key/").build());
-        var unused = root.kv().deleteRange(deletePrefix("key/"));
+        var _ = root.kv().deleteRange(deletePrefix("key/"));
     }
 
     private void watchTooMuch() {

@@ -170,7 +170,7 @@ final class Visitor implements AutoCloseable {
             if (http2 == null || !http2.isOpen()) {
                 http2 = new Http2Connection(socket("h2"));
                 if (!schemes.get(0).equals(schemes.get(1))) {
-                    var unused =
+                    var _ =
                             http2.send(
                                     Request.http("GET", "/version", ""),
                                     schemes.get(0),

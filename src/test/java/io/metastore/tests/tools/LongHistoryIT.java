@@ -281,7 +281,7 @@ final class LongHistoryIT {
                 "storage: rocksdb\nquota-backend-bytes: 3000000\ndata-dir: "
                         + scratch.resolve("restored"));
         String location = scratch.resolve("location").toString();
-        try (var unused =
+        try (var _ =
                 RunningTool.start(
                         scratch,
                         "backup",
@@ -330,7 +330,7 @@ final class LongHistoryIT {
         Member primary = filled();
         try (var other = new Launcher(launcher.setup(), "LongHistoryIT-memory-standby")) {
             Member standby = other.start(FLAGS).member(0);
-            try (var unused = follow(primary, standby)) {
+            try (var _ = follow(primary, standby)) {
                 Await.until(
                         "the first copies",
                         SOON,

@@ -42,7 +42,7 @@ final class PlainStartIT {
 
     @Test
     void the_engine_changes_only_if_the_user_says_so_and_the_data_fits() {
-        try (var unused = start(peerUrl, "--storage=rocksdb");
+        try (var _ = start(peerUrl, "--storage=rocksdb");
                 var client = new Client(port)) {
             for (int key = 0; key < KEYS; key++) {
                 var request = put("k" + key, VALUE);
@@ -53,7 +53,7 @@ final class PlainStartIT {
         assertThatMemoryIsRefused();
         assertThatItServesWith("rocksdb");
         assertThatMemoryIsRefused();
-        try (var unused = start(peerUrl, "--storage=memory")) {
+        try (var _ = start(peerUrl, "--storage=memory")) {
             Await.until(
                     "the database is gone",
                     Duration.ofSeconds(30),
@@ -78,7 +78,7 @@ final class PlainStartIT {
     @Test
     void a_member_that_could_not_connect_is_not_added() {
         String elsewhere = "member add b --learner --peer-urls=http://b.invalid:2380";
-        try (var unused = start(peerUrl);
+        try (var _ = start(peerUrl);
                 var client = new Client(port)) {
             Await.answer(() -> client.kv().range(get("k")));
             assertThat(run(elsewhere).err()).contains("--listen-peer-urls");
@@ -107,7 +107,7 @@ final class PlainStartIT {
             assertThat(last.getKvs(0).getValue().toStringUtf8()).isEqualTo(VALUE);
             assertThat(member.err().lines().findFirst().orElseThrow()).contains(engine);
             member.terminate();
-            var unused = member.awaitEnd();
+            var _ = member.awaitEnd();
         }
     }
 

@@ -53,7 +53,7 @@ final class StandbyIT {
             long lease = old.client().lease().leaseGrant(grant(600)).getID();
             write(old, lease);
             old.client().kv().compact(compact(20));
-            try (var unused = start("follow", old, standby)) {
+            try (var _ = start("follow", old, standby)) {
                 awaitEqual(old, standby);
             }
             write(old, lease);
@@ -99,7 +99,7 @@ final class StandbyIT {
     }
 
     private void failBackByForce(Member primary, Member old) {
-        try (var unused = start("follow", primary, old)) {
+        try (var _ = start("follow", primary, old)) {
             awaitEqual(primary, old);
         }
         primary.client().kv().put(put("lost", "value"));

@@ -149,8 +149,7 @@ final class TenantOperationsIT {
             restoreBesideNeighbour();
         } finally {
             all(member).forEach(tenant -> remove(member, tenant.getName()));
-            var unused =
-                    member.client().auth().authDisable(AuthDisableRequest.getDefaultInstance());
+            var _ = member.client().auth().authDisable(AuthDisableRequest.getDefaultInstance());
         }
     }
 
@@ -290,7 +289,7 @@ final class TenantOperationsIT {
 
         own.kv().put(put("k", "bad"));
         limitWrites(member, "own", 100_000);
-        try (var unused = start("tenant restore own --yes", backup)) {
+        try (var _ = start("tenant restore own --yes", backup)) {
             Await.until(
                     "the copy is loaded",
                     SOON,
@@ -435,7 +434,7 @@ final class TenantOperationsIT {
 
     private static void awaitLog(Agent agent, String pattern) {
         Predicate<String> found = Pattern.compile(pattern).asPredicate();
-        var unused = Await.happens(Await.patience(SOON), () -> found.test(agent.log()));
+        var _ = Await.happens(Await.patience(SOON), () -> found.test(agent.log()));
         assertThat(agent.log()).containsPattern(pattern);
     }
 

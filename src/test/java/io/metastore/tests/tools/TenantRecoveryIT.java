@@ -169,7 +169,7 @@ final class TenantRecoveryIT {
         try (Client root = root(old);
                 Client there = root(standby)) {
             addTenants(root);
-            try (var unused = start(standby, "standby follow --no-all-tenants" + from)) {
+            try (var _ = start(standby, "standby follow --no-all-tenants" + from)) {
                 Await.until(
                         "the standby knows what it lacks",
                         SOON,
@@ -179,7 +179,7 @@ final class TenantRecoveryIT {
                     assertThatThrownBy(() -> value(shop)).hasMessageContaining("lead to no tenant");
                 }
             }
-            try (var unused = start(standby, "standby follow" + from)) {
+            try (var _ = start(standby, "standby follow" + from)) {
                 Await.until(
                         "all are followed",
                         SOON,
@@ -214,8 +214,7 @@ final class TenantRecoveryIT {
         new Tenants(root).addOpen("half");
         Client half = root.inTenant("half");
         var follow = ChangeModeRequest.newBuilder().setAction(ChangeModeRequest.Action.FOLLOW);
-        var unused =
-                half.admin().changeMode(follow.setPrimary("old:1").setPrimaryClusterId(8).build());
+        var _ = half.admin().changeMode(follow.setPrimary("old:1").setPrimaryClusterId(8).build());
         assertThatThrownBy(() -> value(half)).hasMessageContaining("the primary is old:1");
 
         succeed(site, "standby promote --accept-data-loss --lost-tenants=half");
@@ -261,7 +260,7 @@ final class TenantRecoveryIT {
 
             old.member().kill();
             try (Client there = root(standby)) {
-                var unused =
+                var _ =
                         there.inTenant("shop")
                                 .maintenance()
                                 .alarm(
@@ -397,8 +396,7 @@ final class TenantRecoveryIT {
 
     private static void awaitLog(RunningTool tool, String... patterns) {
         for (String pattern : patterns) {
-            var unused =
-                    Await.happens(SOON, () -> Pattern.compile(pattern).matcher(tool.err()).find());
+            var _ = Await.happens(SOON, () -> Pattern.compile(pattern).matcher(tool.err()).find());
             assertThat(tool.err()).containsPattern(pattern);
         }
     }

@@ -110,7 +110,7 @@ final class TopIT {
             for (int key = first; key < first + KEYS_PER_TXN; key++) {
                 txn.addSuccess(Requests.op(Requests.put("/jobs/%05d".formatted(key), "waiting")));
             }
-            var unused = client.kv().txn(txn.build());
+            var _ = client.kv().txn(txn.build());
         }
     }
 

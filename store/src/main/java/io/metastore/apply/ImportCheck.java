@@ -81,7 +81,7 @@ final class ImportCheck {
             case START -> requireKnown(step.getStart());
             case REPEATABLE -> {
                 require(level.isAtLeast(Level.TENANTS), NEWER);
-                var unused = RetryTable.responseOf(step.getRepeatable());
+                var _ = RetryTable.responseOf(step.getRepeatable());
             }
             case TOKENS -> {
                 require(level.isAtLeast(Level.LEDGER), NEWER);
@@ -165,7 +165,7 @@ final class ImportCheck {
                         || HistoryKey.revision(lastRow).compareTo(HistoryKey.revision(key)) < 0,
                 "the rows of the history are out of order");
         try {
-            var unused = KeyMetadata.parse(row.getValue().toByteArray());
+            var _ = KeyMetadata.parse(row.getValue().toByteArray());
             KeyValue record = Records.parse(row.getValue().asReadOnlyByteBuffer());
             // An empty row marks a jump of the revision.
             require(

@@ -100,7 +100,7 @@ final class TenantApplier {
         TenantRecord added = TenantRules.added(others, change);
         TenantRecord tenant = shared(others, TenantRecord.getDefaultInstance(), added, change);
         if (returns) {
-            var unused = discard(Objects.requireNonNull(left));
+            var _ = discard(Objects.requireNonNull(left));
         }
         makeRoom(tenant, change);
         return add(tenant, returns ? "" : change.getRootPassword(), change.getAwaitsData());
@@ -143,7 +143,7 @@ final class TenantApplier {
     }
 
     private TenantRecord discard(TenantRecord tenant) {
-        var unused = partOf(tenant);
+        var _ = partOf(tenant);
         return remove(rules(tenant).spare());
     }
 

@@ -37,6 +37,7 @@ public final class TenantEngine extends TenantView implements Engine {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public WriteBatch begin() {
         WriteBatch batch = cluster.begin();
         try {

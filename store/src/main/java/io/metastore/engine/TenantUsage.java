@@ -86,7 +86,7 @@ public record TenantUsage(long bytes, long keys, long storedBytes, long count) {
             }
             missing = sum(new TenantView(state, number)) - then.storedBytes;
         }
-        var unused = change(engine, number, usage -> usage.count == count, missing, 0);
+        var _ = change(engine, number, usage -> usage.count == count, missing, 0);
     }
 
     private static boolean change(

@@ -30,6 +30,7 @@ public final class ChildProcess {
      *
      * @param variables additional environment variables
      */
+    @SuppressWarnings("ReferenceEquality")
     public static ChildProcess start(
             List<String> command, Map<String, String> variables, Terminal terminal) {
         boolean inherits = terminal.out() == System.out;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,7 +39,7 @@ final class StandardInputTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void a_value_whose_beginning_is_in_doubt_is_refused(String encoding) throws IOException {
+    void a_value_whose_beginning_is_in_doubt_is_refused(Charset encoding) throws IOException {
         var in =
                 new StandardInput(
                         new ByteArrayInputStream("\uFEFFsecret\rone\ntwo".getBytes(encoding)));

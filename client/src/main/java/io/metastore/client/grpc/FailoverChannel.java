@@ -33,7 +33,7 @@ public final class FailoverChannel extends Channel implements AutoCloseable {
     public FailoverChannel(Failover members, Function<Channel, Failover.Fitness> fitness) {
         this.members = members;
         this.fitness = fitness;
-        var unused = link();
+        var _ = link();
     }
 
     @Override

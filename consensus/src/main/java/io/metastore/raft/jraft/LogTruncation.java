@@ -76,7 +76,7 @@ final class LogTruncation {
         }
         snapshotDue.set(false);
         if (delay.hasRunOutOfRoom()) {
-            var unused = drop(LogDrop.ALL).whenComplete((dropped, failure) -> report(failure));
+            var _ = drop(LogDrop.ALL).whenComplete((dropped, failure) -> report(failure));
         } else {
             node.snapshot(this::snapshotEnded);
         }

@@ -69,6 +69,7 @@ final class ReadIndexBatcher {
                 .whenComplete(Background::reportError);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void finish(
             CompletableFuture<Long> batch, @Nullable Long index, @Nullable Throwable failure) {
         CompletableFuture<Long> next;
@@ -104,6 +105,7 @@ final class ReadIndexBatcher {
         afterTimeout.execute(this::check);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void check() {
         CompletableFuture<Long> seen;
         CompletableFuture<Long> now;

@@ -41,7 +41,7 @@ final class ReadingNodeTest {
             TestMember leader = group.leader();
             leader.commit("a");
             group.others(leader).get(0).close();
-            var unused =
+            var _ =
                     leader.consensus()
                             .change(new GroupChange(GroupChange.Kind.REMOVE_VOTER, leader.id()));
             Eventually.until(

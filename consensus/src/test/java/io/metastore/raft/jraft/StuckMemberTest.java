@@ -35,7 +35,7 @@ final class StuckMemberTest {
             assertThat(stuck.consensus().activity().applyOperation()).isZero();
             stuck.machine().mayApply = mayApply;
             try {
-                var unused = stuck.propose("stuck");
+                var _ = stuck.propose("stuck");
                 Eventually.until(
                         "it is stuck", () -> stuck.consensus().activity().applyOperation() != 0);
                 long operation = stuck.consensus().activity().applyOperation();
@@ -87,7 +87,7 @@ final class StuckMemberTest {
             stuck.machine().mayApply = mayApply;
             var consensus = stuck.consensus();
             try {
-                var unused = stuck.propose("stuck");
+                var _ = stuck.propose("stuck");
                 Eventually.until("it is stuck", () -> consensus.activity().applyOperation() != 0);
 
                 new Thread(consensus::close).start();

@@ -41,7 +41,7 @@ final class RecordHandlerTest {
             var client =
                     new EmbeddedChannel(certificates.clientHandler("localhost", 1, Runnable::run));
 
-            var unused = client.writeAndFlush(Unpooled.wrappedBuffer(sent));
+            var _ = client.writeAndFlush(Unpooled.wrappedBuffer(sent));
             for (int round = 0; round < 5; round++) {
                 move(client, server, pieceBytesMax);
                 move(server, client, pieceBytesMax);

@@ -89,7 +89,7 @@ public final class MoveJobs {
         pod.getMetadata().getAnnotations().put(POOL_ANNOTATION, pool);
 
         long bytes = TenantFacts.moveBytes(Agents.snapshotBytesMax(StandIns.of(tenant, null)));
-        long unused = Agents.requestDisk(pod.getSpec().getContainers().get(0), bytes);
+        var _ = Agents.requestDisk(pod.getSpec().getContainers().get(0), bytes);
         return job;
     }
 

@@ -58,7 +58,7 @@ public final class GrpcTenantCalls implements TenantCalls {
     public void remove(MemberAddress address, TenantInfo tenant) {
         var request = RemoveTenantRequest.newBuilder().setName(tenant.getName());
         request.setClusterId(tenant.getClusterId());
-        var unused = call(address, TenantsGrpc.getRemoveTenantMethod(), request.build());
+        var _ = call(address, TenantsGrpc.getRemoveTenantMethod(), request.build());
     }
 
     @Override

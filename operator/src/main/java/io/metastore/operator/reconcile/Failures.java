@@ -19,7 +19,7 @@ public final class Failures {
     private String reason = "Failed";
 
     public void attempt(Runnable work) {
-        var unused =
+        var _ =
                 test(
                         () -> {
                             work.run();

@@ -14,6 +14,6 @@ import jakarta.interceptor.Interceptor;
 @Singleton
 final class TlsWarmUp {
     void load(@Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent start) {
-        var unused = BouncyCastleUtil.isBcProvAvailable();
+        var _ = BouncyCastleUtil.isBcProvAvailable();
     }
 }

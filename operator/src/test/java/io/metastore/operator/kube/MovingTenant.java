@@ -87,8 +87,7 @@ final class MovingTenant implements AutoCloseable {
                         .sslContext(tls.context())
                         .overrideAuthority(tls.host())
                         .build();
-        var unused =
-                writer.scheduleWithFixedDelay(this::write, 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = writer.scheduleWithFixedDelay(this::write, 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
         awaitWrite();
     }
 
@@ -101,7 +100,7 @@ final class MovingTenant implements AutoCloseable {
 
     private void write() {
         try {
-            var unused = kv().put(PutRequest.newBuilder().setKey(KEY).build());
+            var _ = kv().put(PutRequest.newBuilder().setKey(KEY).build());
             written.incrementAndGet();
         } catch (StatusRuntimeException e) {
             failures.add(e.toString());

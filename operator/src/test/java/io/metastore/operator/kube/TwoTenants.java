@@ -146,7 +146,7 @@ final class TwoTenants {
                         .setKey(ByteString.copyFromUtf8(key))
                         .setValue(ByteString.copyFromUtf8(value));
         try {
-            var unused = call(secret, kv -> kv.put(request.build()));
+            var _ = call(secret, kv -> kv.put(request.build()));
             return Status.Code.OK;
         } catch (StatusRuntimeException e) {
             return e.getStatus().getCode();

@@ -179,7 +179,7 @@ public final class BackupAgent {
             Location location, @Nullable Retention retention, long firstSegment, long timeMillis) {
         return (snapshot, revision) -> {
             if (retention != null) {
-                var unused = retention.prune(0);
+                var _ = retention.prune(0);
             }
             var base = Base.newBuilder().setFirstSegment(firstSegment).setTimeMillis(timeMillis);
             return location.storeBase(snapshot, base.setRevision(revision));
@@ -197,7 +197,7 @@ public final class BackupAgent {
         Base last = Base.getDefaultInstance();
         for (long pause = Platform.FOREVER; ; ) {
             Base audited = last;
-            var unused = stored.await(() -> !status.newest().getBase().equals(audited), pause);
+            var _ = stored.await(() -> !status.newest().getBase().equals(audited), pause);
             SegmentHeader newest = status.newest();
             last = newest.getBase();
 

@@ -89,7 +89,7 @@ public final class Reporter implements AutoCloseable {
     /** Returns whether the member knows the request. */
     private boolean send() {
         try {
-            var unused = cluster.ask(AdminGrpc.getReportBackupMethod(), report());
+            var _ = cluster.ask(AdminGrpc.getReportBackupMethod(), report());
             return true;
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {

@@ -99,7 +99,7 @@ public final class Feed implements AutoCloseable {
 
     /** Throws unless the cluster can be read, by this user. */
     public static void requireReadable(ClusterClient site) {
-        var unused = release(site, site.memberStatus());
+        var _ = release(site, site.memberStatus());
         site.repeat(
                 () -> {
                     try {
@@ -193,7 +193,7 @@ public final class Feed implements AutoCloseable {
     public void readOn() throws FeedBreak, IOException {
         do {
             if (job != null) {
-                var unused = platform.await(job.result, periodMillis);
+                var _ = platform.await(job.result, periodMillis);
             }
             reader().hurry();
             for (long before = marks;
@@ -285,7 +285,7 @@ public final class Feed implements AutoCloseable {
 
     private boolean includes(Position snapshot) {
         try {
-            var unused = new Continuity(site).confirm(snapshot);
+            var _ = new Continuity(site).confirm(snapshot);
             return true;
         } catch (FeedBreak e) {
             return false;

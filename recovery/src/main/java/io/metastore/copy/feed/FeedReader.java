@@ -228,7 +228,7 @@ final class FeedReader implements AutoCloseable {
                 arrived.stream()
                         .flatMap(each -> each.getEventsList().stream())
                         .map(event -> event.getKv().getLease()));
-        return arrived;
+        return List.copyOf(arrived);
     }
 
     private void take(WatchResponse response) throws FeedBreak, IOException {

@@ -45,6 +45,6 @@ final class CopiedSettings {
                         .setName(name)
                         .setSettings(settings.setCopied(true))
                         .setOvercommit(true);
-        var unused = target.call(TenantsGrpc.getSetTenantMethod(), request.build());
+        var _ = target.call(TenantsGrpc.getSetTenantMethod(), request.build());
     }
 }

@@ -80,7 +80,7 @@ public final class Epoch implements AutoCloseable {
         channel = own.channel();
         sender = new ImportSender(begun, this::call, signal::raise);
         thread = platform.start("standby-imports", () -> keep(own, observer));
-        var unused = thread.whenComplete((result, failure) -> signal.raise());
+        var _ = thread.whenComplete((result, failure) -> signal.raise());
     }
 
     /** The request that begins an epoch. */
@@ -169,7 +169,7 @@ public final class Epoch implements AutoCloseable {
     void tellOfTenants(FollowedTenants tenants) {
         sender.tenantsAre(tenants);
         sender.beat();
-        var unused = flush();
+        var _ = flush();
     }
 
     /** Ends its thread. Returns the status to go on with; null if an import is in doubt. */
@@ -218,8 +218,7 @@ public final class Epoch implements AutoCloseable {
     }
 
     private void await(BooleanSupplier condition) {
-        var unused =
-                signal.await(() -> thread.isDone() || condition.getAsBoolean(), Platform.FOREVER);
+        var _ = signal.await(() -> thread.isDone() || condition.getAsBoolean(), Platform.FOREVER);
         check();
     }
 

@@ -42,7 +42,7 @@ public final class FirstCopy {
                             .formatted(base.revision(), ByteSize.text(Files.size(snapshot))));
             clear(epoch, base.start());
             base.rows(epoch::send);
-            var unused = epoch.flush();
+            var _ = epoch.flush();
             relay.check();
             epoch.send(relay.provenance());
             epoch.send(base.end());
@@ -72,7 +72,7 @@ public final class FirstCopy {
                         progress.accept(bytes[0]);
                     });
             epoch.send(base.end());
-            var unused = epoch.flush();
+            var _ = epoch.flush();
         } catch (Epoch.Rejected | CorruptBackupException e) {
             throw new ExplainedFailure("the backup is damaged: " + e.getMessage(), e);
         } catch (ImportSender.Displaced e) {

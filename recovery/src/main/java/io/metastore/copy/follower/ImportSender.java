@@ -178,7 +178,7 @@ public final class ImportSender {
 
     private void call(ImportRequest request) {
         int sent = round;
-        var unused =
+        var _ =
                 standby.apply(request)
                         .whenComplete(
                                 (response, cause) -> {

@@ -31,7 +31,7 @@ public final class LastChanges implements AutoCloseable {
     public LastChanges(
             ClusterClient source, ClusterClient target, StandbyStatusResponse seen, Path work) {
         // The copies below begin with the member that responds to this.
-        var unused = source.alarms();
+        var _ = source.alarms();
         this.source = source.acceptingStandby();
         this.target = target;
         ChangeModeRequest.Builder claim =

@@ -94,6 +94,6 @@ final class RefusedHosts {
                 RemoveTenantRequest.newBuilder()
                         .setName(CARRIER)
                         .setClusterId(carrier.getClusterId());
-        var unused = target.call(TenantsGrpc.getRemoveTenantMethod(), request.build());
+        var _ = target.call(TenantsGrpc.getRemoveTenantMethod(), request.build());
     }
 }

@@ -70,7 +70,7 @@ final class Relay implements AutoCloseable {
         this.thread =
                 visited ? new CompletableFuture<>() : platform.start("standby-feed", reader::run);
         if (visited) {
-            var unused = thread.whenComplete((end, failure) -> reader.feed.close());
+            var _ = thread.whenComplete((end, failure) -> reader.feed.close());
         }
     }
 
@@ -227,8 +227,9 @@ final class Relay implements AutoCloseable {
                     sourceRevision = feed.clusterRevision();
                     flush();
                     open = true;
+                    return;
                 }
-                while (!once) {
+                while (true) {
                     if (spool.isFull()) {
                         status.log.failed(
                                 "read the changes",

@@ -305,7 +305,7 @@ public final class TenantFollowers implements EachTenant.Work, AutoCloseable {
                             .setAwaitsData(knowsIdle() || tenant.getAwaitsData())
                             .setOvercommit(true)
                             .build();
-            var unused = target.another().call(TenantsGrpc.getAddTenantMethod(), request);
+            var _ = target.another().call(TenantsGrpc.getAddTenantMethod(), request);
         }
 
         private void requireSameLife(TenantInfo tenant) {

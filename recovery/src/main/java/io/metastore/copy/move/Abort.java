@@ -97,7 +97,7 @@ public record Abort(Clusters pool, String name, boolean awaitsAddress, Consumer<
     private void settle(Claim claim, List<Claim> copies, boolean targetGone) {
         try (var owner = new TenantAt(pool, claim.cluster(), name)) {
             if (!claim.phase().isRemovable()) {
-                var unused =
+                var _ =
                         claim.is(ARRIVED)
                                 ? owner.settle(0)
                                 : takeBack(owner, copies, ANY, targetGone);

@@ -126,7 +126,7 @@ public final class Move {
         }
         Predicate<Survey.Claim> isThere = claim -> claim.cluster().equals(cluster);
         if (survey.isForgotten(owner)) {
-            var unused = abort.run(false);
+            var _ = abort.run(false);
         }
         Claim there = survey.claims(name).stream().filter(isThere).findFirst().orElse(null);
         if (there == null || there.is(COPYING, GONE)) {
@@ -151,7 +151,7 @@ public final class Move {
             var fence =
                     new MoveFence(
                             pool, source, target, copy.getClusterId(), generation, addressTimeout);
-            var unused =
+            var _ =
                     new Switch(source.inside, target.inside, copy.getState(), fence)
                             .run(settings.timeout(), work);
             return fence.pausedMillis();
@@ -247,7 +247,7 @@ public final class Move {
             }
             SwitchChecks.requireNoAlarm(source.inside, target.inside);
             if (settings.comparesHashes()) {
-                var unused = SwitchChecks.equalRevision(source.inside, target.inside);
+                var _ = SwitchChecks.equalRevision(source.inside, target.inside);
             }
         } finally {
             follower.cancel(true);
@@ -277,7 +277,7 @@ public final class Move {
             TenantInfo arrived = target.persist(() -> target.settle(above));
             if (from != null) {
                 try (var source = new TenantAt(pool, from.cluster(), name)) {
-                    var unused = source.persist(() -> source.leave(arrived, to));
+                    var _ = source.persist(() -> source.leave(arrived, to));
                 }
             }
             return arrived;

@@ -80,7 +80,7 @@ final class MoveFence extends ModeFence {
             point(seen);
             return;
         }
-        var unused = target.place(seen, TenantPlace.ARRIVING, seen.getGeneration(), source.cluster);
+        var _ = target.place(seen, TenantPlace.ARRIVING, seen.getGeneration(), source.cluster);
         long begunMillis = platform.steadyMillis();
         long earlierMillis = waitedMillis;
         point(seen);

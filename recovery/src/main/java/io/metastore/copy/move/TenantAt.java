@@ -80,7 +80,7 @@ final class TenantAt implements AutoCloseable {
                         .setOtherCluster(sourceCluster)
                         .setSettings(source.getSettings());
         try {
-            var unused = send(copy.setOvercommit(overcommit));
+            var _ = send(copy.setOvercommit(overcommit));
         } catch (ExplainedFailure e) {
             TenantInfo found = find();
             if (found == null || found.getGeneration() != copy.getGeneration()) {
@@ -131,13 +131,13 @@ final class TenantAt implements AutoCloseable {
             // Release 0.4.0 restores a source that had yielded as a primary.
             inside.changeMode(ClusterClient.change(Action.YIELD, inside.status()).setPrimary(to));
         }
-        var unused = place(seen, TenantPlace.GONE, seen.getGeneration(), to);
+        var _ = place(seen, TenantPlace.GONE, seen.getGeneration(), to);
         return true;
     }
 
     /** Removes a copy, unless it is gone or belongs to a later move. */
     void discardBelow(long generation) {
-        var unused =
+        var _ =
                 persist(
                         () -> {
                             TenantInfo seen = find();
@@ -154,7 +154,7 @@ final class TenantAt implements AutoCloseable {
                         .setName(name)
                         .setSettings(settings)
                         .setOvercommit(true);
-        var unused = site.call(TenantsGrpc.getSetTenantMethod(), request.build());
+        var _ = site.call(TenantsGrpc.getSetTenantMethod(), request.build());
     }
 
     ListRepeatableWritesResponse repeatableWrites(long from) {

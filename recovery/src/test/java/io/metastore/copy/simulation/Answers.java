@@ -208,7 +208,7 @@ final class Answers {
             if (cluster.tenants.containsKey(add.getName())) {
                 throw Status.ALREADY_EXISTS.asRuntimeException();
             }
-            var unused = cluster.addTenant(add.getName(), add.getSettings(), add.getAwaitsData());
+            var _ = cluster.addTenant(add.getName(), add.getSettings(), add.getAwaitsData());
             return TenantResponse.getDefaultInstance();
         } else if (request instanceof RemoveTenantRequest remove) {
             if (!cluster.tenants.containsKey(remove.getName())) {

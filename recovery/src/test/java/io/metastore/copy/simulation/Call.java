@@ -51,6 +51,7 @@ final class Call<Q, A> extends ClientCall<Q, A> {
         this.answers = new Answers(cluster, member);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     boolean reaches(Cluster tenant) {
         return answers.cluster == tenant;
     }

@@ -245,30 +245,30 @@ final class CarelessLife {
     }
 
     private Disks accident(Disks behind) {
-        switch (world.random.nextInt(stoppedClusters.isEmpty() ? 4 : 7)) {
+        return switch (world.random.nextInt(stoppedClusters.isEmpty() ? 4 : 7)) {
             case 0 -> {
                 note("all disks are emptied");
-                return new Disks(Log.begin(world.random.nextLong(), Cause.FOUNDED, ""), Map.of());
+                yield new Disks(Log.begin(world.random.nextLong(), Cause.FOUNDED, ""), Map.of());
             }
             case 1 -> {
                 note("older disks are put back");
-                return world.any(copies);
+                yield world.any(copies);
             }
             case 2 -> {
                 note("a member that was behind is forced");
-                return behind;
+                yield behind;
             }
             case 3 -> {
                 note("an old snapshot is restored");
-                return new Disks(
+                yield new Disks(
                         Log.begin(world.random.nextLong(), Cause.RESTORED, ""),
                         world.any(copies).tenants());
             }
             default -> {
                 note("an old cluster is started");
-                return world.any(stoppedClusters);
+                yield world.any(stoppedClusters);
             }
-        }
+        };
     }
 
     private void overtake() {

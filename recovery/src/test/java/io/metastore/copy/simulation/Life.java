@@ -191,7 +191,7 @@ final class Life {
         }
         if (tenancy != null) {
             world.sleep(10 * SECOND);
-            var unused = tenancy.removeBrokenStandbys();
+            var _ = tenancy.removeBrokenStandbys();
             stage.acceptTenants();
         }
         stage.assertFollowed(MINUTE);

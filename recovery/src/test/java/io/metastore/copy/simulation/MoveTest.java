@@ -321,7 +321,7 @@ class MoveTest {
                     }
                 });
         for (int ended = 0; ended < runs.size(); ended++) {
-            var unused = runs.get(ended).failure();
+            var _ = runs.get(ended).failure();
             pool.world.sleep(1);
         }
         moments.clear();

@@ -96,7 +96,7 @@ final class Pool implements AutoCloseable {
                         .setLeaseGrant(LeaseGrantRequest.newBuilder().setID(1).setTTL(60)));
         var clients = new Machine(world);
         machines.add(clients);
-        var unused = clients.start("clients", this::write);
+        var _ = clients.start("clients", this::write);
     }
 
     void note(String line) {
@@ -282,7 +282,7 @@ final class Pool implements AutoCloseable {
                             () -> {
                                 Files.createDirectories(work);
                                 try {
-                                    var unused = command.apply(this);
+                                    var _ = command.apply(this);
                                     note(label + " has succeeded");
                                     return Optional.empty();
                                 } catch (ExplainedFailure e) {

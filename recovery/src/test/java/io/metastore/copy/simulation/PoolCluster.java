@@ -117,20 +117,28 @@ final class PoolCluster extends Cluster {
 
     @Override
     @Nullable Message respond(Message request) {
-        if (request instanceof GetTenantRequest get) {
-            return TenantResponse.newBuilder().setTenant(existing(get.getName()).info()).build();
-        } else if (request instanceof PlaceTenantRequest step) {
-            change(placing(step));
-            Resident placed = resident(step.getName());
-            return placed == null
-                    ? TenantResponse.getDefaultInstance()
-                    : TenantResponse.newBuilder().setTenant(placed.info()).build();
-        } else if (request instanceof ListRepeatableWritesRequest list) {
-            return AuthStore.withTokens(
-                    ListRepeatableWritesResponse.getDefaultInstance(),
-                    existing(list.getName()).leader().engine);
+        switch (request) {
+            case GetTenantRequest get -> {
+                return TenantResponse.newBuilder()
+                        .setTenant(existing(get.getName()).info())
+                        .build();
+            }
+            case PlaceTenantRequest step -> {
+                change(placing(step));
+                Resident placed = resident(step.getName());
+                return placed == null
+                        ? TenantResponse.getDefaultInstance()
+                        : TenantResponse.newBuilder().setTenant(placed.info()).build();
+            }
+            case ListRepeatableWritesRequest list -> {
+                return AuthStore.withTokens(
+                        ListRepeatableWritesResponse.getDefaultInstance(),
+                        existing(list.getName()).leader().engine);
+            }
+            default -> {
+                return null;
+            }
         }
-        return null;
     }
 
     private Resident existing(String tenant) {

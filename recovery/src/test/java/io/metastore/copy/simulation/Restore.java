@@ -88,7 +88,7 @@ final class Restore {
         long highest =
                 Math.max(all.highestRevision(), catalog.head().header().getHighestRevision());
         Map<String, Disks.Saved> saved = new TreeMap<>();
-        var unused =
+        var _ =
                 load(
                         RevisionJump.above(highest, Machine.EPOCH_MILLIS + stage.world.now())
                                 - point.revision(),

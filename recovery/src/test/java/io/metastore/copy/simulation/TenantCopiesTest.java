@@ -270,8 +270,7 @@ class TenantCopiesTest {
     void an_awaiting_tenant_never_becomes_the_newest_point() throws IOException {
         start(stage.agent);
         tenancy.remove("acme");
-        var unused =
-                stage.source.cluster.addTenant("acme", TenantSettings.getDefaultInstance(), true);
+        var _ = stage.source.cluster.addTenant("acme", TenantSettings.getDefaultInstance(), true);
         world.sleep(MINUTE);
 
         assertThat(stage.agent.isReady()).isTrue();

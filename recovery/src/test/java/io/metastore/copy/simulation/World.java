@@ -85,7 +85,7 @@ final class World {
         thread.setDaemon(true);
         thread.start();
         strand.wake(0);
-        var unused =
+        var _ =
                 result.whenComplete(
                         (value, cause) -> {
                             if (result.isCancelled()) {
@@ -101,7 +101,7 @@ final class World {
         self.checkCancelled();
         if (!event.isDone()) {
             long wait = self.waits;
-            var unused = event.whenComplete((value, cause) -> self.wake(wait));
+            var _ = event.whenComplete((value, cause) -> self.wake(wait));
             if (millis < Platform.FOREVER / 2) {
                 after(Math.max(0, millis), () -> self.resume(wait));
             }
@@ -118,7 +118,7 @@ final class World {
     }
 
     void sleep(long millis) {
-        var unused = await(new CompletableFuture<>(), millis);
+        var _ = await(new CompletableFuture<>(), millis);
     }
 
     /**

@@ -18,7 +18,7 @@ public record RegistryMeters(MeterRegistry registry) implements Meters {
             String name, String help, boolean onlyGrows, DoubleSupplier figure, String... labels) {
         if (onlyGrows && name.endsWith("_total")) {
             // A counter holds its object only weakly, but its function strongly.
-            FunctionCounter.builder(name, registry, unused -> figure.getAsDouble())
+            FunctionCounter.builder(name, registry, _ -> figure.getAsDouble())
                     .description(help)
                     .tags(labels)
                     .register(registry);

@@ -55,7 +55,7 @@ public final class StopDeadline {
                 "ending without closing its files, because %s; no acknowledged write is lost",
                 health.troubles().stream().findFirst().orElse("that takes too long"));
         // Java's halt lets RocksDB wait for its threads, which may wait for the disk.
-        var unused =
+        var _ =
                 CompletableFuture.runAsync(
                         () -> SystemLibrary.call("_exit", MemberExitCodes.FAILURE),
                         task -> new Thread(task, "metastore-exit").start());

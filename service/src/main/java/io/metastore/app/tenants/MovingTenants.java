@@ -67,7 +67,7 @@ final class MovingTenants {
                         again.run();
                     }
                 };
-        var unused = woken.thenRun(() -> context.runOnContext(resume));
+        var _ = woken.thenRun(() -> context.runOnContext(resume));
         waiting.add(wake);
 
         routing.vertx().setTimer(HOLD_MILLIS_MAX, timer -> wake.run());

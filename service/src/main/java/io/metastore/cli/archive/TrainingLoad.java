@@ -161,7 +161,7 @@ final class TrainingLoad {
         int kind = random.nextInt(10);
         if (kind == 0) {
             // The next transaction on this key finds another revision than it expects.
-            var unused = keys().put(put.build());
+            var _ = keys().put(put.build());
             return;
         }
         var change = RequestOp.newBuilder().setRequestPut(put);
@@ -215,7 +215,7 @@ final class TrainingLoad {
                 RangeRequest.newBuilder()
                         .setKey(ByteString.copyFromUtf8("/load/"))
                         .setRangeEnd(ByteString.copyFromUtf8("/load0"));
-        var unused = keys().range(all.setLimit(CLIENTS * KEYS * 2 / 3).build());
+        var _ = keys().range(all.setLimit(CLIENTS * KEYS * 2 / 3).build());
     }
 
     private void read(ByteString key) {
@@ -226,12 +226,12 @@ final class TrainingLoad {
             // Nobody else compacts, so only this client knows that its revision still exists.
             range.setRevision(compacts && kind == 1 ? old : 0);
         }
-        var unused = keys().range(range.build());
+        var _ = keys().range(range.build());
     }
 
     private void compact() {
         if (old > 0) {
-            var unused = keys().compact(CompactionRequest.newBuilder().setRevision(old).build());
+            var _ = keys().compact(CompactionRequest.newBuilder().setRevision(old).build());
         }
         old = newest;
     }

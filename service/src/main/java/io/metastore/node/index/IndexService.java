@@ -65,7 +65,7 @@ public final class IndexService {
                     "prefix and field may have at most %d bytes each".formatted(TEXT_BYTES_MAX));
         }
         try {
-            var unused = new IndexedField(index.getField());
+            var _ = new IndexedField(index.getField());
         } catch (QueryException wrong) {
             throw new InvalidInputException(wrong.part() + " " + wrong.reason());
         }

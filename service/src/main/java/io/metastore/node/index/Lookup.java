@@ -84,7 +84,7 @@ public final class Lookup {
         var changed = new ChangedKeys();
         long first = Math.min(revision, state.revision());
         long last = Math.max(revision, state.revision());
-        var unused =
+        var _ =
                 txn.visitHistory(
                         first, last, changed::areFew, (kind, stored) -> changed.add(stored));
         return changed.areFew() ? new Candidates(state.rows(), terms, changed.keys) : null;

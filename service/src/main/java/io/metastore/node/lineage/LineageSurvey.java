@@ -199,7 +199,7 @@ public final class LineageSurvey {
                     || uncompared.contains(other.getID())
                     || !peers.isActive(other.getID())
                     || foreign.containsKey(other.getID())) {
-                var unused = ask(other);
+                var _ = ask(other);
             }
         }
     }

@@ -61,7 +61,7 @@ final class AddressDiagnosis {
         wasReached = reached && cluster.isCurrent();
         unreachedTicks = reached ? 0 : unreachedTicks + 1;
         if (unreachedTicks > PATIENCE_TICKS / 2 && !responding.isEmpty()) {
-            var unused =
+            var _ =
                     new PeerRequestSender(consensus)
                             .cluster(responding.get(0))
                             .thenAccept(response -> theirList = response.getMembersList());

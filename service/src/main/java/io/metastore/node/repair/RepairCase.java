@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * What the leader knows when a member asks to be replaced, and the rules for that. Pure.
@@ -92,7 +91,7 @@ record RepairCase(
             if (progress == null) {
                 return because(
                         "member %x has not been responding for the last %d s; start or remove it",
-                        id, TimeUnit.MILLISECONDS.toSeconds(PeerHealth.HEALTHY_MILLIS));
+                        id, PeerHealth.HEALTHY_MILLIS / 1000);
             } else if (!progress.getOwnVersion().getProgram().equals(ThisProgram.describe())) {
                 return otherVersion(id);
             }

@@ -98,6 +98,7 @@ public final class StateSnapshots {
      *
      * @return whether the state has been replaced
      */
+    @SuppressWarnings("ReferenceEquality")
     boolean load(Path directory) {
         SnapshotSource source = stores.storage().open(directory);
         long applied = stores.engine().appliedIndex();

@@ -64,7 +64,7 @@ final class TenantInput {
 
     /** It may also be that of the copy of a restore. */
     static String name(String name) {
-        var unused =
+        var _ =
                 newName(
                         name.endsWith(TenantNames.RESTORE)
                                 ? name.substring(0, name.length() - TenantNames.RESTORE.length())

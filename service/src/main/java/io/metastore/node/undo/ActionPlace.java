@@ -59,7 +59,7 @@ record ActionPlace(Planner.Setting setting, Caller caller) {
         List<ByteString> keys = new ArrayList<>();
         long last = Math.min(name, store.probe(parts.get(0).key(), 0));
         for (Range part : parts) {
-            var unused =
+            var _ =
                     store.changes(
                             part,
                             name,

@@ -168,7 +168,7 @@ public final class MemberStore implements Store {
     @Override
     public void pause(long millis) {
         if (millis > 0) {
-            var unused =
+            var _ =
                     await(
                             () ->
                                     stopped.copy()

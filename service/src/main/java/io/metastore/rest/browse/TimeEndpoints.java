@@ -53,7 +53,7 @@ public final class TimeEndpoints {
         if (revision == 0) {
             throw Parameters.invalid("revision", "or \"at\" must say what to look up");
         }
-        var unused = zone(call.parameters());
+        var _ = zone(call.parameters());
         boolean serializable = call.parameters().flag("serializable");
         var request =
                 RevisionTimesRequest.newBuilder()

@@ -32,7 +32,7 @@ final class EtcdVerdictsTest {
             if (line.startsWith(STARTS)) {
                 String given = line.substring(STARTS.length());
                 try {
-                    var unused = resolve(given);
+                    var _ = resolve(given);
                 } catch (SettingException e) {
                     // Further flags only complete the first one.
                     refused.add(given.replaceAll(" --.*", ""));

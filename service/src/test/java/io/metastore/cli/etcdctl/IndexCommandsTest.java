@@ -148,7 +148,7 @@ final class IndexCommandsTest {
                                     "/p/%d/%d".formatted(part, i),
                                     "{\"owner\":\"a, \\\"b\\\\\",\"n\":%d}".formatted(i)));
                 }
-                var unused =
+                var _ =
                         connection
                                 .txn(new Txn(List.of(), puts, List.of()))
                                 .toCompletableFuture()

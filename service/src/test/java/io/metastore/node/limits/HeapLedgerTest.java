@@ -59,7 +59,7 @@ final class HeapLedgerTest {
         var ended = new AtomicBoolean();
         used.put(HeapUse.STATE, 210_000L);
         overwrite();
-        try (var unused = engine.slowSnapshot(() -> ended.set(true))) {
+        try (var _ = engine.slowSnapshot(() -> ended.set(true))) {
             ledger.balance();
             overwrite();
             ledger.balance();

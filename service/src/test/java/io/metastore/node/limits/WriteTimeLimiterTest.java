@@ -50,7 +50,7 @@ class WriteTimeLimiterTest {
     void the_next_write_waits_until_the_time_is_paid_for() {
         // One second is the burst.
         time.applied(1100 * MILLISECOND + WriteTimeLimiter.FREE_NANOS, 1);
-        var unused = write(0);
+        var _ = write(0);
 
         timer.passMillis(499);
         assertThat(started).isEmpty();
@@ -92,7 +92,7 @@ class WriteTimeLimiterTest {
     void a_standstill_gets_no_write_refused_but_sends_watchers_to_the_history() {
         time.applied(60_000 * MILLISECOND, 1);
         assertThat(time.isOverdue()).isTrue();
-        var unused = write(0);
+        var _ = write(0);
 
         timer.passMillis(2500);
 
@@ -102,7 +102,7 @@ class WriteTimeLimiterTest {
 
     @Test
     void a_write_that_waits_too_long_learns_whether_its_tenant_or_the_log_is_the_cause() {
-        var unused = write(WriteTimeLimiter.OTHERS_NANOS);
+        var _ = write(WriteTimeLimiter.OTHERS_NANOS);
         CompletableFuture<Void> behindTheLog = write(1);
         timer.passMillis(7000);
         CompletableFuture<Void> behindItsTenant = write(1);

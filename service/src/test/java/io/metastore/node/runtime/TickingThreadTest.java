@@ -21,7 +21,7 @@ final class TickingThreadTest {
         var thread = new TickingThread(Threads.named("ticks"));
         var runs = new CountDownLatch(5);
 
-        var unused = thread.scheduleWithFixedDelay(runs::countDown, 2, 2, TimeUnit.MILLISECONDS);
+        var _ = thread.scheduleWithFixedDelay(runs::countDown, 2, 2, TimeUnit.MILLISECONDS);
 
         assertThat(runs.await(1, TimeUnit.MINUTES)).isTrue();
         thread.shutdownNow();

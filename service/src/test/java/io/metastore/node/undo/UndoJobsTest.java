@@ -194,7 +194,7 @@ final class UndoJobsTest {
                         var log = new ChangeLog(store, null);
                         var search = new ActionSearch(log, prefix, ObjectName.USUAL_PREFIX, space);
                         for (int pass = 0; pass < 2; pass++) {
-                            var unused =
+                            var _ =
                                     search.since(
                                             Filter.below(prefix, false),
                                             VersionSpan.ALL,

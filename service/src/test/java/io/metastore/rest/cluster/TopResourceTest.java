@@ -26,7 +26,7 @@ final class TopResourceTest {
     void writes_lists_and_events_over_http_are_counted_for_their_client() throws Exception {
         JsonNode top;
         var watch = REST.http().request("/api/v1/watch?prefix=top/").build();
-        try (var unused = REST.http().client().send(watch, BodyHandlers.ofInputStream()).body()) {
+        try (var _ = REST.http().client().send(watch, BodyHandlers.ofInputStream()).body()) {
             top = measureWhileBusy(1);
         }
 

@@ -198,7 +198,7 @@ public final class CarelessLife implements AutoCloseable {
                         members.stream().anyMatch(Machine::serves)
                                 || members.stream().noneMatch(Machine::isRunning));
         boolean served = members.stream().anyMatch(Machine::serves);
-        var unused = model.settle();
+        var _ = model.settle();
         assertThat(served).as("%s have served", members).isFalse();
         members.forEach(member -> assertThat(member.lastWords()).contains(reason));
     }
@@ -303,7 +303,7 @@ public final class CarelessLife implements AutoCloseable {
             copies.get(machine).add(machine.copyDisk());
         }
         for (Machine member : machines) {
-            var unused = model.write(member, 1 + random.nextInt(3));
+            var _ = model.write(member, 1 + random.nextInt(3));
         }
     }
 

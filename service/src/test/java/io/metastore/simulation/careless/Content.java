@@ -131,7 +131,7 @@ final class Content {
     }
 
     static Optional<String> close(Machine member) {
-        var unused = addUser(member, "root");
+        var _ = addUser(member, "root");
         var role = AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root").build();
         return member.ask(
                         (node, caller) -> {

@@ -202,7 +202,7 @@ final class Machine {
     /** Has no effect unless this member leads. */
     void handOverTo(Machine other) {
         if (leads() && !other.leads()) {
-            var unused =
+            var _ =
                     ask(
                             (own, caller) ->
                                     consensus.transferLeadership(other.volume.owner.memberId()));
@@ -384,7 +384,7 @@ final class Machine {
         CompletableFuture<Optional<T>> answer =
                 CompletableFuture.completedFuture(asked)
                         .thenComposeAsync(
-                                unused -> request.apply(asked, Caller.ofMember(thread)), thread)
+                                _ -> request.apply(asked, Caller.ofMember(thread)), thread)
                         .handle(
                                 (result, failure) -> {
                                     if (failure != null) {

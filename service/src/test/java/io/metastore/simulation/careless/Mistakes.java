@@ -63,7 +63,7 @@ final class Mistakes {
             site.pass(site.random().nextInt(4000));
         }
         chores.start(two);
-        var unused = chores.model().settle();
+        var _ = chores.model().settle();
         requireRestored();
         assertThat(site.await(10_000, () -> !third.isRunning()))
                 .as("the forgotten member stops")

@@ -150,7 +150,7 @@ record Recovery(Site site, List<Machine> machines, Model model) {
 
     void remove(long id, Machine endpoint) {
         var request = MemberRemoveRequest.newBuilder().setID(id).build();
-        var unused =
+        var _ =
                 repeat(
                         "member remove",
                         () ->
@@ -173,7 +173,7 @@ record Recovery(Site site, List<Machine> machines, Model model) {
         add(machine, endpoint, true);
         var request =
                 MemberPromoteRequest.newBuilder().setID(machine.volume.owner.memberId()).build();
-        var unused =
+        var _ =
                 repeat(
                         "member promote",
                         () ->

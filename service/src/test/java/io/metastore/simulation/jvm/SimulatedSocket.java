@@ -56,7 +56,7 @@ public final class SimulatedSocket extends AbstractChannel {
     private final Queue<byte[]> received = new ArrayDeque<>();
     private final ChannelConfig config =
             new DefaultChannelConfig(this) {
-                /** The options of TCP mean nothing here. */
+                // The options of TCP mean nothing here.
                 @Override
                 public <T> boolean setOption(ChannelOption<T> option, T value) {
                     super.setOption(option, value);

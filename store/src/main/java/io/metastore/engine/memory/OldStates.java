@@ -57,6 +57,7 @@ final class OldStates {
         return new MemorySnapshot(state, () -> close(key));
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private synchronized void close(Object key) {
         Long its = slabBytes.remove(key);
         Object earlier = null;

@@ -54,6 +54,7 @@ final class StateEditor {
     }
 
     /** Returns what a leaf holds for a value. The same array twice in a row is stored once. */
+    @SuppressWarnings("ReferenceEquality")
     Object store(Keyspace keyspace, byte[] value) {
         if (keyspace.role() != Keyspace.LATEST && keyspace.role() != Keyspace.HISTORY) {
             return value;

@@ -36,6 +36,7 @@ final class LeaseCache {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void committed(Keyspace keyspace, byte[] key, byte[] value) {
         if (isOfLease(keyspace, key)) {
             rows.computeIfPresent(

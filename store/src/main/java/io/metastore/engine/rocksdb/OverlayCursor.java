@@ -49,6 +49,7 @@ final class OverlayCursor implements Cursor {
     }
 
     /** Takes the next of the two rows. Returns false if the batch has deleted it. */
+    @SuppressWarnings("ReferenceEquality")
     private boolean take() {
         Map.Entry<byte[], byte[]> entry = writtenAhead;
         int order = entry == null ? -1 : committedAhead ? compare(entry) : 1;

@@ -68,6 +68,7 @@ final class RocksDbWriteBatch implements WriteBatch {
         put(latest, key, value, SharedValue.row(historyKey, value));
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void put(Keyspace keyspace, byte[] key, byte[] value, byte[] stored) {
         beginWrite();
         try {
@@ -152,6 +153,7 @@ final class RocksDbWriteBatch implements WriteBatch {
         return keyspace.role() == Keyspace.META ? meta.get(keyspace, key) : find(keyspace, key);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private byte @Nullable [] find(Keyspace keyspace, byte[] key) {
         byte[] written = written(keyspace, key);
         if (written != null) {

@@ -75,7 +75,7 @@ class OldStatesTest {
         Runnable writing = SnapshotFileFormat.writer(engine).begin(directory);
         write(0, 8, 16 << 10);
 
-        try (Snapshot unused = engine.slowSnapshot(() -> ended.add("later"))) {
+        try (Snapshot _ = engine.slowSnapshot(() -> ended.add("later"))) {
             write(8, 9, 16 << 10);
         }
 
@@ -119,7 +119,7 @@ class OldStatesTest {
         engine.limitOldStates(-1);
         overwriteRow();
 
-        try (Snapshot unused = engine.slowSnapshot(() -> ended.add("it"))) {
+        try (Snapshot _ = engine.slowSnapshot(() -> ended.add("it"))) {
             overwriteRow();
         }
 

@@ -200,7 +200,7 @@ final class LiveKeyCacheModelTest {
     private void failToCommit() {
         List<RowChange> lost = List.of(RowChange.of(Keyspace.LATEST, FIRST, new byte[] {42}));
         Database database = cached.enter();
-        try (WriteBatch unused = cached.begin()) {
+        try (var _ = cached.begin()) {
             assertThatThrownBy(
                             () ->
                                     cached.commit(

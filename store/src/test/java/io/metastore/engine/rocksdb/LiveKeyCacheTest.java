@@ -243,7 +243,7 @@ final class LiveKeyCacheTest {
     /** The database gets a longer value for the first key, and then the commit fails. */
     private void failHalfway() throws RocksDBException {
         Database database = engine.enter();
-        try (WriteBatch unused = engine.begin()) {
+        try (var _ = engine.begin()) {
             writeBehindTheCache(key(0), value(0, 20));
             assertThatThrownBy(
                             () ->

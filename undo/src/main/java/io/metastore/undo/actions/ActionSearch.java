@@ -128,7 +128,7 @@ public final class ActionSearch {
 
     private boolean isReadable(ByteString prefix) {
         try {
-            var unused = store.keys(Range.ofPrefix(prefix), 0, false).hasNext();
+            var _ = store.keys(Range.ofPrefix(prefix), 0, false).hasNext();
             return true;
         } catch (RuntimeException e) {
             Fault.DENIED.expect(e);
@@ -431,7 +431,7 @@ public final class ActionSearch {
                             }
                         });
         ActionRefusedException.unlessKnown(coverage, first, last);
-        var unused = finder.finish();
+        var _ = finder.finish();
         revisions.addAll(finder.ofWantedDeeds(first, last));
         doubts.removeIf(doubt -> doubt.revisions().overlaps(revisions));
         return new Choice(revisions, key -> isOfApiServer(key) || plain.contains(key), doubts);

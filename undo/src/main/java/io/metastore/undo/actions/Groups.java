@@ -123,7 +123,7 @@ final class Groups {
                         .collect(Collectors.toCollection(ArrayList::new));
         List<Deed> largestFirst =
                 lone.stream()
-                        .sorted(Comparator.comparing((Deed deed) -> -deed.objects.size()))
+                        .sorted(Comparator.comparingInt((Deed deed) -> -deed.objects.size()))
                         .toList();
         for (Deed deed : largestFirst) {
             Stream<Group> larger =

@@ -33,7 +33,7 @@ final class SharedLabels {
         List<List<Deed>> sets = new ArrayList<>();
         List<List<Deed>> widestFirst =
                 byLabel(chain).values().stream()
-                        .sorted(Comparator.comparing(List<Deed>::size).reversed())
+                        .sorted(Comparator.comparingInt(List<Deed>::size).reversed())
                         .toList();
         for (List<Deed> labelled : widestFirst) {
             Deed.chains(labelled.stream().filter(left::contains).toList(), When.Pause.OF_OBJECTS)
@@ -114,7 +114,7 @@ final class SharedLabels {
         SortedMap<String, List<Deed>> byLabel = new TreeMap<>();
         for (Deed deed : deeds) {
             for (String label : deed.evidence.labels()) {
-                byLabel.computeIfAbsent(label, unused -> new ArrayList<>()).add(deed);
+                byLabel.computeIfAbsent(label, _ -> new ArrayList<>()).add(deed);
             }
         }
         return byLabel;

@@ -69,7 +69,7 @@ public final class KeyLayout {
     public boolean isPrefix(String folder) {
         String system = folder + SYSTEM_NAMESPACE;
         return prefixes.computeIfAbsent(
-                folder, unused -> present.get(system) != null || past.get(system) != null);
+                folder, _ -> present.get(system) != null || past.get(system) != null);
     }
 
     /** The folder that contains a key or a folder, with its last slash. */

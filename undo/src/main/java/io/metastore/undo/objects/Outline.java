@@ -68,7 +68,7 @@ public final class Outline {
         UnknownFieldSet.Builder kept = UnknownFieldSet.newBuilder();
         CodedInputStream in = metadata.newCodedInput();
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
-            var unused =
+            var _ =
                     KEPT.contains(WireFormat.getTagFieldNumber(tag))
                             ? kept.mergeFieldFrom(tag, in)
                             : in.skipField(tag);

@@ -246,9 +246,7 @@ public final class RestoreChecks {
         return claimOwners
                 .computeIfAbsent(
                         place.prefix() + place.namespace(),
-                        unused ->
-                                new ClaimOwners(
-                                        present, place, presentOwners, (name, claim) -> true))
+                        _ -> new ClaimOwners(present, place, presentOwners, (name, claim) -> true))
                 .check(ending);
     }
 

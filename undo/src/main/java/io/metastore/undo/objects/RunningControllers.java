@@ -269,7 +269,7 @@ public final class RunningControllers {
         return Optional.of(
                 ownersOfLostClaims.computeIfAbsent(
                         place.prefix() + place.namespace(),
-                        unused -> new ClaimOwners(past, place, pastOwners, this::staysLost)));
+                        _ -> new ClaimOwners(past, place, pastOwners, this::staysLost)));
     }
 
     private boolean staysLost(String claimKey, StoredObject then) {

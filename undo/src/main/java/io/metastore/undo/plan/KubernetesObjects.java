@@ -26,7 +26,7 @@ record KubernetesObjects(Past source) implements StoredObjects {
     @Override
     public boolean mayRead(String key) {
         try {
-            var unused = source.get(ByteString.copyFromUtf8(key));
+            var _ = source.get(ByteString.copyFromUtf8(key));
             return true;
         } catch (RuntimeException e) {
             Fault.DENIED.expect(e);

@@ -60,7 +60,7 @@ public interface Store {
     /** The oldest revision that can be read. */
     default long oldestRevision(Range readable) {
         try {
-            var unused = probe(readable.key(), 1);
+            var _ = probe(readable.key(), 1);
             return 1;
         } catch (RuntimeException e) {
             Fault.COMPACTED.expect(e);

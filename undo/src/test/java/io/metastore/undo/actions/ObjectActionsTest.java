@@ -324,7 +324,7 @@ final class ObjectActionsTest {
         scene.later();
         assertThat(scene.actionsAfter(name - 1, "")).singleElement().matches(Action::unfinished);
 
-        var unused = record(1, "deployed", encrypted);
+        var _ = record(1, "deployed", encrypted);
         assertThat(scene.actionsAfter(name - 1, ""))
                 .singleElement()
                 .matches(action -> !action.unfinished());

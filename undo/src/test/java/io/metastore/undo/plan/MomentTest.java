@@ -72,7 +72,7 @@ final class MomentTest {
         var random = new Random(seed);
         for (int i = 0; i < 300; i++) {
             String key = "k" + random.nextInt(120);
-            var unused =
+            var _ =
                     random.nextInt(3) == 0
                             ? store.delete(key)
                             : store.put(

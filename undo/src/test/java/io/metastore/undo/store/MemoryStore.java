@@ -120,7 +120,7 @@ public final class MemoryStore implements Store {
 
     @Override
     public long probe(ByteString key, long at) {
-        var unused = state(at);
+        var _ = state(at);
         return revision;
     }
 

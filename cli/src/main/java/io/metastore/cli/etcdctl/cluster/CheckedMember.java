@@ -60,7 +60,7 @@ final class CheckedMember {
                 switch (random.nextInt(10)) {
                     case 0 -> delete(key);
                     case 1, 2, 3, 4 -> {
-                        var unused = put(key);
+                        var _ = put(key);
                     }
                     case 5, 6 -> read(range, keys);
                     default ->

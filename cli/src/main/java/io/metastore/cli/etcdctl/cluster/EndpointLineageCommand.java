@@ -78,7 +78,7 @@ metastore check shows the history of its data directory. The command fails if th
                         (endpoint, channel) -> new Report<>(endpoint, ask.apply(channel)));
         tool.askGivenToo(
                 channel -> {
-                    var unused = ask.apply(channel);
+                    var _ = ask.apply(channel);
                 });
         if (!members.areOneCluster()) {
             throw new CommandFailure(SPLIT);

@@ -181,7 +181,7 @@ final class EndpointTool {
         } else {
             var request = MemberListRequest.newBuilder().setLinearizable(true).build();
             // It reads no keys linearizably, but this needs its majority just as well.
-            var unused = call.limited(ClusterGrpc.newBlockingStub(channel)).memberList(request);
+            var _ = call.limited(ClusterGrpc.newBlockingStub(channel)).memberList(request);
         }
         long nanos = call.context().nanoTime().getAsLong() - start;
         var alarms = new LinkedHashSet<>(EndpointHealthCommand.alarms(maintenance(call, channel)));

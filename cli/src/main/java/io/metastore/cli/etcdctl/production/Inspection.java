@@ -100,7 +100,7 @@ public final class Inspection {
 
     private boolean isEtcd() {
         try {
-            var unused =
+            var _ =
                     call.client()
                             .stub(AdminGrpc::newBlockingStub)
                             .version(VersionRequest.getDefaultInstance());
@@ -152,7 +152,7 @@ public final class Inspection {
 
     private boolean hasFirstRevision() {
         try {
-            var unused =
+            var _ =
                     call.kv()
                             .range(
                                     ANY_KEY.toBuilder()

@@ -24,7 +24,7 @@ final class QuitKey implements AutoCloseable {
     QuitKey(boolean wanted) {
         mode = wanted ? Screen.stty("-g") : "";
         if (!mode.isEmpty()) {
-            var unused = Screen.stty("-icanon", "-echo", "min", "1");
+            var _ = Screen.stty("-icanon", "-echo", "min", "1");
             Threads.start("keys", this::read);
         }
     }
@@ -57,14 +57,14 @@ final class QuitKey implements AutoCloseable {
 
     private void restore() {
         if (!mode.isEmpty()) {
-            var unused = Screen.stty(mode);
+            var _ = Screen.stty(mode);
         }
     }
 
     @Override
     public synchronized void close() {
         closed = true;
-        var unused = Thread.interrupted();
+        var _ = Thread.interrupted();
         restore();
         hook.close();
     }

@@ -81,6 +81,7 @@ public final class TopCommand {
                         "top --space");
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static int run(Invocation call) {
         Arguments given = call.arguments();
         ByteString prefix = given.prefix();

@@ -115,7 +115,7 @@ final class KeyImport {
         var put = PutRequest.newBuilder().setKey(entry.key()).setValue(entry.value());
         var never = TxnRequest.newBuilder().addFailure(RequestOp.newBuilder().setRequestPut(put));
         try {
-            var unused =
+            var _ =
                     call.kv()
                             .txn(
                                     TxnRequest.newBuilder()

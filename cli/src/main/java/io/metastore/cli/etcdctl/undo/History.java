@@ -148,7 +148,7 @@ final class History {
     /** Why a revision cannot be read; empty if it can. */
     String obstacle(long revision) {
         try {
-            var unused = store.probe(range.key(), revision);
+            var _ = store.probe(range.key(), revision);
             return "";
         } catch (StatusRuntimeException e) {
             String reason = e.getStatus().getDescription();
@@ -175,7 +175,7 @@ final class History {
                 TimeFlags.ask(call, TimeFlags.time(call, TimeFlags.AT, true), false).getRevision();
         var first = new AtomicLong();
         if (before > 0 && before < revision) {
-            var unused =
+            var _ =
                     read(
                             before + 1,
                             revision,

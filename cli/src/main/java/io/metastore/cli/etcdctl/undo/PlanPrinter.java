@@ -61,7 +61,7 @@ public record PlanPrinter(Invocation call, Plan plan) {
             if (heading.isEmpty()) {
                 show(changes.get(i), i);
             } else {
-                groups.computeIfAbsent(heading, unused -> new ArrayList<>()).add(i);
+                groups.computeIfAbsent(heading, _ -> new ArrayList<>()).add(i);
             }
         }
         groups.forEach(

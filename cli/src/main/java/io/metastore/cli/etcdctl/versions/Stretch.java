@@ -78,7 +78,7 @@ public record Stretch(Versions versions, String heading, boolean followsAnother)
                     new Stretch(
                             versions.withoutBackup(), all.isEmpty() ? "" : "This cluster:", false));
         }
-        return all;
+        return List.copyOf(all);
     }
 
     private static boolean reaches(@Nullable Point end, Timeline timeline) {

@@ -85,7 +85,7 @@ public final class Versions {
     /** Why the cluster cannot be read; empty if it answers, even with a refusal. */
     private static String silenceOf(Invocation call) {
         try {
-            var unused = new ClusterStore(call).probe(Range.ALL.key(), 0);
+            var _ = new ClusterStore(call).probe(Range.ALL.key(), 0);
             return "";
         } catch (StatusRuntimeException | CommandFailure e) {
             if ((e instanceof CommandFailure ? e.getCause() : e)

@@ -11,7 +11,6 @@ import java.net.SocketException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -67,7 +66,7 @@ record HaproxyMap(PoolFile.Proxy proxy) {
         try (FileChannel file =
                         FileChannel.open(
                                 lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-                FileLock unused = file.lock()) {
+                var _ = file.lock()) {
             Map<String, String> entries = read();
             hosts.forEach(
                     host ->

@@ -126,7 +126,7 @@ public final class PoolCommands {
             }
         }
         if (!Files.exists(proxy.map())) {
-            var unused = new HaproxyMap(proxy).put(List.of(), "");
+            var _ = new HaproxyMap(proxy).put(List.of(), "");
         }
         call.terminal().print(text.toString());
         return ExitCode.OK;
@@ -141,7 +141,7 @@ public final class PoolCommands {
     private static String user() {
         try {
             var users = FileSystems.getDefault().getUserPrincipalLookupService();
-            var unused = users.lookupPrincipalByName("haproxy");
+            var _ = users.lookupPrincipalByName("haproxy");
             return "root".equals(System.getProperty("user.name"))
                     ? "\n    user haproxy\n    group haproxy"
                     : "";

@@ -464,7 +464,7 @@ public final class TenantCommands {
         Survey survey = pool.survey(true);
         for (Survey.Claim claim : survey.claims(name)) {
             if (claim.is(TenantPhase.GONE, TenantPhase.COPYING)) {
-                var unused = remove(pool.options(claim.cluster()), claim.tenant());
+                var _ = remove(pool.options(claim.cluster()), claim.tenant());
                 call.note(
                         "Removed what a move had left in the cluster %s."
                                 .formatted(claim.cluster()));

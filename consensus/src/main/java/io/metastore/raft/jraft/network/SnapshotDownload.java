@@ -116,7 +116,7 @@ final class SnapshotDownload extends SnapshotCopier {
 
     private void pause() {
         try {
-            var unused = canceled.await(times.pauseMillis(), TimeUnit.MILLISECONDS);
+            var _ = canceled.await(times.pauseMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -77,7 +77,7 @@ public final class LogMove {
                         directory, first, SegmentLog.SEGMENT_BYTES, SegmentLog.Sync.DATA)) {
             if (hasEntries) {
                 var batches = new Batches(to);
-                var unused = DatabaseLog.scan(directory, batches);
+                var _ = DatabaseLog.scan(directory, batches);
                 batches.flush();
             }
             beforeSwitch.run();

@@ -61,7 +61,7 @@ public final class BackupVerifier {
     public Optional<Verdict> keep(MetaStoreCluster cluster, Optional<ContinuousStatus> backup) {
         Optional<ClusterStatus> before = Optional.ofNullable(cluster.getStatus());
         Optional<VerifySpec> spec =
-                backup.map(unused -> cluster.getSpec().backup())
+                backup.map(_ -> cluster.getSpec().backup())
                         .map(BackupSchedule::continuous)
                         .map(ContinuousBackup::verifyOrDefault)
                         .filter(VerifySpec::runs);

@@ -21,7 +21,6 @@ import io.metastore.continuous.WorkDirectory;
 import io.metastore.copy.AgentLog;
 import io.metastore.copy.ClusterClient;
 import io.metastore.copy.EachTenant;
-import io.metastore.copy.StatusServer;
 import io.metastore.copy.agent.AgentSettings;
 import io.metastore.copy.agent.AgentStatus;
 import io.metastore.copy.agent.BackupAgent;
@@ -113,8 +112,7 @@ public final class BackupRunCommand {
             AgentLog log = AgentOptions.log(cluster, call.terminal());
             var status = new AgentStatus(cluster.platform(), log, settings);
             try (var tenants = new EachTenant(cluster, status, log, "metastore_backup_");
-                    StatusServer unused =
-                            running.serve(tenants, Map.of("source", connection), log)) {
+                    var _ = running.serve(tenants, Map.of("source", connection), log)) {
                 return options.use(
                         location,
                         (shelf, key) -> {
@@ -158,7 +156,7 @@ public final class BackupRunCommand {
     private static int run(BackupAgent agent, EachTenant tenants, WorkDirectory directory)
             throws IOException {
         var done = new Semaphore(0);
-        try (var unused = new ExitHook(() -> stop(agent, done))) {
+        try (var _ = new ExitHook(() -> stop(agent, done))) {
             try (directory;
                     tenants) {
                 agent.run();
@@ -175,7 +173,7 @@ public final class BackupRunCommand {
     private static void stop(BackupAgent agent, Semaphore done) {
         agent.stop();
         try {
-            var unused = done.tryAcquire(2 * BackupAgent.DRAIN.toMillis(), TimeUnit.MILLISECONDS);
+            var _ = done.tryAcquire(2 * BackupAgent.DRAIN.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

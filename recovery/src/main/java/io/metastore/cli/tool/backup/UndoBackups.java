@@ -57,7 +57,7 @@ public final class UndoBackups implements Backups {
 
     @Override
     public void readVersions(Invocation call, long timeline, VersionReader reader) {
-        var unused =
+        var _ =
                 use(
                         call,
                         catalog -> {
@@ -91,7 +91,7 @@ public final class UndoBackups implements Backups {
 
     private static List<Timeline> timelinesOf(Catalog catalog) {
         // It explains why there is none.
-        var unused = new PointSearch(catalog, 0);
+        var _ = new PointSearch(catalog, 0);
         Map<Long, Timeline> all = new TreeMap<>();
         for (SegmentHeader chapter : catalog.chapters()) {
             var own =

@@ -43,7 +43,7 @@ record ClientAccess(boolean works, String text) {
         for (var endpoint : sites.to().endpoints()) {
             var dialer = new MemberDialer(List.of(sites.from().at(List.of(endpoint))), "--from-");
             try (ClusterClient member = Members.site(dialer).acceptingStandby()) {
-                var unused = member.call(KVGrpc.getRangeMethod(), read);
+                var _ = member.call(KVGrpc.getRangeMethod(), read);
             }
         }
     }

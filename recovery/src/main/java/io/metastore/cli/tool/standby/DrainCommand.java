@@ -95,9 +95,9 @@ public final class DrainCommand {
         Survey survey = moves.survey();
         Claim owner = survey.owner(name);
         if (owner.is(TenantPhase.ARRIVED) || survey.left(name) != null) {
-            var unused = moves.move(name, owner.cluster());
+            var _ = moves.move(name, owner.cluster());
         } else if (!owner.cluster().equals(cluster)) {
-            var unused = moves.undo(name, false);
+            var _ = moves.undo(name, false);
         }
         if (!owner.cluster().equals(cluster)) {
             return Optional.empty();

@@ -73,7 +73,7 @@ Exits with 0 after a promotion, and with 3 if revisions are missing for good."""
                                 ? null
                                 : new LocationOptions(flags, "").shelf(flags.text("backup"));
                 WorkDirectory directory = WorkOption.open(flags);
-                var unused = new ExitHook(directory::close)) {
+                var _ = new ExitHook(directory::close)) {
             boolean all = AllTenants.areWanted(flags, sites.from(), sites.to());
             AgentLog log = AgentOptions.log(sites.source(), call.terminal());
             var status = new FollowerStatus(sites.source().platform(), log, spoolBytes);
@@ -128,7 +128,7 @@ Exits with 0 after a promotion, and with 3 if revisions are missing for good."""
     /** A wrong key should show now, but a location that is away must not stop the follower. */
     private static void check(Follower.Backup backup, AgentLog log) {
         try {
-            var unused = backup.open();
+            var _ = backup.open();
         } catch (IOException | UncheckedIOException | ExplainedFailure e) {
             log.failed("read --backup", e);
         }

@@ -100,7 +100,7 @@ final class LostCommand {
                 return AllTenants.run(
                         names,
                         call.terminal(),
-                        (name, unused) -> new LostCommand(call, name).run(shared.inTenant(name)));
+                        (name, _) -> new LostCommand(call, name).run(shared.inTenant(name)));
             }
         }
     }

@@ -65,7 +65,7 @@ record MissingTenants(Set<String> names, Set<String> wanted) {
         if (wanted.isEmpty()
                 && state.getMode() == Mode.PRIMARY
                 && state.getTenants().getMissingCount() > 0) {
-            var unused = site.changeMode(ClusterClient.change(Action.FORGET_MISSING, status));
+            var _ = site.changeMode(ClusterClient.change(Action.FORGET_MISSING, status));
         }
         AllTenants.warn(
                 terminal,
@@ -76,7 +76,7 @@ record MissingTenants(Set<String> names, Set<String> wanted) {
     /** Otherwise its clients would be sent to the old primary. */
     private static void giveUp(ClusterClient site, String name, Terminal terminal) {
         try (ClusterClient tenant = site.inTenant(name)) {
-            var unused = tenant.changeMode(ClusterClient.change(Action.FOLLOW, tenant.status()));
+            var _ = tenant.changeMode(ClusterClient.change(Action.FOLLOW, tenant.status()));
         } catch (ExplainedFailure e) {
             // Members of 0.7.0 refuse it, and the other tenants must still be promoted.
             terminal.error(

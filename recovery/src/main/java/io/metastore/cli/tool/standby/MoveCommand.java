@@ -204,7 +204,7 @@ public final class MoveCommand implements Clusters {
     /** Refuses a cluster that is too old before anything is copied. */
     private void requireSupported(String cluster) {
         try (ClusterClient site = site(cluster)) {
-            var unused = site.status();
+            var _ = site.status();
         }
     }
 

@@ -89,7 +89,7 @@ public final class DemoCommand {
 
     private static int run(Invocation call) {
         try (var processes = new DemoProcesses();
-                var unused = new ExitHook(processes::close)) {
+                var _ = new ExitHook(processes::close)) {
             new DemoCommand(call.terminal(), processes).serve();
         } catch (IOException e) {
             throw new CommandFailure("the demo has failed: " + Reasons.of(e), e);

@@ -144,7 +144,7 @@ public final class BackupSnapshotCommand {
                         : Objects.requireNonNull(file.getParent());
         try (var target = new PartialFile(file);
                 var room = new WorkDirectory(work);
-                var unused = new ExitHook(() -> discard(target, room));
+                var _ = new ExitHook(() -> discard(target, room));
                 var shown = new ReplayProgress(call.context())) {
             var replay = new Replay(catalog, point, room.path(), shown.watchers());
             int keys = replay.writeRaised(stamp, new ShownChannel(target, shown.watchers().base()));

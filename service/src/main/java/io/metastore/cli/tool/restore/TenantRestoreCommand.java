@@ -140,7 +140,7 @@ public final class TenantRestoreCommand {
                         TenantCommands.optionsOrNew(call), tenants -> tenants.listTenants(brief));
         try (ClusterClient cluster = Members.site(TenantCommands.optionsOrNew(call))) {
             // This refuses a cluster that is too old, which would serve the tenant before its data.
-            var unused = cluster.status();
+            var _ = cluster.status();
         }
         Predicate<TenantInfo> named = tenant -> tenant.getName().equals(name);
         existing = listing.getTenantsList().stream().filter(named).findFirst().orElse(null);
@@ -150,7 +150,7 @@ public final class TenantRestoreCommand {
                             .formatted(name, existing.getEnded() ? "remove" : "promote"));
         }
         try (WorkDirectory work = WorkOption.open(flags);
-                var unused = new ExitHook(work::close);
+                var _ = new ExitHook(work::close);
                 BaseSteps base = open(work.path())) {
             TenantInfo tenant = existing == null ? create() : existing;
             long quota = tenant.getSettings().getLimits().getQuotaBytes();
@@ -307,7 +307,7 @@ public final class TenantRestoreCommand {
         var begin = BeginTenantRestoreRequest.newBuilder().setName(name).build();
         TenantInfo copy =
                 TenantCommands.send(call, tenants -> tenants.beginTenantRestore(begin)).getTenant();
-        try (var unused = new ExitHook(() -> interrupted(copy))) {
+        try (var _ = new ExitHook(() -> interrupted(copy))) {
             try (ClusterClient target =
                             Members.site(TenantCommands.options(call).inTenant(copy.getName()));
                     Progress shown = call.context().progress("")) {
@@ -345,7 +345,7 @@ public final class TenantRestoreCommand {
             HistoryResponse now =
                     cluster.call(AdminGrpc.getHistoryMethod(), HistoryRequest.getDefaultInstance());
             if (now.getPosition().getRootId() == backedUp.getPosition().getRootId()) {
-                var unused =
+                var _ =
                         location.use(
                                 place,
                                 (shelf, key) -> {
@@ -387,7 +387,7 @@ public final class TenantRestoreCommand {
 
     private void interrupted(TenantInfo copy) {
         try {
-            var unused = afterFailure(copy, new ExplainedFailure("interrupted"));
+            var _ = afterFailure(copy, new ExplainedFailure("interrupted"));
             call.terminal()
                     .error("interrupted, but the tenant %s has been restored".formatted(name));
         } catch (CommandFailure e) {
@@ -399,8 +399,7 @@ public final class TenantRestoreCommand {
         try {
             var request = RemoveTenantRequest.newBuilder().setName(copy.getName());
             request.setClusterId(copy.getClusterId());
-            var unused =
-                    TenantCommands.send(call, tenants -> tenants.removeTenant(request.build()));
+            var _ = TenantCommands.send(call, tenants -> tenants.removeTenant(request.build()));
         } catch (ExplainedFailure goneOrAway) {
             // The next restore removes it.
         }
