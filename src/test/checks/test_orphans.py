@@ -27,7 +27,7 @@ ORPHANS = {
     "operator/src/test/java/LeftOutIT.java": java('@Tag("left-out")'),
     SCENARIO + "NoSurefireTest.java": java(),
     SCENARIO + "EtcdOnlyIT.java": java('@Tag("s3")\n@OnCluster(products = Product.ETCD)'),
-    UNIT + "LeftOutTest.java": java('@Tag("left-out")\n@Tag("lives")'),
+    UNIT + "LeftOutTest.java": java('@Tag("left-out")\n@Tag("long")'),
     SCENARIO + "OwnClusterIT.java": java(method="void works(Launcher launcher)"),
     SCENARIO + "LeftOutIT.java": java('@Tag("left-out")'),
     SCENARIO + "LeftOutMethodIT.java": java(annotation='@Tag("left-out")'),
@@ -41,7 +41,7 @@ ORPHANS = {
 }
 
 RUNNING = {
-    UNIT + "PlainTest.java": java('@Tag("lives")'),
+    UNIT + "PlainTest.java": java('@Tag("long")'),
     UNIT + "SlowTest.java": java('@Tag("slow")'),
     UNIT + "UsedContract.java": java(kind="abstract class UsedContract"),
     UNIT + "HeirTest.java": "final class HeirTest extends UsedContract {}",
