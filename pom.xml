@@ -65,7 +65,7 @@
 
     <quarkus.version>3.33.2</quarkus.version>
     <!-- These replace the platform's older versions. Remove each once the platform has caught up. -->
-    <protobuf.version>4.37.1</protobuf.version>
+    <protobuf.version>4.33.6</protobuf.version>
     <netty.version>4.1.142.Final</netty.version>
     <vertx.version>4.5.38</vertx.version>
     <grpc.version>1.82.4</grpc.version>
