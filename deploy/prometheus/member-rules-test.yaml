@@ -251,14 +251,14 @@ tests:
           - exp_labels: {job: prod, instance: m1, severity: critical}
             exp_annotations:
               summary: This member does not respond.
-              runbook_url: running/lost.md
+              runbook_url: running/troubleshooting.md#one-member-is-down
       - eval_time: 25h
         alertname: MetaStoreMemberDown
         exp_alerts:
           - exp_labels: {job: prod, instance: m1, severity: critical}
             exp_annotations:
               summary: This member does not respond.
-              runbook_url: running/lost.md
+              runbook_url: running/troubleshooting.md#one-member-is-down
       - {eval_time: 1515m, alertname: MetaStoreMemberDown}
   # Prometheus has never seen this cluster.
   - interval: 1m
@@ -272,7 +272,7 @@ tests:
           - exp_labels: {job: metastore-prod, instance: m1, severity: critical}
             exp_annotations:
               summary: This member does not respond.
-              runbook_url: running/lost.md
+              runbook_url: running/troubleshooting.md#one-member-is-down
   - interval: 1m
     input_series:
       - {series: 'up{job="metastore-prod", instance="m1"}', values: 0+0x10}

@@ -15,7 +15,7 @@ groups:
           severity: critical
         annotations:
           summary: This member does not respond.
-          runbook_url: "{{ $externalLabels.metastore_docs }}running/lost.md"
+          runbook_url: "{{ $externalLabels.metastore_docs }}running/troubleshooting.md#one-member-is-down"
       - alert: MetaStoreMemberUnreachable
         # It also finds a member that is no target any more, such as a pod that cannot be scheduled.
         expr: >-

@@ -90,6 +90,10 @@ export async function closeResult(page, title = 'The undo is done') {
 /** The answer to a request for data. */
 export const envelope = data => ({code: 'OK', message: '', data});
 
+/** One of the findings in a status. */
+export const finding = (kind, fields) =>
+  ({kind, severity: 'WARNING', title: '', members: [], details: [], figures: {}, remedy: '', commands: [], ...fields});
+
 /** Fails if people who use a keyboard, a screen reader or strong contrast meet an obstacle. */
 export async function checkAccessibility(page) {
   await page.evaluate(axe.source);

@@ -13,6 +13,8 @@ test('the console says what is left when members fail, and reads without a leade
   await first.kill();
   await page.getByRole('heading', {name: `${first.name} does not respond`}).waitFor();
   await page.getByText('If one more member fails, the cluster is unavailable.').waitFor();
+  await page.locator('.condition').getByText(new RegExp(`member add ${first.name} --peer-urls`)).waitFor();
+  await page.locator('.condition').getByText(/^Since .*\d:\d\d:\d\d/).waitFor();
   await page.getByRole('row', {name: first.name}).getByText(/^since .*\d:\d\d:\d\d/).waitFor();
   const timeline = page.getByRole('list', {name: 'Events'});
   await timeline.getByText(`${first.name} stopped responding at`).waitFor();
@@ -25,7 +27,7 @@ test('the console says what is left when members fail, and reads without a leade
   await turnTo('overview');
 
   await third.kill();
-  await page.getByRole('heading', {name: 'No leader'}).waitFor();
+  await page.getByRole('heading', {name: 'No majority'}).waitFor();
   await page.getByText('You see the data of this member, which may be old.').waitFor();
 
   // The same for those who open the console only now.

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import {answer, checkAccessibility, envelope, openConsole, test} from './harness.js';
+import {answer, checkAccessibility, envelope, finding, openConsole, test} from './harness.js';
 import {startCluster, startCommand, until} from './members.js';
 import {Store} from './store.js';
 
@@ -61,13 +61,14 @@ test('a standby that needs attention says what to do', async t => {
     [{obstacle: 'revision <b>7</b> is compacted', following: false}, 'has given up: revision <b>7</b> is compacted'],
   ]) {
     status.cluster.standby = {...following, ...fields};
+    status.findings = [finding('STANDBY_STALE')];
     await answer(page, /\/api\/v1\/status$/, 200, envelope(status));
     await open('overview');
     await page.getByText('This cluster is a standby of http://a:2379, http://b:2379').waitFor();
     await page.getByText(text).waitFor();
     await page.getByRole('heading', {name: 'The standby is not up to date'}).waitFor();
   }
-  await answer(page, /\/api\/v1\/status$/, 200, envelope({...status, own: {place: 'gone', otherCluster: 'b'}}));
+  await answer(page, /\/api\/v1\/status$/, 200, envelope({...status, own: {place: 'gone', otherCluster: 'b'}, findings: [finding('TENANT_MOVED')]}));
   await open('overview');
   await page.getByRole('heading', {name: 'This tenant has moved to the cluster b'}).first().waitFor();
 });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import {PAGES} from '../../../service/src/main/resources/console/routes.js';
-import {answer, envelope, keyPath, openConsole, sharedMember, test} from './harness.js';
+import {answer, envelope, finding, keyPath, openConsole, sharedMember, test} from './harness.js';
 
 /** The pages that need no key. */
 const NAMES = PAGES.map(({name}) => name).filter(name => name !== 'key');
@@ -16,7 +16,7 @@ async function withStatus(page, store, change) {
 
 test('a full database is the first thing to see', async t => {
   const {page, store, open} = await openConsole(t);
-  await withStatus(page, store, status => status.errors.push('NOSPACE'));
+  await withStatus(page, store, status => status.findings.push(finding('FULL', {severity: 'CRITICAL'})));
   await open('overview');
   await page.getByRole('heading', {name: 'The database is full'}).waitFor();
   await open('members');
@@ -25,11 +25,7 @@ test('a full database is the first thing to see', async t => {
 
 test('a quota that is almost used up is a warning with a way out', async t => {
   const {page, store, open} = await openConsole(t);
-  await withStatus(page, store, ({member}) => {
-    member.dataBytes = Math.ceil(0.9 * member.quotaBytes);
-    member.dataBytesInUse = member.dataBytes;
-    member.historyPercent = 97;
-  });
+  await withStatus(page, store, status => status.findings.push(finding('ALMOST_FULL', {figures: {percent: 90, historyPercent: 97}})));
   await open('overview');
   await page.getByRole('heading', {name: 'The database is 90% full'}).waitFor();
   await page.getByText(/History makes up 97% .* auto-compaction-retention/).waitFor();
@@ -139,7 +135,7 @@ for (const [title, reason, prepare] of [
 test('a full database offers deletions and nothing that needs space', async t => {
   const {page, store, open} = await openConsole(t);
   await store.put('/full/a', 'x');
-  await withStatus(page, store, status => status.errors.push('NOSPACE'));
+  await withStatus(page, store, status => status.findings.push(finding('FULL', {severity: 'CRITICAL'})));
   for (const [place, offered] of [[['keys', '/full/'], []], [['key', '/full/a'], ['Delete']], [['leases'], []]]) {
     await open(...place);
     await page.getByText('Only deletions are possible.').waitFor();

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import http from 'node:http';
 import {setTimeout as pause} from 'node:timers/promises';
-import {answer, checkAccessibility, envelope, openConsole, test} from './harness.js';
+import {answer, checkAccessibility, envelope, finding, openConsole, test} from './harness.js';
 import {startCluster} from './members.js';
 
 const KEYS = 100_000;
@@ -118,9 +118,11 @@ test('a cluster with a sick member is not called healthy, and the overview leads
   const [own] = status.cluster.members;
   const other = (id, troubles) => ({...own, id, name: `m${id}`, state: {...own.state, role: 'follower', troubles}});
   status.cluster.members.push(other('2', ['its disk hangs']), other('3', undefined));
+  status.findings = [finding('MEMBER_SICK', {members: ['m2']}), finding('OF_A_NEWER_MEMBER', {title: 'Something new'})];
   await answer(page, /\/api\/v1\/status/, 200, envelope(status));
   await open('overview');
   await page.getByRole('heading', {name: 'm2 is sick'}).waitFor();
+  await page.locator('.condition').getByText('Something new').waitFor();
   await page.getByRole('row', {name: /m2.*its disk hangs/}).waitFor();
   await page.locator('.condition').getByRole('link', {name: 'Load'}).click();
   await page.getByRole('table', {name: 'Members'}).getByRole('row', {name: /m1.*Leader.*\d%.*MiB of/}).waitFor();
@@ -130,6 +132,7 @@ test('a cluster whose members are ready but short of space is not called healthy
   const {page, store, open} = await openConsole(t);
   const status = await store.status();
   status.cluster.members[0].state.shortOfSpace = true;
+  status.findings = [finding('DISK_SHORT', {members: ['m1']})];
   await answer(page, /\/api\/v1\/status/, 200, envelope(status));
   await open('overview');
   await page.getByRole('heading', {name: 'm1 is short of disk space'}).waitFor();

@@ -2,18 +2,6 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import {downSince, folded} from '../../../../service/src/main/resources/console/pages/overview/events.js';
 import {spanOf, stretchesOf, ticksOf, topOf} from '../../../../service/src/main/resources/console/parts/scale.js';
-import {percentNearQuota} from '../../../../service/src/main/resources/console/pages/overview/quota.js';
-
-const status = (quotaBytes, dataBytesInUse, other) => ({
-  member: {quotaBytes, dataBytesInUse}, cluster: {members: [{state: null}, {state: {dataBytesInUse: other}}]},
-});
-
-test('the headline warns when any member uses 80 % of the quota', () => {
-  assert.equal(percentNearQuota(status(1000, 799, 799)), 0);
-  assert.equal(percentNearQuota(status(1000, 800, 10)), 80);
-  assert.equal(percentNearQuota(status(1000, 10, 935)), 93);
-  assert.equal(percentNearQuota(status(-1, 800, 800)), 0);
-});
 
 test('a scale ends at a round number, and a trickle stays at the bottom', () => {
   assert.deepEqual([0, 0.2, 10, 11, 450, 801].map(value => topOf(value, 10, false)), [10, 10, 10, 20, 600, 1000]);

@@ -20,6 +20,9 @@ const byName = (a, b) => Number(!a.name) - Number(!b.name)
 /** Why a member cannot do its work. @returns {string[]} */
 export const troublesOf = member => member.state?.troubles ?? [];
 
+/** Whether the member has found this about the cluster. @param {string} kind such as FULL */
+export const hasFinding = (status, kind) => status?.findings.some(finding => finding.kind === kind) ?? false;
+
 /** The answer of /api/v1/status, with the members in the order of their names. */
 export async function readStatus(signal) {
   const answer = await get('api/v1/status', {}, {signal});

@@ -1,5 +1,5 @@
 import {compare, fromEntry} from '../parts/bytes.js';
-import {health} from './health.js';
+import {hasFinding, health} from './health.js';
 import {standbyOf} from './standby.js';
 import {Store, useStore} from './store.js';
 
@@ -11,8 +11,6 @@ import {Store, useStore} from './store.js';
 export const sessionStore = new Store({
   user: null, all: false, roles: [], permissions: [], asking: false, known: false, leaving: false,
 });
-
-const hasAlarm = name => health.value.status?.errors.some(error => error.includes(name)) ?? false;
 
 /** The session as it is now. */
 export const session = {
@@ -29,7 +27,7 @@ export const session = {
   /** Why nothing can be changed: 'console', 'corrupt', 'leader', 'learner', 'role', 'standby' or '' if there is no reason. */
   get reason() {
     if (document.body.dataset.mode === 'read_only') return 'console';
-    if (hasAlarm('CORRUPT')) return 'corrupt';
+    if (hasFinding(health.value.status, 'CORRUPT')) return 'corrupt';
     if (health.value.leaderlessSince) return 'leader';
     if (health.value.status?.member.servesClients === false) return 'learner';
     if (this.user && !this.all && this.permissions.every(({type}) => type === 'read')) return 'role';
@@ -37,7 +35,7 @@ export const session = {
   },
   get readOnly() { return this.reason !== ''; },
   /** Whether there is no space for anything new, so that only deletions are possible. */
-  get full() { return hasAlarm('NOSPACE'); },
+  get full() { return hasFinding(health.value.status, 'FULL'); },
 };
 
 /** Renders again when the user, the rights or the reason for read-only change. */

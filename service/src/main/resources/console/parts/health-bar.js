@@ -1,5 +1,5 @@
 import {html, useEffect} from '../lib.js';
-import {health} from '../api/health.js';
+import {hasFinding, health} from '../api/health.js';
 import {useSession} from '../api/session.js';
 import {useStore} from '../api/store.js';
 import {t} from '../i18n/text.js';
@@ -36,8 +36,7 @@ export function HealthBar() {
       ${' '}${t('health.localReads')}
     <//>`;
   }
-  const alarm = ['CORRUPT', 'NOSPACE'].find(name =>
-    status?.errors.some(error => error.includes(name)));
+  const alarm = ['CORRUPT', 'FULL'].find(kind => hasFinding(status, kind));
   if (alarm) {
     return html`<${Notice} tone="bad" title=${t(`health.${alarm}`)}>
       ${' '}<a href=${link('maintenance')}>${t('page.maintenance')}</a>

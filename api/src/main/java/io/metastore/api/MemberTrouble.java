@@ -5,8 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What keeps a member from doing its work. etcd's status has only texts for errors, so the cause is
- * a field at the end of one, as in {@code not ready: its timer has been blocked for 9 s
- * (cause=timer)}.
+ * a field at the end of one, as in {@code not ready: its disk is slow (cause=disk)}.
  *
  * @param cause for programs; null if the member names none that this version knows
  * @param text for people

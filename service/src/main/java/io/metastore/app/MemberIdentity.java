@@ -105,14 +105,14 @@ final class MemberIdentity {
             ClusterJoin cluster =
                     NodeSettingsMapping.join(
                             config, members, (peer, request) -> ask(calls, peer, request));
-            if (config.cluster().existing()) {
-                Identity joining = cluster.join(MemberIdentity::pause);
-                UpgradeGuard.check(joining, config.member().walDirectory(), peers);
-                return joining;
+            Identity identity =
+                    config.cluster().existing()
+                            ? cluster.join(MemberIdentity::pause)
+                            : cluster.foundOrJoin(NodeSettingsMapping.identity(config, members));
+            if (identity.joined()) {
+                UpgradeGuard.check(identity, config.member().walDirectory(), peers);
             }
-            Identity flags = NodeSettingsMapping.identity(config, members);
-            cluster.requireNew(flags.clusterId(), flags.memberId());
-            return flags;
+            return identity;
         }
     }
 

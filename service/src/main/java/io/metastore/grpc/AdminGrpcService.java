@@ -3,6 +3,8 @@ package io.metastore.grpc;
 import io.metastore.api.admin.AddIndexRequest;
 import io.metastore.api.admin.BackupReport;
 import io.metastore.api.admin.ChangeModeRequest;
+import io.metastore.api.admin.ClusterFacts;
+import io.metastore.api.admin.ClusterFactsRequest;
 import io.metastore.api.admin.FinishUpgradeRequest;
 import io.metastore.api.admin.FinishUpgradeResponse;
 import io.metastore.api.admin.HistoryRequest;
@@ -32,6 +34,7 @@ import io.metastore.api.admin.VersionRequest;
 import io.metastore.api.admin.VersionResponse;
 import io.metastore.node.Node;
 import io.metastore.node.Tenant;
+import io.metastore.node.access.Caller;
 import io.metastore.node.browse.BrowseService;
 import io.metastore.node.browse.TimeService;
 import io.metastore.node.index.IndexService;
@@ -52,6 +55,7 @@ import org.jspecify.annotations.Nullable;
 public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
     private final Calls calls;
     private final LongSupplier deltaSavedBytes;
+    private final Function<Caller, ClusterFacts> facts;
     private final UpgradeService upgrades;
     private final TimeService times;
     private final BrowseService browse;
@@ -66,6 +70,7 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
     AdminGrpcService(Calls calls, Node node, Tenant tenant) {
         this.calls = calls;
         deltaSavedBytes = tenant::deltaSavedBytes;
+        facts = caller -> node.facts().read(tenant, caller.isObserver());
         upgrades = node.services().upgrades();
         top = tenant.member().top();
         backups = tenant.member().backupReports();
@@ -87,6 +92,12 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
 
     private VersionResponse withSavings(VersionResponse version) {
         return version.toBuilder().setDeltaSavedBytes(deltaSavedBytes.getAsLong()).build();
+    }
+
+    @Override
+    public Uni<ClusterFacts> facts(ClusterFactsRequest request) {
+        return calls.unary(
+                request, (asked, caller) -> caller.telling(asked, () -> facts.apply(caller)));
     }
 
     @Override

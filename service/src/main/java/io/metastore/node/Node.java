@@ -69,6 +69,7 @@ public final class Node implements AutoCloseable {
     private final MemberPublisher publisher;
     private final Replica replica;
     private final DataChecks checks;
+    private final FactsReader facts;
 
     private final NodeServices services;
     private final CompletionStage<Void> ready;
@@ -95,6 +96,7 @@ public final class Node implements AutoCloseable {
                         environment.timer(),
                         settings.consensus().forceNewCluster());
         checks = new DataChecks(shared);
+        facts = new FactsReader(shared, tenant);
         services = NodeServices.of(shared, tenant, checks.repair());
         // From then on, clients may ask for the revision of an earlier time.
         ready =
@@ -204,7 +206,10 @@ public final class Node implements AutoCloseable {
                 .every(RevisionTimes.TICK_MILLIS, services.revisionTimes()::sample);
         Alarms alarms = limits().alarms();
         shared.membership.start(
-                publisher.published(), alarms::raised, id -> alarms.clear(id, AlarmType.CORRUPT));
+                publisher.published(),
+                alarms::raised,
+                id -> alarms.clear(id, AlarmType.CORRUPT),
+                facts::look);
         shared.environment.background().every(DIRECTORY_TICK_MILLIS, shared.directories::refresh);
         shared.spaceRecovery.start();
         shared.environment
@@ -304,6 +309,10 @@ public final class Node implements AutoCloseable {
     /** The tenant "default", with its services. */
     public Tenant tenant() {
         return tenant;
+    }
+
+    public FactsReader facts() {
+        return facts;
     }
 
     public DirectoryFigures directories() {

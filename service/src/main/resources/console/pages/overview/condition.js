@@ -1,114 +1,120 @@
 import {html} from '../../lib.js';
 import {troublesOf} from '../../api/health.js';
 import {session} from '../../api/session.js';
-import {moveOf, standbyOf, toneOf} from '../../api/standby.js';
+import {moveOf} from '../../api/standby.js';
 import {sentences, t} from '../../i18n/text.js';
+import {CommandLine} from '../../parts/command.js';
+import {Notice} from '../../parts/controls.js';
 import {Icon} from '../../parts/icons.js';
-import {memberText} from '../../parts/key-name.js';
+import {memberText, nameText} from '../../parts/key-name.js';
+import {clockText} from '../../parts/revision-time.js';
+import {escaped} from '../../parts/unseen.js';
 import {link} from '../../routes.js';
-import {isHeldBack} from '../tenants/selection.js';
-import {percentNearQuota} from './quota.js';
 
 /**
- * What an operator has to know first.
- *
- * @returns {{tone: 'good'|'warn'|'bad', title: string, text: string, page?: string}}
+ * @typedef {{kind: string, severity: 'CRITICAL'|'WARNING', title: string, members: string[], since?: string,
+ *   details: string[], figures: Record<string, number>, remedy: string, commands: string[][]}} Finding
+ * @typedef {{title: string, text: string, page?: string}} Words
+ * @typedef {Words & {tone: 'good'|'warn'|'bad', commands: string[][]}} Shown
  */
+
+/**
+ * The member judges the cluster. This only puts each kind of finding into the user's language.
+ *
+ * @type {Record<string, (finding: Finding, status: any) => Words>}
+ */
+const WORDS = {
+  CORRUPT: finding => ({
+    title: t('overview.CORRUPT'), text: sentences(t('overview.CORRUPT.advice'), replacement(finding)), page: 'maintenance',
+  }),
+  NO_MAJORITY: ({figures}) => ({title: t('overview.noMajority'), text: t('overview.noMajority.advice', figures)}),
+  NO_LEADER: () => ({title: t('overview.noLeader'), text: t('overview.noLeader.advice')}),
+  FULL: finding => ({
+    title: t('overview.NOSPACE'), text: sentences(t('overview.NOSPACE.advice'), historyText(finding)), page: 'maintenance',
+  }),
+  ALMOST_FULL: finding => ({
+    title: t('overview.almostFull', finding.figures),
+    text: sentences(t('overview.almostFull.advice'), historyText(finding)), page: 'maintenance',
+  }),
+  MEMBER_DOWN: (finding, status) => ({
+    title: t('overview.silent', named(finding)),
+    text: sentences(spareText(status), t('overview.silent.advice'), replacement(finding)), page: 'members',
+  }),
+  MEMBER_SICK: (finding, status) => ({
+    title: t('overview.sick', named(finding)),
+    text: sentences(troubles(finding, status), spareText(status)), page: session.all ? 'top' : 'members',
+  }),
+  DISK_SHORT: (finding, status) => ({
+    title: t('overview.diskFull', named(finding)),
+    ...finding.severity === 'CRITICAL'
+      ? {text: t('overview.diskFull.advice'), page: 'maintenance'}
+      : {text: sentences(troubles(finding, status), t('overview.diskFull.others')), page: 'members'},
+  }),
+  MEMBER_NOT_STARTED: () => ({title: t('overview.notStarted'), text: t('overview.notStarted.advice'), page: 'members'}),
+  TENANTS_BLOCKED: ({figures: {count, leftBehind, standby, full, awaitingData}}) => ({
+    title: t('overview.tenants', {count}),
+    text: sentences(...Object.entries({left: leftBehind, standby, full, awaiting: awaitingData})
+      .map(([reason, some]) => some > 0 && t(`overview.tenants.${reason}`, {count: some}))),
+    page: session.observes ? 'tenants' : undefined,
+  }),
+  TENANT_MOVED: (_, status) => ({title: t(`standby.moved.${moveOf(status)?.place}`, moveOf(status)), text: t('standby.copy')}),
+  STANDBY_STALE: () => ({title: t('overview.notFollowing'), text: ''}),
+  AT_LIMIT: () => ({title: t('tenants.mark.limited'), text: t('tenants.about.limited')}),
+};
+
+/** The kind of a newer member has only its English words. @param {Finding} finding */
+const asTold = ({title, details, remedy}) => ({title: escaped(title), text: escaped([...details, remedy].join(' '))});
+
+/** @param {Finding} finding @returns {Shown} */
+function shown(finding, status) {
+  const words = (WORDS[finding.kind] ?? asTold)(finding, status);
+  const since = finding.since && t('overview.since', {time: clockText(finding.since)});
+  const tone = finding.severity === 'CRITICAL' ? 'bad' : 'warn';
+  return {...words, tone, text: sentences(since, words.text), commands: finding.commands};
+}
+
+/** What an operator has to know first. @returns {Shown} */
 export function conditionOf(status) {
-  const {members, leader} = status.cluster;
-  const voters = members.filter(member => !member.learner);
-  // A learner without a name has not been started yet.
-  const silent = members.filter(member => !member.state && (member.name || !member.learner));
-  const quorum = Math.floor(voters.length / 2) + 1;
-  const sick = members.filter(member => troublesOf(member).length > 0);
-  const troubles = sentences(...sick.flatMap(member =>
-    troublesOf(member).map(trouble => t('overview.trouble', {name: memberText(member), trouble}))));
-  const spare = voters.filter(member => member.state && !sick.includes(member)).length - quorum;
-  const alarm = ['CORRUPT', 'NOSPACE'].find(name =>
-    status.errors.some(error => error.includes(name)));
-  if (alarm) {
-    const text = sentences(t(`overview.${alarm}.advice`), alarm === 'NOSPACE' && historyText(status));
-    return {tone: 'bad', title: t(`overview.${alarm}`), text, page: 'maintenance'};
-  }
-  if (!leader) {
-    return {tone: 'bad', title: t('overview.noLeader'), text: sentences(troubles, t('overview.noLeader.advice', {quorum}))};
-  }
-  const short = members.filter(member => member.state?.shortOfSpace);
-  const shortage = short.length > 0 && t('overview.diskFull', {names: namesOf(short), count: short.length});
-  if (shortage && voters.filter(member => member.state && !short.includes(member)).length < quorum) {
-    return {tone: 'bad', title: shortage, text: t('overview.diskFull.advice'), page: 'maintenance'};
-  }
-  const blocked = blockedTenants(status);
-  if (blocked?.tone === 'bad') return blocked;
-  if (silent.length > 0) {
-    return {
-      tone: 'warn', title: t('overview.silent', {names: namesOf(silent), count: silent.length}),
-      text: sentences(troubles, spareText(spare)), page: 'members',
-    };
-  }
-  if (shortage && sick.every(member => short.includes(member))) {
-    return {tone: 'warn', title: shortage, text: sentences(troubles, t('overview.diskFull.others')), page: 'members'};
-  }
-  if (sick.length > 0) {
-    return {
-      tone: spare < 0 ? 'bad' : 'warn', title: t('overview.sick', {names: namesOf(sick), count: sick.length}),
-      text: sentences(troubles, spare >= 0 && spareText(spare)), page: session.all ? 'top' : 'members',
-    };
-  }
-  if (blocked) return blocked;
-  const percent = percentNearQuota(status);
-  if (percent > 0) {
-    return {
-      tone: 'warn', title: t('overview.almostFull', {percent}),
-      text: sentences(t('overview.almostFull.advice'), historyText(status)), page: 'maintenance',
-    };
-  }
-  const ofMembers = voters.length === 1
-    ? t('overview.single') : sentences(t('overview.all', {count: voters.length}), spareText(spare));
-  const respond = status.tenant ? t('tenant.served') : ofMembers;
-  const standby = standbyOf(status);
-  const move = standby && moveOf(status);
-  if (move) return {tone: 'warn', title: t(`standby.moved.${move.place}`, move), text: t('standby.copy')};
-  const tone = standby ? toneOf(standby) : 'info';
-  if (tone !== 'info') return {tone, title: t('overview.notFollowing'), text: respond};
-  if (isHeldBack(status.own?.load)) return {tone: 'warn', title: t('tenants.mark.limited'), text: t('tenants.about.limited')};
-  return {tone: 'good', title: t('overview.healthy'), text: respond};
+  if (status.findings.length > 0) return shown(status.findings[0], status);
+  const voters = status.cluster.members.filter(member => !member.learner).length;
+  const respond = voters === 1 ? t('overview.single') : sentences(t('overview.all', {count: voters}), spareText(status));
+  return {tone: 'good', title: t('overview.healthy'), text: status.tenant ? t('tenant.served') : respond, commands: []};
 }
 
-/**
- * The tenants that cannot write. In a standby, it is as it should be that they are standbys too.
- *
- * @returns {ReturnType<typeof conditionOf>|undefined}
- */
-function blockedTenants(status) {
-  const {full = 0, standby = 0, left_behind: left = 0, awaiting_data: awaiting = 0} = status.tenantCounts ?? {};
-  const standbys = standbyOf(status) ? 0 : standby;
-  // A standby can be full, too.
-  const count = Math.min(full + standbys + awaiting, status.tenantCounts?.all ?? 0);
-  if (count === 0) return undefined;
-  const text = sentences(
-    left > 0 && t('overview.tenants.left', {count: left}),
-    standbys > left && t('overview.tenants.standby', {count: standbys - left}),
-    full > 0 && t('overview.tenants.full', {count: full}),
-    awaiting > 0 && t('overview.tenants.awaiting', {count: awaiting}));
-  return {tone: left > 0 ? 'bad' : 'warn', title: t('overview.tenants', {count}), text, page: session.observes ? 'tenants' : undefined};
-}
+/** @param {Finding} finding */
+const named = ({members}) =>
+  ({names: new Intl.ListFormat(document.documentElement.lang).format(members.map(nameText)), count: members.length});
 
-const namesOf = members => new Intl.ListFormat(document.documentElement.lang).format(members.map(memberText));
+/** @param {Finding} finding */
+const troubles = ({members}, status) => sentences(...status.cluster.members
+  .filter(member => members.includes(member.name))
+  .flatMap(member => troublesOf(member).map(trouble => t('overview.trouble', {name: memberText(member), trouble}))));
 
-const historyText = ({member: {historyPercent: percent}}) =>
+/** @param {Finding} finding */
+const replacement = ({commands, members}) => commands.length > 0 && t('overview.replace', {name: members[0]});
+
+/** @param {Finding} finding */
+const historyText = ({figures: {historyPercent: percent}}) =>
   sentences(percent !== undefined && t('overview.history', {percent}), t('overview.retention'));
 
-const spareText = spare =>
-  spare > 0 ? t('overview.spare', {count: spare}) : t('overview.noSpare');
+const spareText = ({cluster: {spareMembers: count}}) =>
+  count >= 0 && (count > 0 ? t('overview.spare', {count}) : t('overview.noSpare'));
 
+/** @param {Shown} props */
+const Remedy = ({text, page, commands}) => html`
+  <p class="quiet">${text} ${page && html`<a href=${link(page)}>${t(`page.${page}`)}</a>`}</p>
+  ${commands.map(args => html`<${CommandLine} args=${args} />`)}`;
+
+/** The worst finding as the headline, and the others below it. */
 export function Condition({status}) {
-  const {tone, title, text, page} = conditionOf(status);
-  return html`<header class=${`condition ${tone}`}>
-    <span class="sign"><${Icon} name=${tone} /></span>
+  const first = conditionOf(status);
+  const others = status.findings.slice(1).map(finding => shown(finding, status));
+  return html`<header class=${`condition ${first.tone}`}>
+    <span class="sign"><${Icon} name=${first.tone} /></span>
     <div>
-      <h1 tabindex="-1">${title}</h1>
-      <p class="quiet">${text} ${page && html`<a href=${link(page)}>${t(`page.${page}`)}</a>`}</p>
+      <h1 tabindex="-1">${first.title}</h1>
+      <${Remedy} ...${first} />
+      ${others.map(other => html`<${Notice} tone=${other.tone} title=${other.title}><${Remedy} ...${other} /><//>`)}
     </div>
   </header>`;
 }

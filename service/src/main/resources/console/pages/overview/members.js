@@ -13,6 +13,7 @@ const BEHIND_MAX = 1_000;
 const roundTrip = micros => `${number(micros / 1000, micros < 10_000 ? 1 : 0)} ms`;
 
 function Role({member, events}) {
+  if (!member.state && !member.name) return html`<${Badge} tone="warn">${t('overview.notStartedBadge')}<//>`;
   if (!member.state) {
     return html`<${Badge} tone="bad">${t('overview.noResponse')}<//><${DownSince} events=${events} id=${member.id} />`;
   }

@@ -1,8 +1,8 @@
 import {html} from '../../lib.js';
+import {hasFinding} from '../../api/health.js';
 import {bytes, number, t} from '../../i18n/text.js';
 import {Meter} from '../../parts/controls.js';
 import {link} from '../../routes.js';
-import {percentNearQuota} from './quota.js';
 
 /** How much data there is, and how much more there may be. `brief` shows only that. */
 export function Storage({status, figures, brief = false}) {
@@ -25,7 +25,7 @@ export function Storage({status, figures, brief = false}) {
     <p class="used"><strong class="figure">${bytes(dataBytes)}</strong>
       ${limited && html`<span class="quiet">${t('overview.ofQuota', {quota: bytes(quotaBytes)})}</span>`}</p>
     ${limited && html`<${Meter} value=${dataBytesInUse} max=${quotaBytes} label=${t('overview.storage')} />`}
-    ${!brief && percentNearQuota(status) > 0
+    ${!brief && hasFinding(status, 'ALMOST_FULL')
       && html`<p class="warn"><a href=${link('maintenance')}>${t('overview.makeSpace')}</a></p>`}
     ${!brief && html`<dl class="storage-facts">${facts.map(([name, value, format]) => html`
       <div><dt>${name}</dt><dd>${value === undefined ? '–' : format(value)}</dd></div>`)}

@@ -1,6 +1,8 @@
 /** What is remarkable about tenants, and which of them a list shows in which order. Pure. */
 import {LAG_SECONDS_MAX} from '../../api/standby.js';
-import {WARNING_PERCENT} from '../overview/quota.js';
+
+/** From here on, the member warns in its log too. */
+const WARNING_PERCENT = 80;
 
 /**
  * @typedef {{writesPerSecond: number, readsPerSecond: number, delaysPerSecond: number, refusalsPerSecond: number,

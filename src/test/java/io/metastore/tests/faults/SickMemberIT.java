@@ -26,6 +26,7 @@ import io.metastore.tests.cluster.Product;
 import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.http.Http;
 import io.metastore.tests.junit.OnCluster;
+import io.metastore.tests.tools.FirstFinding;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,6 +59,7 @@ final class SickMemberIT {
 
     private final Cluster cluster;
     private final List<LoopDisk> disks;
+    private final Path scratch;
 
     private interface Sickness {
         Fault begin(Member member);
@@ -67,6 +69,7 @@ final class SickMemberIT {
     SickMemberIT(Launcher launcher) {
         cluster = launcher.prepareOnceInNetwork();
         disks = launcher.disks();
+        scratch = launcher.newDirectory();
         if (disks.isEmpty()) {
             for (Member member : cluster.members()) {
                 Path disk = launcher.newDisk(1024).path();
@@ -257,6 +260,7 @@ final class SickMemberIT {
                             return false;
                         }
                         meanwhile.run();
+                        assertIsFirstFinding(sick);
                     }
                     return allWriteForReaderAt(sick)
                             && leader.client().status().getRaftTerm() == term;
@@ -278,6 +282,17 @@ final class SickMemberIT {
                     .isEqualTo(writer.name());
         }
         return true;
+    }
+
+    private void assertIsFirstFinding(Member sick) {
+        Member asked = cluster.member(sick == cluster.member(0) ? 1 : 0);
+        var finding =
+                FirstFinding.await(
+                        scratch,
+                        asked,
+                        found -> found.at("/members/0").asText().equals(sick.name()));
+        assertThat(finding.path("kind").asText()).isIn("MEMBER_SICK", "MEMBER_DOWN");
+        assertThat(finding.path("severity").asText()).isEqualTo("WARNING");
     }
 
     private void assertReportsItsDisk(Member sick) {
@@ -327,6 +342,7 @@ final class SickMemberIT {
                                                         .map(MemberTrouble::cause)
                                                         .isPresent());
                         meanwhile.run();
+                        assertIsFirstFinding(sick);
                     }
                     System.out.printf(
                             "%s: the others served after %d ms%n", reason, took.toMillis());

@@ -122,10 +122,15 @@ public final class HelpText {
      * far.
      */
     public static String wrapped(String head, String text) {
+        return wrapped(head, text, WIDTH);
+    }
+
+    /** The same for lines of another width. */
+    public static String wrapped(String head, String text, int width) {
         var lines = new StringBuilder();
         var line = new StringBuilder(head);
         for (String word : text.split(" ", -1)) {
-            if (line.length() > head.length() && line.length() + word.length() > WIDTH) {
+            if (line.length() > head.length() && line.length() + word.length() > width) {
                 lines.append(line.toString().stripTrailing()).append('\n');
                 line = new StringBuilder(" ".repeat(head.length()));
             }

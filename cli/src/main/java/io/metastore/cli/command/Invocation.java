@@ -218,6 +218,11 @@ public final class Invocation implements AutoCloseable {
         return flags;
     }
 
+    /** Asks now if the password is missing. Other threads may then call {@link #connectTo}. */
+    public void askForPassword() {
+        var _ = credentials();
+    }
+
     /** Fails if the password is wrong. Does nothing without a user. */
     public void signIn() {
         if (!credentials().user().isEmpty()) {

@@ -34,6 +34,7 @@ import io.metastore.cli.etcdctl.kv.WatchCommand;
 import io.metastore.cli.etcdctl.lease.LeaseCommands;
 import io.metastore.cli.etcdctl.lock.ElectCommand;
 import io.metastore.cli.etcdctl.lock.LockCommand;
+import io.metastore.cli.etcdctl.status.StatusCommand;
 import io.metastore.cli.etcdctl.top.TopCommand;
 import io.metastore.cli.etcdctl.transfer.FileCommands;
 import io.metastore.cli.etcdctl.transfer.MirrorCommand;
@@ -72,6 +73,7 @@ enum CommandTable {
     CHECK,
     MAKE_MIRROR,
     VERSION,
+    STATUS,
     LS,
     TREE,
     DU,
@@ -125,6 +127,7 @@ enum CommandTable {
                             CheckDatascaleCommand.command());
             case MAKE_MIRROR -> MirrorCommand.command();
             case VERSION -> Command.of("version", "", "Prints the version.", CommandTable::version);
+            case STATUS -> StatusCommand.command();
             case LS -> FolderCommands.ls();
             case TREE -> FolderCommands.tree();
             case DU -> SizeCommand.command();

@@ -148,6 +148,8 @@ public final class GoJson {
             text.append(constant.getNumber());
         } else if (value instanceof String string) {
             quoted(string);
+        } else if (value instanceof Enum<?> constant) {
+            quoted(constant.name());
         } else {
             text.append(value);
         }

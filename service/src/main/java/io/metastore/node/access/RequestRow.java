@@ -23,6 +23,7 @@ import io.metastore.api.admin.AddIndexRequest;
 import io.metastore.api.admin.BackupReport;
 import io.metastore.api.admin.ChangeModeRequest;
 import io.metastore.api.admin.CheckOverridesRequest;
+import io.metastore.api.admin.ClusterFactsRequest;
 import io.metastore.api.admin.FinishUpgradeRequest;
 import io.metastore.api.admin.HistoryRequest;
 import io.metastore.api.admin.ImportRequest;
@@ -181,6 +182,7 @@ public enum RequestRow {
 
     // MetaStore's own requests within a tenant.
     VERSION(VersionRequest.class, STATUS, TENANT, ALWAYS, Charge.READ, BRIEF),
+    FACTS(ClusterFactsRequest.class, STATUS, TENANT, ALWAYS, Charge.READ, BRIEF),
     SEARCH(SearchRequest.class, READ, TENANT, BY_KIND, Charge.READ, TURNS),
     ADD_INDEX(AddIndexRequest.class, WRITE, TENANT, BY_KIND, Charge.WRITE, BRIEF),
     LIST_INDEXES(ListIndexesRequest.class, READ, TENANT, ALWAYS, Charge.READ, BRIEF),

@@ -6,6 +6,7 @@ import io.metastore.log.Occasional;
 import io.metastore.node.runtime.NodeEnvironment;
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 
 /** Writes the changes of a {@link MemberHealth} to the log. Watchdog thread. */
 final class HealthLog {
@@ -33,11 +34,17 @@ final class HealthLog {
     /**
      * @param led whether the member can ask a leader. Until then, it does not work again
      */
-    void troubles(Map<TroubleCause, String> before, Map<TroubleCause, String> now, boolean led) {
+    void troubles(
+            Map<TroubleCause, String> before,
+            Map<TroubleCause, String> now,
+            ToLongFunction<TroubleCause> longestMillis,
+            boolean led) {
         for (var trouble : now.entrySet()) {
             if (!before.containsKey(trouble.getKey())) {
                 LogLine line = LogLine.warn("this member is not ready: " + trouble.getValue());
-                log(line.fact("cause", trouble.getKey().label()));
+                line = line.fact("cause", trouble.getKey().label());
+                long millis = longestMillis.applyAsLong(trouble.getKey());
+                log(millis > 0 ? line.detail("waited-ms", millis) : line);
             }
         }
         if (!now.isEmpty()) {

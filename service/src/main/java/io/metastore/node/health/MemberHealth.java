@@ -64,6 +64,9 @@ public final class MemberHealth {
     /** How often the timer gets a task to see whether it runs. */
     private static final int TIMER_PROBE_TICKS = 10;
 
+    /** How often a refusal is repeated, for writes that were admitted just before it. */
+    private static final int REFUSAL_TICKS = 10;
+
     /**
      * @param troubles what makes the member unfit for requests
      * @param slowness what would, if the others were better off
@@ -173,7 +176,8 @@ public final class MemberHealth {
         Verdict before = verdict;
         verdict = judge(around, before, activity.sync());
         report(before, around, activity.sync());
-        if (!verdict.refusal().equals(before.refusal())) {
+        boolean reminds = !verdict.refusal().isEmpty() && ticks % REFUSAL_TICKS == 0;
+        if (reminds || !verdict.refusal().equals(before.refusal())) {
             refusals.accept(verdict.refusal());
         }
         tickedNanos = environment.nanoTime().getAsLong();
@@ -287,9 +291,7 @@ public final class MemberHealth {
         boolean led = around.leaderProblem().isEmpty();
         Wait commit = led && ownWrites.millis() > uncommitted.millis() ? ownWrites : uncommitted;
         if (troubles.isEmpty() && hasLasted(commit, STANDSTILL_MILLIS)) {
-            troubles.put(
-                    TroubleCause.COMMIT,
-                    "no majority has stored a write for " + time(commit.millis()));
+            troubles.put(TroubleCause.COMMIT, "no majority has stored a write for too long");
         }
         boolean heldUp =
                 stuck
@@ -336,31 +338,23 @@ public final class MemberHealth {
     private Map<TroubleCause, String> stuck() {
         Map<TroubleCause, String> found = new EnumMap<>(TroubleCause.class);
         if (hasLasted(disk, STUCK_MILLIS)) {
-            found.put(
-                    TroubleCause.DISK,
-                    "its disk has not finished a write for " + time(disk.millis()));
+            found.put(TroubleCause.DISK, "its disk has not finished a write for too long");
         }
         if (hasLasted(applyStandstill, STUCK_MILLIS)) {
-            found.put(
-                    TroubleCause.APPLY,
-                    "it has been applying one entry for " + time(apply.millis()));
+            found.put(TroubleCause.APPLY, "it has been applying one entry for too long");
         }
         if (hasLasted(timer, 2 * STUCK_MILLIS)) {
-            found.put(TroubleCause.TIMER, "its timer has been blocked for " + time(timer.millis()));
+            found.put(TroubleCause.TIMER, "its timer has been blocked for too long");
         }
         return found;
     }
 
     private Map<TroubleCause, String> slow(Surroundings around) {
         Map<TroubleCause, String> found = new EnumMap<>(TroubleCause.class);
-        note(found, TroubleCause.DISK, lostToDisk, "its disk is slow: a write has taken ");
-        note(found, TroubleCause.APPLY, lostToApply, "it applies entries slowly: one has taken ");
-        note(
-                found,
-                TroubleCause.PAUSES,
-                lostToPauses,
-                "its process is paused again and again, for up to ");
-        note(found, TroubleCause.BEHIND, lostBehind, "it has fallen behind the others by ");
+        note(found, TroubleCause.DISK, lostToDisk, "its disk is slow");
+        note(found, TroubleCause.APPLY, lostToApply, "it applies entries slowly");
+        note(found, TroubleCause.PAUSES, lostToPauses, "its process is paused again and again");
+        note(found, TroubleCause.BEHIND, lostBehind, "it has fallen behind the others");
         if (hasLasted(unreached, UNREACHED_MILLIS_MAX)
                 || (around.cutOff() && around.unreachable())) {
             found.put(
@@ -383,7 +377,7 @@ public final class MemberHealth {
     private static void note(
             Map<TroubleCause, String> found, TroubleCause cause, LostTime lost, String text) {
         if (lost.isSlow()) {
-            found.put(cause, text + time(lost.longestMillis()));
+            found.put(cause, text);
         }
     }
 
@@ -393,7 +387,24 @@ public final class MemberHealth {
         } else if (diskStalls() && sync.mayRunAhead() && verdict.troubles().isEmpty()) {
             log.diskStalls(time(longestWrite().millis()));
         }
-        log.troubles(before.troubles(), verdict.troubles(), around.leaderProblem().isEmpty());
+        log.troubles(
+                before.troubles(),
+                verdict.troubles(),
+                this::longestMillis,
+                around.leaderProblem().isEmpty());
+    }
+
+    /** The longest wait that has led to a trouble; 0 if it is no matter of time. */
+    private long longestMillis(TroubleCause cause) {
+        return switch (cause) {
+            case DISK -> Math.max(disk.millis(), lostToDisk.longestMillis());
+            case APPLY -> Math.max(apply.millis(), lostToApply.longestMillis());
+            case TIMER -> timer.millis();
+            case PAUSES -> lostToPauses.longestMillis();
+            case BEHIND -> lostBehind.longestMillis();
+            case COMMIT -> Math.max(ownWrites.millis(), uncommitted.millis());
+            case UNREACHABLE, SPACE -> 0;
+        };
     }
 
     private static String time(long millis) {
@@ -404,7 +415,10 @@ public final class MemberHealth {
         return TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
-    /** Why this member should get no requests; empty if it is well. */
+    /**
+     * Why this member should get no requests; empty if it is well. The texts count no seconds, so
+     * that whoever passes them on sees no change.
+     */
     public List<String> troubles() {
         return List.copyOf(verdict.troubles().values());
     }

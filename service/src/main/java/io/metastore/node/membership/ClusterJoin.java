@@ -76,22 +76,72 @@ public final class ClusterJoin {
                                 + " information from the given URLs";
                 continue;
             }
+            // While a cluster grows back, the settings also name members that it lacks so far.
+            if (cluster.get().getMembersCount() < peerUrls.size()) {
+                Optional<Identity> added = addedPlace(answers().toList(), 0);
+                if (added.isPresent()) {
+                    return added.get();
+                }
+            }
             // The member that responded may not have applied the addition of this one yet.
             Map<String, Member> named = byName(cluster.get().getMembersList());
             trouble = mismatch(cluster.get().getMembersList(), named.values());
             if (trouble.isEmpty()) {
-                return identity(cluster.get(), named);
+                return identity(
+                        cluster.get(),
+                        Objects.requireNonNull(named.get(name), "the settings lack this member"));
             }
         }
         throw new IllegalStateException(trouble);
     }
 
     /**
-     * Refuses to start without data as a member that has already been part of the cluster, or if
-     * empty members could outvote one that has data.
+     * For a member whose settings would found a cluster: it does so, unless "member add" has made a
+     * place for it in a running one. So a machine is replaced without a change to its settings.
+     *
+     * @throws IllegalStateException if it has already been part of the cluster, or if empty members
+     *     could outvote one that has data
      */
-    public void requireNew(long clusterId, long memberId) {
+    public Identity foundOrJoin(Identity founder) {
         List<ClusterResponse> answers = answers().toList();
+        Optional<Identity> added = addedPlace(answers, founder.memberId());
+        if (added.isPresent()) {
+            return added.get();
+        }
+        requireNew(answers, founder.clusterId(), founder.memberId());
+        return founder;
+    }
+
+    /**
+     * A member that lags may not know that the place is taken, so all answers count.
+     *
+     * @param founderId the ID that this member would have as a founder; 0 if it is none
+     */
+    private Optional<Identity> addedPlace(List<ClusterResponse> answers, long founderId) {
+        List<Member> own =
+                answers.stream()
+                        .flatMap(cluster -> cluster.getMembersList().stream())
+                        .filter(this::hasOwnUrl)
+                        .toList();
+        if (own.stream()
+                .anyMatch(one -> one.getID() == founderId || StartedMembers.hasStarted(one))) {
+            return Optional.empty();
+        }
+        return answers.stream()
+                .filter(cluster -> !cluster.hasWaitingHistory())
+                .filter(
+                        cluster ->
+                                cluster.getMembersList().stream()
+                                        .anyMatch(one -> one.getClientURLsCount() > 0))
+                .flatMap(
+                        cluster ->
+                                cluster.getMembersList().stream()
+                                        .filter(this::hasOwnUrl)
+                                        .map(self -> identity(cluster, self)))
+                .findFirst();
+    }
+
+    private void requireNew(List<ClusterResponse> answers, long clusterId, long memberId) {
         for (ClusterResponse cluster : answers) {
             for (Member member : cluster.getMembersList()) {
                 // A member that was replaced has another ID than its flags say.
@@ -104,8 +154,7 @@ public final class ClusterJoin {
             }
             if (cluster.getClusterId() == clusterId && hasRemoved(cluster, memberId)) {
                 throw new IllegalStateException(
-                        "this member has no data, and its settings would found a cluster that already runs. Run \"metastore member add\" unless you have done so,"
-                                + " and set initial-cluster-state to existing and initial-cluster to the list that it prints, in the configuration file if there is one");
+                        "this member has no data, and its settings would found a cluster that already runs. Run \"metastore member add\" with its peer URLs, and start it again");
             }
         }
         List<ClusterResponse> waiting =
@@ -229,8 +278,7 @@ public final class ClusterJoin {
         return "";
     }
 
-    private Identity identity(ClusterResponse cluster, Map<String, Member> named) {
-        Member self = Objects.requireNonNull(named.get(name), "the settings lack this member");
+    private Identity identity(ClusterResponse cluster, Member self) {
         // Its data is lost. Under its old id it could vote twice in a term and lose acknowledged
         // writes.
         if (StartedMembers.hasStarted(self)) {

@@ -112,11 +112,13 @@ public final class MembershipController {
      *     configuration before: an old list may name members that are lost
      * @param alarms the raised alarms, for the log
      * @param clearCorrupt clears the alarm CORRUPT of the member with an id
+     * @param observer runs on the timer after each look at the cluster
      */
     public void start(
             CompletionStage<Void> published,
             Supplier<List<AlarmMember>> alarms,
-            LongFunction<CompletionStage<?>> clearCorrupt) {
+            LongFunction<CompletionStage<?>> clearCorrupt,
+            Runnable observer) {
         ClusterMonitor monitor =
                 new ClusterMonitor(cluster, health, ownHealth, leadership, alarms, environment);
         CorruptMembers corrupt =
@@ -130,6 +132,7 @@ public final class MembershipController {
                     // A member that has closed its connections cannot tell who is unreachable.
                     if (!stopping || consensus.status().role() != Role.STOPPED) {
                         monitor.tick();
+                        observer.run();
                     }
                 });
         published

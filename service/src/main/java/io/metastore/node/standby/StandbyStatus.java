@@ -85,6 +85,17 @@ public final class StandbyStatus {
         return state.getMode() == Mode.PRIMARY ? 0 : age;
     }
 
+    /** Whether data has arrived in the last seconds. */
+    public boolean isFollowing() {
+        return isFollowing(
+                StandbyStore.withIdleTime(stores.standby().committed(), ofDefault.committed()));
+    }
+
+    private boolean isFollowing(StandbyState state) {
+        long age = wallMillis.getAsLong() - state.getImportedUnixSeconds() * 1000;
+        return Math.abs(age) < FOLLOWING_MILLIS;
+    }
+
     /** Whether it is a standby that has imported nothing since "default" was promoted by force. */
     public boolean isLeftBehind() {
         StandbyState state = stores.standby().committed();
@@ -99,12 +110,8 @@ public final class StandbyStatus {
 
     StandbyStatusResponse completed(StandbyStatusResponse.Builder status) {
         StandbyState state = StandbyStore.withIdleTime(status.getState(), ofDefault.committed());
-        long now = wallMillis.getAsLong();
         if (state.getMode() != Mode.PRIMARY) {
-            status.setLagMillis(lagMillis(state))
-                    .setFollowing(
-                            Math.abs(now - state.getImportedUnixSeconds() * 1000)
-                                    < FOLLOWING_MILLIS);
+            status.setLagMillis(lagMillis(state)).setFollowing(isFollowing(state));
         }
         var users = stores.auth().state();
         return status.setClusterId(clusterId.getAsLong())

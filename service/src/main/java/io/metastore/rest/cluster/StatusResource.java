@@ -3,9 +3,12 @@ package io.metastore.rest.cluster;
 import static io.metastore.rest.resource.Resources.uni;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.metastore.api.admin.ClusterFacts;
 import io.metastore.api.admin.VersionResponse;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.api.etcdserverpb.StatusResponse;
+import io.metastore.finding.FindingRules;
+import io.metastore.finding.Voters;
 import io.metastore.input.Ids;
 import io.metastore.node.Node;
 import io.metastore.node.Tenant;
@@ -15,6 +18,7 @@ import io.metastore.rest.cluster.MemberStates.MemberWithState;
 import io.metastore.rest.cluster.MemberStates.Program;
 import io.metastore.rest.exchange.Call;
 import io.metastore.rest.resource.AtRevision;
+import io.metastore.result.FindingJson;
 import io.metastore.result.StandbyJson;
 import io.metastore.result.TenantJson;
 import io.smallrye.mutiny.Uni;
@@ -36,6 +40,8 @@ public final class StatusResource {
     public record Status(
             boolean healthy,
             List<String> errors,
+            @Schema(description = "What is wrong with the cluster or the tenant, the worst first.")
+                    List<FindingJson> findings,
             long revision,
             long compactRevision,
             ClusterStatus cluster,
@@ -57,6 +63,10 @@ public final class StatusResource {
             @Schema(nullable = true) @Nullable String leader,
             long term,
             List<MemberWithState> members,
+            @Schema(
+                            description =
+                                    "How many more members may fail. Negative if too few are well, and in a tenant.")
+                    int spareMembers,
             int level,
             int targetLevel,
             StandbyJson standby) {}
@@ -95,12 +105,14 @@ public final class StatusResource {
 
     private AtRevision<Status> status(Tenant tenant, List<Member> members, boolean observer) {
         StatusResponse own = tenant.member().maintenance().status();
+        ClusterFacts facts = node.facts().read(tenant, observer);
         var cluster =
                 new ClusterStatus(
                         Ids.text(own.getHeader().getClusterId()),
                         own.getLeader() == 0 ? null : Ids.text(own.getLeader()),
                         own.getRaftTerm(),
                         tenant.isDefault() ? states.of(members).toList() : List.of(),
+                        Voters.of(facts).spare(),
                         states.highest(members, VersionResponse::getLevel),
                         states.highest(members, known -> known.getProgram().getHighestLevel()),
                         StandbyJson.of(tenant.standby().status().now()));
@@ -109,6 +121,7 @@ public final class StatusResource {
                 new Status(
                         own.getErrorsCount() == 0,
                         own.getErrorsList(),
+                        FindingRules.apply(facts).stream().map(FindingJson::of).toList(),
                         own.getHeader().getRevision(),
                         Math.max(0, tenant.compactRevision()),
                         cluster,

@@ -9,6 +9,7 @@ import io.metastore.api.etcdserverpb.Member;
 import io.metastore.member.Identity;
 import io.metastore.peer.ClusterResponse;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +20,8 @@ final class ClusterJoinTest {
             Map.of("one", List.of("http://one:2380"), "two", List.of("http://two:2380"));
     private static final Member ONE = member(1, "one", "http://one:2380");
     private static final Member TWO_UNSTARTED = member(2, "", "http://two:2380");
+    private static final Identity FOUNDER =
+            new Identity(9, 2, "two", List.of(), List.of(ONE, TWO_UNSTARTED), false);
 
     private final List<ClusterResponse> answers = new ArrayList<>();
     private int rounds;
@@ -80,11 +83,11 @@ final class ClusterJoinTest {
     @Test
     void member_of_a_new_cluster_must_not_have_published_before() {
         answers.add(cluster(ONE, TWO_UNSTARTED));
-        assertThatCode(() -> asking().requireNew(9, 2)).doesNotThrowAnyException();
+        assertThatCode(this::foundOrJoin).doesNotThrowAnyException();
 
         answers.set(
                 0, cluster(ONE, TWO_UNSTARTED.toBuilder().addClientURLs("http://two:1").build()));
-        assertThatThrownBy(() -> asking().requireNew(9, 2))
+        assertThatThrownBy(this::foundOrJoin)
                 .hasMessageContaining("2 has already been bootstrapped");
     }
 
@@ -92,7 +95,7 @@ final class ClusterJoinTest {
     void an_empty_member_founds_nothing_beside_one_that_waits_with_data() {
         var restored = HistoryInfo.newBuilder().setId(7).setCause(HistoryInfo.Cause.RESTORED);
         answers.add(cluster(ONE, TWO_UNSTARTED).toBuilder().setWaitingHistory(restored).build());
-        assertThatThrownBy(() -> asking().requireNew(9, 2))
+        assertThatThrownBy(this::foundOrJoin)
                 .hasMessageContaining("restore this member from the same backup");
     }
 
@@ -104,15 +107,57 @@ final class ClusterJoinTest {
                         member(7, "two", "http://two:2380").toBuilder()
                                 .addClientURLs("http://two:1")
                                 .build()));
-        assertThatThrownBy(() -> asking().requireNew(9, 2))
+        assertThatThrownBy(this::foundOrJoin)
                 .hasMessageContaining("7 has already been bootstrapped");
     }
 
     @Test
-    void a_member_that_was_added_again_is_told_to_join() {
-        answers.add(cluster(ONE, member(7, "", "http://two:2380")));
-        assertThatThrownBy(() -> asking().requireNew(9, 2))
-                .hasMessageContaining("initial-cluster-state to existing");
+    void a_member_that_was_added_again_joins_although_its_settings_would_found_a_cluster() {
+        Member running = ONE.toBuilder().addClientURLs("http://one:1").build();
+        answers.add(cluster(running));
+        assertThatThrownBy(this::foundOrJoin).hasMessageContaining("metastore member add");
+
+        answers.set(0, cluster(running, member(7, "", "http://two:2380")));
+        assertThat(foundOrJoin().memberId()).isEqualTo(7);
+        assertThat(foundOrJoin().joined()).isTrue();
+
+        answers.set(0, cluster(running, TWO_UNSTARTED));
+        assertThat(foundOrJoin().joined()).isFalse();
+    }
+
+    @Test
+    void joins_a_cluster_that_lacks_some_members_of_its_settings_so_far() {
+        Member running = ONE.toBuilder().addClientURLs("http://one:1").build();
+        byte[] answer = cluster(running, member(7, "", "http://two:2380")).toByteArray();
+        var told = new HashMap<>(TOLD);
+        told.put("three", List.of("http://three:2380"));
+        var asking =
+                new ClusterJoin("two", List.of(), told, (peer, request) -> Optional.of(answer));
+
+        assertThat(asking.join(() -> {}).memberId()).isEqualTo(7);
+    }
+
+    @Test
+    void a_place_is_taken_if_any_member_says_so() {
+        Member running = ONE.toBuilder().addClientURLs("http://one:1").build();
+        Member added = member(7, "", "http://two:2380");
+        Member started = added.toBuilder().setName("two").addClientURLs("http://two:1").build();
+        var told = new HashMap<>(TOLD);
+        told.put("three", List.of("http://three:2380"));
+        var asking =
+                new ClusterJoin(
+                        "two",
+                        List.of(),
+                        told,
+                        (peer, request) ->
+                                Optional.of(
+                                        cluster(
+                                                        running,
+                                                        peer.host().equals("one") ? added : started)
+                                                .toByteArray()));
+
+        assertThatThrownBy(() -> asking.foundOrJoin(FOUNDER))
+                .hasMessageContaining("7 has already been bootstrapped");
     }
 
     @Test
@@ -134,6 +179,10 @@ final class ClusterJoinTest {
                         told,
                         (peer, request) -> Optional.of(cluster(members).toByteArray()))
                 .join(() -> {});
+    }
+
+    private Identity foundOrJoin() {
+        return asking().foundOrJoin(FOUNDER);
     }
 
     private Identity join() {

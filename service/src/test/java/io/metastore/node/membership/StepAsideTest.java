@@ -151,7 +151,8 @@ final class StepAsideTest {
         assertThat(consensus.aside).isFalse();
         leads = false;
         run(60_000);
-        assertThat(health.troubles()).containsExactly("its disk has not finished a write for 62 s");
+        assertThat(health.troubles())
+                .containsExactly("its disk has not finished a write for too long");
         assertThat(health.isLeftBehind()).isTrue();
         assertThat(consensus.aside).as("it must not be elected again").isTrue();
 
@@ -164,8 +165,8 @@ final class StepAsideTest {
                 .isEqualTo(1);
         assertThat(log())
                 .containsExactly(
-                        "this member is not ready: its disk is slow: a write has taken 1600 ms",
-                        "this member hands the leadership over to m2, because its disk is slow: a write has taken 1600 ms",
+                        "this member is not ready: its disk is slow",
+                        "this member hands the leadership over to m2, because its disk is slow",
                         "this member does its work again");
     }
 
@@ -174,7 +175,8 @@ final class StepAsideTest {
         apply = 7;
         run(3000);
 
-        assertThat(health.troubles()).containsExactly("it has been applying one entry for 2 s");
+        assertThat(health.troubles())
+                .containsExactly("it has been applying one entry for too long");
         assertThat(consensus.aside).isTrue();
         assertThat(consensus.resigned).isTrue();
     }
@@ -249,7 +251,7 @@ final class StepAsideTest {
 
         run(60_000, now -> disk = 1 + now / 1000);
 
-        assertThat(health.slowness()).containsExactly("its disk is slow: a write has taken 900 ms");
+        assertThat(health.slowness()).containsExactly("its disk is slow");
         assertThat(health.troubles()).isEmpty();
         assertThat(health.isHeldUp()).isTrue();
         assertThat(consensus.successors).isEmpty();
@@ -347,8 +349,8 @@ final class StepAsideTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1000, 60, 4", "6000, 260, 24"})
-    void a_blocked_timer_is_a_trouble(long timeout, int ticks, int seconds) {
+    @CsvSource({"1000, 60", "6000, 260"})
+    void a_blocked_timer_is_a_trouble(long timeout, int ticks) {
         var blocked =
                 new MemberHealth(
                         new TestEnvironment(new ManualTimer()).environment(),
@@ -361,11 +363,10 @@ final class StepAsideTest {
                     new Surroundings(true, 0, false, false, false, "", 0, false));
         }
 
-        assertThat(blocked.troubles())
-                .containsExactly("its timer has been blocked for " + seconds + " s");
+        assertThat(blocked.troubles()).containsExactly("its timer has been blocked for too long");
         assertThat(blocked.troublesWithCauses())
                 .singleElement()
-                .matches(trouble -> trouble.entry().endsWith(" s (cause=timer)"));
+                .matches(trouble -> trouble.entry().endsWith(" long (cause=timer)"));
     }
 
     @Test
@@ -379,11 +380,13 @@ final class StepAsideTest {
         run(TICK);
         others.get(2L).setLeaderFitness(LeaderFitness.HELD_UP);
         run(10_000);
-        assertThat(told).last().isEqualTo("its disk has not finished a write for 13 s");
+        assertThat(told)
+                .as("it counts no seconds")
+                .containsOnly("its disk has not finished a write for too long");
 
         disk = 8;
         run(TICK);
-        assertThat(told).startsWith("its disk has not finished a write for 3 s").endsWith("");
+        assertThat(told).endsWith("");
     }
 
     @Test
@@ -417,7 +420,8 @@ final class StepAsideTest {
         consensus.uncommitted = 5;
         run(14_100);
 
-        assertThat(health.troubles()).containsExactly("no majority has stored a write for 14 s");
+        assertThat(health.troubles())
+                .containsExactly("no majority has stored a write for too long");
         assertThat(health.isHeldUp()).isFalse();
         assertThat(refusal).isEmpty();
         assertThat(consensus.successors).isEmpty();
@@ -427,7 +431,7 @@ final class StepAsideTest {
         run(5000);
         assertThat(log())
                 .containsExactly(
-                        "this member is not ready: no majority has stored a write for 3 s");
+                        "this member is not ready: no majority has stored a write for too long");
 
         fixture.leadership.set(new Leader(1, 2, true));
         consensus.uncommitted = 0;
@@ -563,7 +567,7 @@ final class StepAsideTest {
         run(30_000);
         assertThat(health.troubles())
                 .containsExactly(
-                        "its disk has not finished a write for 30 s, but it still serves its clients; stop no other member, and do not move the lead");
+                        "its disk has not finished a write for too long, but it still serves its clients; stop no other member, and do not move the lead");
         assertThat(health.isHeldUp()).isTrue();
         assertThat(health.isLeftBehind()).isFalse();
         assertThat(refusal).isEmpty();

@@ -59,7 +59,8 @@ final class WatchedMember {
                         consensus,
                         fixture.leadership,
                         environment.environment());
-        membership.start(new CompletableFuture<>(), List::of, id -> new CompletableFuture<>());
+        membership.start(
+                new CompletableFuture<>(), List::of, id -> new CompletableFuture<>(), () -> {});
     }
 
     private static Member member(long id) {

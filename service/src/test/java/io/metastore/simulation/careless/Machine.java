@@ -297,9 +297,7 @@ final class Machine {
             if (joins) {
                 return cluster.join(() -> SystemCalls.sleep(100));
             }
-            Identity flags = founder(initialCluster);
-            cluster.requireNew(flags.clusterId(), flags.memberId());
-            return flags;
+            return cluster.foundOrJoin(founder(initialCluster));
         }
     }
 

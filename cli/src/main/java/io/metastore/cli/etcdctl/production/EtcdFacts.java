@@ -4,6 +4,7 @@ import io.metastore.api.etcdserverpb.Member;
 import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.cli.command.Client;
 import io.metastore.cli.command.Invocation;
+import io.metastore.cli.etcdctl.status.EtcdStatus;
 import io.metastore.tls.Expiry;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
@@ -21,7 +22,6 @@ import javax.net.ssl.SSLSession;
  */
 record EtcdFacts(
         Member member,
-        StatusResponse status,
         long quotaBytes,
         OptionalLong certificateDaysLeft,
         boolean asksForCertificate) {
@@ -34,10 +34,9 @@ record EtcdFacts(
         if (status.getHeader().getMemberId() != member.getID()) {
             throw new IOException(MemberFacts.OTHER_MEMBER);
         }
-        long quota =
-                status.getDbSizeQuota() != 0 ? status.getDbSizeQuota() : quotaInMetrics(call, url);
+        long quota = EtcdStatus.quotaBytes(call, url, status);
         if (!url.startsWith("https:")) {
-            return new EtcdFacts(member, status, quota, OptionalLong.empty(), false);
+            return new EtcdFacts(member, quota, OptionalLong.empty(), false);
         }
         SSLSession session = call.handshake(url);
         OptionalLong daysLeft =
@@ -45,18 +44,7 @@ record EtcdFacts(
                         .map(one -> ((X509Certificate) one).getNotAfter().toInstant())
                         .mapToLong(end -> Expiry.daysLeft(Instant.now(), end))
                         .min();
-        return new EtcdFacts(
-                member, status, quota, daysLeft, session.getLocalCertificates() != null);
-    }
-
-    /** The status of etcd 3.5 has no quota. */
-    private static long quotaInMetrics(Invocation call, String url) {
-        try {
-            return MemberFacts.parseSeries(call.page(url, "/metrics"))
-                    .getOrDefault(MemberFacts.QUOTA, 0L);
-        } catch (IOException servesOnlyGrpc) {
-            return 0;
-        }
+        return new EtcdFacts(member, quota, daysLeft, session.getLocalCertificates() != null);
     }
 
     boolean hasPlainClientUrl() {
@@ -65,9 +53,5 @@ record EtcdFacts(
 
     boolean demandsCertificates() {
         return asksForCertificate && !hasPlainClientUrl();
-    }
-
-    boolean hasAlarm(String type) {
-        return status.getErrorsList().stream().anyMatch(error -> error.contains(type));
     }
 }

@@ -1,19 +1,14 @@
 package io.metastore.cli.etcdctl.production;
 
 import static io.metastore.cli.etcdctl.production.Safeguard.COMPACTION;
-import static io.metastore.cli.etcdctl.production.Safeguard.MEMBERS;
 import static io.metastore.cli.etcdctl.production.Safeguard.QUOTA;
 import static io.metastore.cli.etcdctl.production.Safeguard.SETTINGS;
 
 import io.metastore.api.etcdserverpb.Member;
-import io.metastore.text.ByteSize;
 import java.util.List;
 
 /** The safeguards of a cluster of etcd. Some of MetaStore's remedies would stop it. */
 record EtcdRules(Findings findings, KubernetesUse kubernetes) {
-    private static final long DEFAULT_QUOTA_BYTES = 2L << 30;
-    private static final String MAKE_ROOM =
-            "Defragment one member at a time, because etcd serves nothing meanwhile: \"metastore defrag --endpoints URL --command-timeout 10m\". If that frees too little, raise quota-backend-bytes.";
 
     /**
      * @param read the facts of those members that have responded
@@ -30,7 +25,6 @@ record EtcdRules(Findings findings, KubernetesUse kubernetes) {
                                 : "Add")
                         + " one member at a time with \"metastore member add NAME --peer-urls URL --learner\", start it, and promote it. Without --learner, a single etcd stops until the new member runs.");
         for (EtcdFacts facts : read) {
-            health(facts);
             access(facts);
             quota(facts);
         }
@@ -41,19 +35,6 @@ record EtcdRules(Findings findings, KubernetesUse kubernetes) {
                 COMPACTION,
                 "The history has never been compacted, and grows until writes stop.",
                 "Set auto-compaction-retention, for example to 24h. If you have, use --skip compaction until that time has passed.");
-    }
-
-    private void health(EtcdFacts facts) {
-        if (facts.status().getLeader() == 0) {
-            add(MEMBERS, facts, "There is no leader.", MemberRules.FIND_LEADER);
-        }
-        if (facts.hasAlarm("CORRUPT")) {
-            add(
-                    MEMBERS,
-                    facts,
-                    "The alarm CORRUPT stops writes.",
-                    "Replace the member that differs in \"metastore endpoint hashkv --cluster\", and keep a copy of its data. Only then run \"metastore alarm disarm --corrupt\".");
-        }
     }
 
     private void access(EtcdFacts facts) {
@@ -72,31 +53,13 @@ record EtcdRules(Findings findings, KubernetesUse kubernetes) {
                                         List.of(name), "The certificate for clients", days));
     }
 
-    /** etcd's quota counts the whole file, with its free pages. */
     private void quota(EtcdFacts facts) {
-        long quota = facts.quotaBytes();
-        if (quota == 0) {
-            quota = DEFAULT_QUOTA_BYTES;
+        if (facts.quotaBytes() == 0) {
             findings.note(
                     QUOTA,
                     "etcd does not show its quota at its client URL, so the default of 2 GiB was assumed.");
-        }
-        if (facts.hasAlarm("NOSPACE")) {
-            add(
-                    QUOTA,
-                    facts,
-                    "The alarm NOSPACE stops writes.",
-                    "Compact the history (docs/running/production.md). "
-                            + MAKE_ROOM
-                            + " Then run \"metastore alarm disarm\".");
-        } else if (quota < 0) {
+        } else if (facts.quotaBytes() < 0) {
             add(QUOTA, facts, "The data can grow until the disk is full.", MemberRules.SET_QUOTA);
-        } else if (facts.status().getDbSize() > MemberRules.QUOTA_SHARE_MAX * quota) {
-            add(
-                    QUOTA,
-                    facts,
-                    "The file fills more than four fifths of %s.".formatted(ByteSize.text(quota)),
-                    MAKE_ROOM);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.metastore.cli.etcdctl.production;
 
+import io.metastore.finding.Finding;
 import io.metastore.text.ControlCharacters;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,10 +15,11 @@ import java.util.stream.Stream;
 
 /** What a cluster lacks. Members with the same problem share a line. Used by one thread. */
 public final class Findings {
-    private record Finding(Safeguard safeguard, String problem, String remedy) {}
+    private record Gap(Safeguard safeguard, String problem, String remedy) {}
 
     private final List<Safeguard> skipped;
-    private final Map<Finding, Set<String>> affected = new LinkedHashMap<>();
+    private final Map<Gap, Set<String>> affected = new LinkedHashMap<>();
+    private final List<String> state = new ArrayList<>();
     private final List<String> unchecked = new ArrayList<>();
     private final Map<Safeguard, String> inPart = new EnumMap<>(Safeguard.class);
     private final Set<String> notes = new TreeSet<>();
@@ -28,7 +30,7 @@ public final class Findings {
 
     /** Whether everything was checked, and nothing is missing. */
     public boolean isEmpty() {
-        return affected.isEmpty() && unchecked.isEmpty();
+        return state.isEmpty() && affected.isEmpty() && unchecked.isEmpty();
     }
 
     /** One line for each finding, or one that says what was checked. Notes follow. */
@@ -45,21 +47,41 @@ public final class Findings {
         }
         Stream<String> lines =
                 affected.entrySet().stream()
-                        .sorted(Map.Entry.comparingByKey(Comparator.comparing(Finding::safeguard)))
+                        .sorted(Map.Entry.comparingByKey(Comparator.comparing(Gap::safeguard)))
                         .map(entry -> line(entry.getKey(), entry.getValue()));
-        return Stream.concat(unchecked.stream(), lines).collect(Collectors.joining("\n", "", "\n"));
+        return Stream.of(state.stream(), unchecked.stream(), lines)
+                .flatMap(some -> some)
+                .collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    /** Adds what is wrong right now. These come first, in the order in which they are added. */
+    void add(Finding finding) {
+        Safeguard safeguard =
+                switch (finding.kind()) {
+                    case FULL, ALMOST_FULL, DISK_SHORT, TENANTS_BLOCKED -> Safeguard.QUOTA;
+                    default -> Safeguard.MEMBERS;
+                };
+        if (isWanted(safeguard)) {
+            List<String> sentences = new ArrayList<>(List.of(finding.title() + "."));
+            sentences.addAll(finding.details());
+            sentences.add(finding.advice().text());
+            if (!finding.advice().commands().isEmpty()) {
+                sentences.add("\"metastore status\" prints the commands.");
+            }
+            state.add(ControlCharacters.escaped(safeguard + ": " + String.join(" ", sentences)));
+        }
     }
 
     /** Adds a problem of the whole cluster. */
     void add(Safeguard safeguard, String problem, String remedy) {
-        add(new Finding(safeguard, problem, remedy), List.of());
+        add(new Gap(safeguard, problem, remedy), List.of());
     }
 
     void add(Safeguard safeguard, List<String> members, String problem, String remedy) {
-        add(new Finding(safeguard, problem, remedy), members);
+        add(new Gap(safeguard, problem, remedy), members);
     }
 
-    private void add(Finding finding, List<String> members) {
+    private void add(Gap finding, List<String> members) {
         if (!skipped.contains(finding.safeguard())) {
             affected.computeIfAbsent(finding, first -> new TreeSet<>()).addAll(members);
         }
@@ -92,7 +114,7 @@ public final class Findings {
         unchecked.add("unchecked (%s): %s. %s".formatted(what, reason, remedy).replace('\n', ' '));
     }
 
-    private static String line(Finding finding, Set<String> members) {
+    private static String line(Gap finding, Set<String> members) {
         String names = members.isEmpty() ? "" : " (" + String.join(", ", members) + ")";
         return ControlCharacters.escaped(
                 "%s%s: %s %s"

@@ -12,10 +12,13 @@ import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.command.Remedy;
 import io.metastore.cli.command.RpcErrors;
+import io.metastore.cli.etcdctl.status.ClusterState;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.finding.Finding;
+import io.metastore.finding.FindingKind;
 import io.metastore.text.ExplainedFailure;
 import io.metastore.text.Reasons;
 import io.metastore.tls.Expiry;
@@ -26,7 +29,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Asks a cluster for what the rules need. Whatever it cannot read is a finding too. */
 public final class Inspection {
@@ -45,6 +50,7 @@ public final class Inspection {
     private final Invocation call;
     private final Findings findings;
     private final BackupFacts.Source backups;
+    private final Set<Long> down = new HashSet<>();
     private boolean etcd;
 
     /** Asks one member at one of its URLs. */
@@ -82,6 +88,15 @@ public final class Inspection {
 
     private void check(List<Member> members) {
         etcd = isEtcd();
+        for (Finding finding : ClusterState.read(call).findings()) {
+            // Each member that this client cannot ask gets a line of its own below.
+            if (finding.kind() != FindingKind.UNREACHABLE) {
+                findings.add(finding);
+            }
+            if (finding.kind() == FindingKind.MEMBER_DOWN) {
+                finding.members().forEach(member -> down.add(member.getId()));
+            }
+        }
         KubernetesUse kubernetes = kubernetes();
         List<Boolean> certified =
                 etcd ? checkEtcd(members, kubernetes) : checkMetaStore(members, kubernetes);
@@ -208,15 +223,19 @@ public final class Inspection {
                         member.getName().isEmpty()
                                 ? Long.toHexString(member.getID())
                                 : member.getName();
-                findings.addUnchecked(
-                        name,
-                        Reasons.of(e),
-                        etcd
-                                ? "The member must run, and your user needs the role root."
-                                : "The member must run this version of MetaStore, and your user needs the role root.");
+                findings.addUnchecked(name, Reasons.of(e), remedyForUnread(member));
             }
         }
         return read;
+    }
+
+    private String remedyForUnread(Member member) {
+        if (down.contains(member.getID())) {
+            return "Check again when it responds.";
+        }
+        return etcd
+                ? "The member must run, and your user needs the role root."
+                : "The member must run this version of MetaStore, and your user needs the role root.";
     }
 
     /** Whoever uses TLS does not want the password to go to a URL without it. */

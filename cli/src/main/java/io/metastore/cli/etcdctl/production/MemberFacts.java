@@ -18,7 +18,6 @@ import java.util.stream.Stream;
  * @param series the values of its metrics, by name and labels
  */
 record MemberFacts(Member member, Map<String, String> settings, Map<String, Long> series) {
-    static final String HAS_LEADER = "etcd_server_has_leader";
     static final String QUOTA = "etcd_server_quota_backend_bytes";
     static final String SIZE = "etcd_mvcc_db_total_size_in_use_in_bytes";
     static final String DISK_FREE = "metastore_disk_free_bytes";
@@ -33,15 +32,7 @@ record MemberFacts(Member member, Map<String, String> settings, Map<String, Long
             Pattern.compile("http://(localhost|127[.0-9]+|\\[::1]):\\d+");
 
     private static final List<String> REQUIRED =
-            List.of(
-                    HAS_LEADER,
-                    QUOTA,
-                    SIZE,
-                    DISK_FREE,
-                    DISK_RESERVE,
-                    BACKUP_READY,
-                    BACKUP_TIME,
-                    RELOADED);
+            List.of(QUOTA, SIZE, DISK_FREE, DISK_RESERVE, BACKUP_READY, BACKUP_TIME, RELOADED);
 
     /**
      * Reads the pages {@code /api/v1/settings} and {@code /metrics}.

@@ -2,7 +2,6 @@ package io.metastore.cli.etcdctl.production;
 
 import static io.metastore.cli.etcdctl.production.Safeguard.CERTIFICATES;
 import static io.metastore.cli.etcdctl.production.Safeguard.COMPACTION;
-import static io.metastore.cli.etcdctl.production.Safeguard.MEMBERS;
 import static io.metastore.cli.etcdctl.production.Safeguard.QUOTA;
 import static io.metastore.cli.etcdctl.production.Safeguard.SETTINGS;
 import static io.metastore.cli.etcdctl.production.Safeguard.TLS;
@@ -16,49 +15,16 @@ record MemberRules(MemberFacts facts, Findings findings, KubernetesUse kubernete
     /** As in the alert. */
     static final double QUOTA_SHARE_MAX = 0.8;
 
-    static final String FIND_LEADER =
-            "Start a majority with their data, and let the members reach each other's peer URLs.";
     static final String SET_QUOTA =
             "Set quota-backend-bytes well above the size that \"metastore endpoint status\" shows.";
 
     void check() {
-        health();
         encryption();
         trust();
         compaction();
         quota();
         certificates();
         settings();
-    }
-
-    private void health() {
-        if (facts.metric(MemberFacts.HAS_LEADER) == 0) {
-            add(MEMBERS, "There is no leader.", FIND_LEADER);
-        }
-        if (hasAlarm("CORRUPT")) {
-            add(
-                    MEMBERS,
-                    "The alarm CORRUPT stops writes.",
-                    "Replace the member that \"metastore alarm list\" names.");
-        }
-        if (hasAlarm("NOSPACE")) {
-            add(
-                    QUOTA,
-                    "The alarm NOSPACE stops writes.",
-                    "Make room, and run \"metastore alarm disarm\".");
-        }
-        if (facts.byLabel("metastore_tenant_alarms", "tenant").values().stream()
-                .anyMatch(raised -> raised > 0)) {
-            add(
-                    QUOTA,
-                    "An alarm stops the writes of a tenant.",
-                    "Find it with \"metastore tenant list\", and raise its quota.");
-        }
-    }
-
-    private boolean hasAlarm(String type) {
-        return facts.byLabel("etcd_debugging_server_alarms", "alarm_type").getOrDefault(type, 0L)
-                > 0;
     }
 
     private void encryption() {
@@ -127,12 +93,6 @@ record MemberRules(MemberFacts facts, Findings findings, KubernetesUse kubernete
                     "Set storage to rocksdb, add memory, or lower quota-backend-bytes to that.");
         }
         long size = facts.metric(MemberFacts.SIZE);
-        if (size > QUOTA_SHARE_MAX * quota) {
-            add(
-                    QUOTA,
-                    "The data fills more than four fifths of %s.".formatted(shown),
-                    "Raise quota-backend-bytes, or keep less history.");
-        }
         // docs/running/disk.md explains how often the disk must hold the data.
         int copies = inMemory ? 4 : 2;
         long room =

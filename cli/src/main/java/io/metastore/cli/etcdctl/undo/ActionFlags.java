@@ -2,6 +2,7 @@ package io.metastore.cli.etcdctl.undo;
 
 import com.google.protobuf.ByteString;
 import io.metastore.cli.command.Invocation;
+import io.metastore.cli.command.RepeatedFlags;
 import io.metastore.cli.etcdctl.objects.ObjectArguments;
 import io.metastore.cli.etcdctl.versions.Versions;
 import io.metastore.cli.flags.Arguments;

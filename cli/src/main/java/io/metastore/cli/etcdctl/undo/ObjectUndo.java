@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.command.Invocation;
+import io.metastore.cli.command.RepeatedFlags;
 import io.metastore.cli.etcdctl.kv.Point;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
 import io.metastore.cli.etcdctl.objects.ObjectArguments;

@@ -3,6 +3,7 @@ package io.metastore.cli.etcdctl.undo;
 import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import io.metastore.cli.command.Invocation;
+import io.metastore.cli.command.RepeatedFlags;
 import io.metastore.cli.command.RpcErrors;
 import io.metastore.cli.etcdctl.kv.ClusterStore;
 import io.metastore.cli.flags.CommandFailure;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.api.etcdserverpb.ResponseHeader;
-import io.metastore.api.etcdserverpb.StatusResponse;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -88,8 +87,6 @@ final class ProductionRulesTest {
             delimiter = '|',
             textBlock =
 """
-etcd_server_has_leader 0 | members | no leader
-etcd_debugging_server_alarms{alarm_type="CORRUPT",server_id="2"} 1 | members | CORRUPT
 "listen-client-urls": "https://0.0.0.0:1,http://0.0.0.0:2" | tls (m1, m2, m3) | Clients can
 "listen-client-http-urls": "http://10.0.0.1:2" | tls | Clients can
 "listen-peer-urls": "http://10.0.0.1:2" | tls | Members can
@@ -99,9 +96,6 @@ etcd_debugging_server_alarms{alarm_type="CORRUPT",server_id="2"} 1 | members | C
 "auto-compaction-retention": "0h0m" | compaction | Set auto-compaction-retention
 "auto-compaction-mode": "revision" | compaction | 24h is no number
 etcd_server_quota_backend_bytes -1 | quota | until the disk is full
-etcd_mvcc_db_total_size_in_use_in_bytes 3.3E9 | quota | four fifths of 4.0 GB
-etcd_debugging_server_alarms{alarm_type="NOSPACE",server_id="0"} 1 | quota | alarm disarm
-metastore_tenant_alarms{tenant="acme"} 1 | quota | tenant list
 metastore_disk_free_bytes 7E9 | quota | of 3.5 GB, not 4.0 GB
 metastore_disk_free_bytes 2E9 | quota | Enlarge it, because
 "storage": "" | quota | of 2.5 GB, not 4.0 GB
@@ -197,24 +191,13 @@ metastore_settings_last_reload_successful 0 | settings | rejected
 
     @ParameterizedTest
     @CsvSource({
-        "1, 1000, '', 21, 'backup, certificates.'",
-        "0, 1000, '', 21, no leader",
-        "1, 600, '', 21, one member at a time",
-        "1, 0, '', 21, 2 GiB was assumed",
-        "1, -1, '', 21, until the disk is full",
-        "1, 1000, alarm:NOSPACE, 21, NOSPACE stops",
-        "1, 1000, alarm:CORRUPT, 21, CORRUPT stops",
-        "1, 1000, '', 20, kubeadm certs"
+        "1000, 21, 'backup, certificates.'",
+        "0, 21, 2 GiB was assumed",
+        "-1, 21, until the disk is full",
+        "1000, 20, kubeadm certs"
     })
-    void etcd_is_judged_by_its_status(
-            long leader, long quota, String error, long days, String words) {
-        var status =
-                StatusResponse.newBuilder()
-                        .setLeader(leader)
-                        .setDbSize(500)
-                        .addErrors(error)
-                        .build();
-        var facts = new EtcdFacts(THREE.get(0), status, quota, OptionalLong.of(days), true);
+    void etcd_is_judged_by_its_quota_and_its_certificate(long quota, long days, String words) {
+        var facts = new EtcdFacts(THREE.get(0), quota, OptionalLong.of(days), true);
         var findings = new Findings(List.of());
 
         new EtcdRules(findings, KubernetesUse.COMPACTING).checkMembers(THREE, List.of(facts));

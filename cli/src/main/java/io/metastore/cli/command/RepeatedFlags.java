@@ -1,6 +1,5 @@
-package io.metastore.cli.etcdctl.undo;
+package io.metastore.cli.command;
 
-import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.text.ShellWord;
@@ -11,7 +10,7 @@ import java.util.stream.Collectors;
  * What a printed command needs to act on the same cluster, tenant and backup as the one that prints
  * it.
  */
-final class RepeatedFlags {
+public final class RepeatedFlags {
 
     private static final Set<String> OF_CONNECTION =
             Set.of(
@@ -29,12 +28,12 @@ final class RepeatedFlags {
     private RepeatedFlags() {}
 
     /** Each has a space before it. A password is left out, and is asked for again. */
-    static String of(Invocation call) {
+    public static String of(Invocation call) {
         return ofConnection(call) + BackupFlags.toRepeat(call.arguments());
     }
 
     /** Without the backup, for revisions that the cluster has only just made. */
-    static String ofConnection(Invocation call) {
+    public static String ofConnection(Invocation call) {
         Arguments given = call.arguments();
         String connection =
                 OF_CONNECTION.stream()

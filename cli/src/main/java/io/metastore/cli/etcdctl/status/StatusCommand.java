@@ -1,0 +1,46 @@
+package io.metastore.cli.etcdctl.status;
+
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.command.RepeatedFlags;
+import io.metastore.cli.flags.ExitCode;
+import java.time.ZoneId;
+
+/** Says whether a cluster is healthy, and what to do if it is not. */
+public final class StatusCommand {
+    /** The exit code when all findings are warnings, as that of {@code standby status}. */
+    private static final int WARNINGS = 3;
+
+    private static final String DETAILS =
+            """
+            It lists what is wrong, the worst first, each with its remedy. The console shows the same list.
+            It needs no majority, and also works with etcd. With --tenant, it shows only the findings of that tenant.
+            The exit code is 0 if nothing is wrong, 3 for warnings, and 1 if writes fail or no member answers.""";
+
+    private StatusCommand() {}
+
+    public static Command command() {
+        return Command.of(
+                        "status",
+                        "",
+                        "Says whether the cluster is healthy, and what to do if it is not.",
+                        StatusCommand::run)
+                .explained(DETAILS)
+                .examples("status", "status -w json");
+    }
+
+    private static int run(Invocation call) {
+        call.refuseWords("status takes no arguments");
+        call.output().requireOneOf("simple", "table", "json");
+        ClusterState state = ClusterState.read(call);
+        call.print(
+                new StatusAnswer(state, RepeatedFlags.ofConnection(call), ZoneId.systemDefault()));
+        if (state.findings().isEmpty()) {
+            return ExitCode.OK;
+        }
+        return switch (state.findings().getFirst().severity()) {
+            case CRITICAL -> ExitCode.FAILURE;
+            case WARNING -> WARNINGS;
+        };
+    }
+}

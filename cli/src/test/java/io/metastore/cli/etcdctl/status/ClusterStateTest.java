@@ -1,0 +1,107 @@
+package io.metastore.cli.etcdctl.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.metastore.api.admin.ClusterFacts;
+import io.metastore.api.etcdserverpb.Member;
+import io.metastore.api.etcdserverpb.StatusResponse;
+import io.metastore.finding.Finding;
+import io.metastore.finding.FindingKind;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class ClusterStateTest {
+    private static final List<Member> THREE =
+            Stream.of(1, 2, 3)
+                    .map(
+                            id ->
+                                    Member.newBuilder()
+                                            .setID(id)
+                                            .setName(id == 3 ? "m3\u001b[2J" : "m" + id)
+                                            .addPeerURLs("https://m" + id + ":2380")
+                                            .addClientURLs(url(id))
+                                            .build())
+                    .toList();
+
+    private static String url(int id) {
+        return "https://m" + id + ":2379";
+    }
+
+    private static Reply etcd(int id, long leader, long quota, String error) {
+        var status = StatusResponse.newBuilder().setLeader(leader).setDbSize(500).addErrors(error);
+        status.getHeaderBuilder().setMemberId(id);
+        return new Reply.Told(url(id), EtcdStatus.facts(status.build(), THREE, quota, true), false);
+    }
+
+    private static Reply etcd(int id) {
+        return etcd(id, 1, 1000, "");
+    }
+
+    private static Reply metaStore(int id, long leader, int... responding) {
+        ClusterFacts.Builder facts = ((Reply.Told) etcd(id, leader, 1000, "")).facts().toBuilder();
+        for (int other : responding) {
+            facts.getMembersBuilder(other - 1).setResponds(true);
+        }
+        return new Reply.Told(url(id), facts.setEtcd(false).build(), true);
+    }
+
+    private static Reply refused(int id) {
+        return new Reply.Failed(url(id), "connection refused");
+    }
+
+    private static List<FindingKind> kinds(Reply... replies) {
+        return ClusterState.of(List.of(replies)).findings().stream().map(Finding::kind).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, 1000, '', NO_LEADER, peer URLs",
+        "1, 600, '', ALMOST_FULL, one member at a time",
+        "1, 1000, 'memberID:2  alarm:NOSPACE ', FULL, alarm disarm",
+        "1, 1000, alarm:CORRUPT, CORRUPT, keep a copy"
+    })
+    void etcd_is_judged_by_the_status_of_its_members(
+            long leader, long quota, String error, FindingKind kind, String advice) {
+        List<Reply> replies = Stream.of(1, 2, 3).map(id -> etcd(id, leader, quota, error)).toList();
+
+        assertThat(ClusterState.of(replies).findings())
+                .singleElement()
+                .matches(finding -> finding.kind() == kind)
+                .matches(finding -> finding.advice().text().contains(advice));
+    }
+
+    @Test
+    void a_member_that_is_cut_off_does_not_speak_for_a_cluster_that_works() {
+        assertThat(kinds(metaStore(3, 0))).startsWith(FindingKind.NO_MAJORITY);
+        assertThat(kinds(metaStore(3, 0), metaStore(2, 1, 1)))
+                .containsExactly(FindingKind.MEMBER_DOWN);
+    }
+
+    @Test
+    void a_member_that_only_this_client_misses_is_not_called_down() {
+        assertThat(kinds(metaStore(1, 1, 2, 3), refused(3)))
+                .containsExactly(FindingKind.UNREACHABLE);
+        assertThat(kinds(metaStore(1, 1, 2), refused(3))).containsExactly(FindingKind.MEMBER_DOWN);
+        assertThat(kinds(refused(1), refused(2))).containsExactly(FindingKind.NO_ANSWER);
+    }
+
+    @Test
+    void the_text_fits_80_columns_and_keeps_names_as_text() {
+        var state = ClusterState.of(List.of(etcd(1, 1, 600, ""), etcd(2), refused(3)));
+        var answer = new StatusAnswer(state, " --user=root", ZoneOffset.UTC);
+
+        assertThat(answer.tableText())
+                .startsWith("WARNING: m3")
+                .contains(
+                        "\n    metastore member remove 3 --user=root\n", "83% full", "no response")
+                .doesNotContain("\u001b");
+        assertThat(answer.tableText().lines().filter(line -> !line.contains("member add")))
+                .allMatch(line -> line.length() <= 80);
+        assertThat(answer.json(false))
+                .startsWith("{\"healthy\":false,\"findings\":[{\"kind\":\"MEMBER_DOWN\",");
+    }
+}

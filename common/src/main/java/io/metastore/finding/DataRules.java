@@ -1,0 +1,138 @@
+package io.metastore.finding;
+
+import static io.metastore.finding.Severity.CRITICAL;
+import static io.metastore.finding.Severity.WARNING;
+
+import io.metastore.api.admin.BlockedTenants;
+import io.metastore.api.admin.ClusterFacts;
+import io.metastore.api.admin.StandbyFacts;
+import io.metastore.finding.Finding.Advice;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The findings about the quota, the tenants and a standby. */
+record DataRules(ClusterFacts facts) {
+    /** As in the alert, and in the member's log. */
+    private static final int ALMOST_FULL_PERCENT = 80;
+
+    /** From this lag on, the follower is not ready either, and a switch does not begin. */
+    private static final long LAG_MILLIS_MAX = 10_000;
+
+    Stream<Optional<Finding>> apply() {
+        return Stream.of(quota(), tenants(), standby(), limit());
+    }
+
+    private Optional<Finding> quota() {
+        long quota = facts.getQuotaBytes();
+        int percent = quota > 0 ? (int) (100 * facts.getUsedBytes() / quota) : 0;
+        if (!facts.getFull() && percent < ALMOST_FULL_PERCENT) {
+            return Optional.empty();
+        }
+        Map<String, Integer> figures = new HashMap<>(Map.of("percent", percent));
+        String history = "";
+        if (facts.hasHistoryPercent()) {
+            figures.put("historyPercent", facts.getHistoryPercent());
+            history = "History makes up %d%% of the data.".formatted(facts.getHistoryPercent());
+        }
+        Finding finding = facts.getFull() ? full(history) : almostFull(percent, history);
+        return Optional.of(finding.counting(figures));
+    }
+
+    private Finding full(String history) {
+        String title = isTenant() ? "No space is left" : "The database is full";
+        String advice = makeRoom() + (isTenant() ? "" : " Then run \"metastore alarm disarm\".");
+        return Finding.of(FindingKind.FULL, CRITICAL, title, Advice.of(advice))
+                .explained(List.of("The alarm NOSPACE allows only deletions.", history));
+    }
+
+    private Finding almostFull(int percent, String history) {
+        String title = "The %s is %d%% full".formatted(isTenant() ? "tenant" : "database", percent);
+        return Finding.of(FindingKind.ALMOST_FULL, WARNING, title, Advice.of(makeRoom()))
+                .explained(List.of("Writes stop at 100%.", history));
+    }
+
+    private String makeRoom() {
+        if (isTenant()) {
+            return "Delete keys and compact the history, or have the administrator raise the quota.";
+        }
+        return facts.getEtcd()
+                ? "Compact the history (docs/running/production.md). Defragment one member at a time, because etcd serves nothing meanwhile: \"metastore defrag --endpoints URL --command-timeout 10m\". If that frees too little, raise quota-backend-bytes."
+                : "Compact and defragment, or raise quota-backend-bytes. The setting auto-compaction-retention limits the history.";
+    }
+
+    private Optional<Finding> tenants() {
+        BlockedTenants blocked = facts.getBlockedTenants();
+        int count = blocked.getCount();
+        if (count == 0) {
+            return Optional.empty();
+        }
+        boolean left = blocked.getLeftBehind() > 0;
+        Advice advice =
+                Advice.of(
+                        left
+                                ? "Run \"metastore standby promote\"."
+                                : "\"metastore tenant list\" names them. Raise the quota of a full one.");
+        String title = "%d %s cannot write".formatted(count, count == 1 ? "tenant" : "tenants");
+        return Optional.of(
+                Finding.of(FindingKind.TENANTS_BLOCKED, left ? CRITICAL : WARNING, title, advice)
+                        .explained(
+                                List.of(
+                                        some(
+                                                "Left behind by the failover",
+                                                blocked.getLeftBehind()),
+                                        some("Standbys", blocked.getStandby()),
+                                        some("Full", blocked.getFull()),
+                                        some("Waiting for their data", blocked.getAwaitingData())))
+                        .counting(
+                                Map.of(
+                                        "count", count,
+                                        "leftBehind", blocked.getLeftBehind(),
+                                        "standby", blocked.getStandby(),
+                                        "full", blocked.getFull(),
+                                        "awaitingData", blocked.getAwaitingData())));
+    }
+
+    private static String some(String what, int count) {
+        return count == 0 ? "" : "%s: %d.".formatted(what, count);
+    }
+
+    private Optional<Finding> standby() {
+        StandbyFacts standby = facts.getStandby();
+        if (!standby.getOtherCluster().isEmpty()) {
+            String title = "This is a copy from a move";
+            Advice advice = Advice.of("The host names of the tenant lead to its data.");
+            String other = "The other cluster is %s.".formatted(standby.getOtherCluster());
+            return Optional.of(
+                    Finding.of(FindingKind.TENANT_MOVED, WARNING, title, advice)
+                            .explained(List.of("It takes no changes.", other)));
+        }
+        boolean stopped = !standby.getObstacle().isEmpty();
+        boolean current = standby.getFollowing() && standby.getLagMillis() < LAG_MILLIS_MAX;
+        if (!facts.hasStandby() || (current && !stopped)) {
+            return Optional.empty();
+        }
+        String title = "The standby is not up to date";
+        Advice advice = Advice.of("\"metastore standby status\" and the follower's log say why.");
+        String reason = stopped ? "It cannot follow: %s.".formatted(standby.getObstacle()) : "";
+        return Optional.of(
+                Finding.of(FindingKind.STANDBY_STALE, stopped ? CRITICAL : WARNING, title, advice)
+                        .explained(List.of(reason)));
+    }
+
+    private Optional<Finding> limit() {
+        if (!facts.getAtLimit()) {
+            return Optional.empty();
+        }
+        Advice advice = Advice.of("Send less, or have the administrator raise the limit.");
+        return Optional.of(
+                Finding.of(FindingKind.AT_LIMIT, WARNING, "At a limit", advice)
+                        .explained(List.of("Requests of this tenant wait or are refused.")));
+    }
+
+    private boolean isTenant() {
+        return !facts.getTenant().isEmpty();
+    }
+}

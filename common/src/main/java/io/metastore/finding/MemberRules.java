@@ -1,0 +1,202 @@
+package io.metastore.finding;
+
+import static io.metastore.finding.Severity.CRITICAL;
+import static io.metastore.finding.Severity.WARNING;
+
+import io.metastore.api.admin.ClusterFacts;
+import io.metastore.api.admin.MemberFacts;
+import io.metastore.finding.Finding.Advice;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The findings about members, and about the majority that they need. */
+final class MemberRules {
+    private final ClusterFacts facts;
+    private final Voters voters;
+
+    MemberRules(ClusterFacts facts) {
+        this.facts = facts;
+        voters = Voters.of(facts);
+    }
+
+    Stream<Optional<Finding>> apply() {
+        return Stream.of(corrupt(), leaderless(), down(), sick(), shortOfSpace(), notStarted());
+    }
+
+    private Optional<Finding> corrupt() {
+        if (!facts.getCorrupt()) {
+            return Optional.empty();
+        }
+        List<MemberFacts> named = members(MemberFacts::getCorrupt);
+        Advice advice;
+        if (isTenant()) {
+            advice = Advice.of("The administrator must repair the cluster.");
+        } else if (named.isEmpty() || facts.getEtcd()) {
+            advice =
+                    Advice.of(
+                            "Replace the member that differs in \"metastore endpoint hashkv --cluster\", and keep a copy of its data. Only then run \"metastore alarm disarm --corrupt\".");
+        } else {
+            advice = replace("Keep a copy of the data of %s, and replace it", named.getFirst());
+        }
+        return Optional.of(
+                Finding.of(FindingKind.CORRUPT, CRITICAL, "The data of the members differs", advice)
+                        .about(named)
+                        .explained(List.of("The alarm CORRUPT stops writes.")));
+    }
+
+    private Optional<Finding> leaderless() {
+        if (facts.getLeaderId() != 0) {
+            return Optional.empty();
+        }
+        if (isTenant() || voters.majorityResponds()) {
+            String advice =
+                    isTenant()
+                            ? "Changes have to wait until the cluster has a leader again."
+                            : "An election takes a few seconds. If this lasts, let the members reach each other's peer URLs, and check their disks.";
+            return Optional.of(
+                    Finding.of(FindingKind.NO_LEADER, CRITICAL, "No leader", Advice.of(advice)));
+        }
+        int responding = voters.responding(_ -> true);
+        String count =
+                "Reads and writes need %d members that reach each other, and only %d can be reached."
+                        .formatted(voters.quorum(), responding);
+        String advice =
+                "Start the others with their data, and let them reach each other's peer URLs. Start none with an empty directory. If their data is lost, follow docs/running/%s."
+                        .formatted(facts.getEtcd() ? "etcd.md" : "lost.md");
+        return Optional.of(
+                Finding.of(FindingKind.NO_MAJORITY, CRITICAL, "No majority", Advice.of(advice))
+                        .explained(List.of(count))
+                        .counting(Map.of("quorum", voters.quorum(), "responding", responding)));
+    }
+
+    /** Without a working majority, a replacement fails or makes matters worse. */
+    private Optional<Finding> down() {
+        List<MemberFacts> down = members(one -> !one.getResponds() && !one.getName().isEmpty());
+        if (down.isEmpty()) {
+            return Optional.empty();
+        }
+        String restart = "Read the log there, remove the cause, and start it again.";
+        Advice advice =
+                voters.spare() < 0 || facts.getLeaderId() == 0
+                        ? Advice.of(restart)
+                        : replace(
+                                restart + " If the data of %s is lost, replace it",
+                                down.getFirst());
+        String title = title(down, "does not respond", "do not respond");
+        return Optional.of(
+                Finding.of(FindingKind.MEMBER_DOWN, WARNING, title, advice)
+                        .about(down)
+                        .explained(List.of(voters.tolerance())));
+    }
+
+    /** A member whose only trouble is its space has a finding of its own. */
+    private Optional<Finding> sick() {
+        List<MemberFacts> sick =
+                members(one -> one.getTroublesCount() > (one.getShortOfSpace() ? 1 : 0));
+        if (sick.isEmpty()) {
+            return Optional.empty();
+        }
+        Advice advice =
+                Advice.of(
+                        "Stop no other member. \"A member that half works\" in docs/running/members.md says what to check.");
+        Severity severity = voters.spare() < 0 ? CRITICAL : WARNING;
+        String title = title(sick, "is sick", "are sick");
+        return Optional.of(
+                Finding.of(FindingKind.MEMBER_SICK, severity, title, advice)
+                        .about(sick)
+                        .explained(troubles(sick, voters.tolerance())));
+    }
+
+    private Optional<Finding> shortOfSpace() {
+        List<MemberFacts> lacking = members(MemberFacts::getShortOfSpace);
+        if (lacking.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean stops = voters.responding(one -> !one.getShortOfSpace()) < voters.quorum();
+        String effect =
+                stops
+                        ? "Writes are rejected, or soon will be. Reads go on."
+                        : "The other members have room, so writes go on.";
+        Advice advice = Advice.of("Free some space, or delete keys, compact and defragment.");
+        String title = title(lacking, "is short of disk space", "are short of disk space");
+        return Optional.of(
+                Finding.of(FindingKind.DISK_SHORT, stops ? CRITICAL : WARNING, title, advice)
+                        .about(lacking)
+                        .explained(troubles(lacking, effect)));
+    }
+
+    private Optional<Finding> notStarted() {
+        List<MemberFacts> added = members(one -> !one.getResponds() && one.getName().isEmpty());
+        if (added.isEmpty()) {
+            return Optional.empty();
+        }
+        var advice =
+                new Advice(
+                        "Start it with an empty data directory. If it was added by mistake, remove it:",
+                        List.of(removal(added.getFirst())));
+        List<String> addresses =
+                added.stream()
+                        .map(one -> String.join(",", one.getPeerUrlsList()))
+                        .map("It is expected at %s."::formatted)
+                        .toList();
+        String title = "A new member has not started";
+        return Optional.of(
+                Finding.of(FindingKind.MEMBER_NOT_STARTED, WARNING, title, advice)
+                        .about(added)
+                        .explained(addresses));
+    }
+
+    /**
+     * @param when the beginning of a sentence, with a place for the name of the member
+     */
+    private Advice replace(String when, MemberFacts member) {
+        String urls = String.join(",", member.getPeerUrlsList());
+        var addition =
+                new ArrayList<>(List.of("member", "add", member.getName(), "--peer-urls", urls));
+        if (member.getLearner()) {
+            addition.add("--learner");
+        }
+        String settings = facts.getEtcd() ? "the settings that they print" : "its usual settings";
+        return new Advice(
+                "%s: run these commands, and then start it with an empty data directory and %s."
+                        .formatted(when.formatted(member.getName()), settings),
+                List.of(removal(member), List.copyOf(addition)));
+    }
+
+    private static List<String> removal(MemberFacts member) {
+        return List.of("member", "remove", Long.toHexString(member.getId()));
+    }
+
+    private static List<String> troubles(List<MemberFacts> members, String last) {
+        List<String> sentences = new ArrayList<>();
+        for (MemberFacts member : members) {
+            for (String trouble : member.getTroublesList()) {
+                sentences.add("%s: %s.".formatted(Finding.nameOf(member), trouble));
+            }
+        }
+        sentences.add(last);
+        return sentences;
+    }
+
+    private static String title(List<MemberFacts> members, String ofOne, String ofMany) {
+        String names = members.stream().map(Finding::nameOf).collect(Collectors.joining(", "));
+        return names + " " + (members.size() == 1 ? ofOne : ofMany);
+    }
+
+    private List<MemberFacts> members(Predicate<MemberFacts> condition) {
+        return facts.getMembersList().stream()
+                .filter(condition)
+                .sorted(Comparator.comparing(Finding::nameOf))
+                .toList();
+    }
+
+    private boolean isTenant() {
+        return !facts.getTenant().isEmpty();
+    }
+}
