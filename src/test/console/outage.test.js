@@ -22,6 +22,14 @@ test('the console says what is left when members fail, and reads without a leade
   await turnTo('maintenance');
   await page.getByText('Start it again with its data.').waitFor();
   assert.equal(await page.locator('.notice.good').count(), 0);
+  await turnTo('members');
+  await page.getByRole('row', {name: third.name}).getByRole('button', {name: 'Remove'}).click();
+  const question = page.getByRole('dialog');
+  await question.getByLabel(/^Type/).fill(third.name);
+  await question.getByRole('button', {name: 'Remove'}).click();
+  const refusal = question.getByRole('alert').filter({hasText: 'Not enough members are healthy for this change.'});
+  await refusal.getByText('Start or remove that member').waitFor();
+  await page.keyboard.press('Escape');
   await turnTo('locks');
   await page.getByRole('banner').getByRole('link', {name: `${first.name} does not respond`}).waitFor();
   await turnTo('overview');

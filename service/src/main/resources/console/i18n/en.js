@@ -113,6 +113,8 @@ export default {
   'problem.UNREACHABLE': 'This member does not respond.',
   'problem.NO_LEADER': 'The cluster has no leader at the moment.',
   'problem.NEEDS_LEADER': 'This appears when there is a leader again.',
+  'problem.UNHEALTHY_CLUSTER': 'Not enough members are healthy for this change.',
+  'problem.UNHEALTHY_CLUSTER.advice': 'It needs a member that is down, has just started, or whose disk stalls. Start or remove that member, and try again after five seconds.',
   'problem.TIMEOUT': 'The cluster did not respond in time.',
   'problem.STUCK': 'This member is stuck. Use another one.',
   'problem.RECOVERING': 'This member waits for a majority of the cluster.',

@@ -110,6 +110,8 @@ export default {
   'problem.UNREACHABLE': '此成员没有响应。',
   'problem.NO_LEADER': '集群目前没有领导者。',
   'problem.NEEDS_LEADER': '集群重新选出领导者后，此处会显示内容。',
+  'problem.UNHEALTHY_CLUSTER': '健康的成员不足，无法进行此变更。',
+  'problem.UNHEALTHY_CLUSTER.advice': '此变更所需的某个成员已停止、刚刚启动或磁盘停滞。请启动或移除该成员，五秒后重试。',
   'problem.TIMEOUT': '集群未及时响应。',
   'problem.STUCK': '此成员已停滞。请使用其他成员。',
   'problem.RECOVERING': '此成员正在等待集群的多数成员。',

@@ -13,6 +13,7 @@ import {escaped} from './unseen.js';
 const KNOWN = [
   'UNREACHABLE', 'NO_LEADER', 'NEEDS_LEADER', 'TIMEOUT', 'DRAINING', 'PERMISSION_DENIED', 'COMPACTED',
   'REVISION_MISMATCH', 'NO_SPACE', 'CORRUPT', 'TOO_LARGE', 'HOST', 'RECOVERING', 'LEARNER', 'STANDBY', 'STUCK',
+  'UNHEALTHY_CLUSTER',
 ];
 
 /** What the user cannot do anything about here is less loud. */
@@ -35,6 +36,7 @@ export function ProblemNotice({problem, retry, check, revisionLink}) {
   return html`<${Notice} tone=${TONES[code] ?? 'bad'} title=${title}>
     ${!said && html`<p>${escaped(problem.detail)}</p>`}
     ${code === 'RECOVERING' && html`<p>${recoveryAdvice(problem)}</p>`}
+    ${code === 'UNHEALTHY_CLUSTER' && html`<p>${t('problem.UNHEALTHY_CLUSTER.advice')}</p>`}
     ${code === 'PERMISSION_DENIED' && html`<${Allowed} />`}
     ${code === 'COMPACTED' && html`<${Oldest} problem=${problem} link=${revisionLink} />`}
     ${check && outcome === 'unknown' && html`<${Button} onClick=${check}>${t('parts.check')}<//>`}

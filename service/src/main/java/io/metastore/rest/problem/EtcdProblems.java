@@ -33,7 +33,14 @@ public final class EtcdProblems {
         Problem problem =
                 Problem.of(code, detail).with(json -> json.writeStringField("outcome", outcome));
         return switch (code) {
-            case TOO_MANY_REQUESTS, NO_LEADER, RECOVERING, LEARNER, STANDBY, DRAINING, STUCK ->
+            case TOO_MANY_REQUESTS,
+                    NO_LEADER,
+                    UNHEALTHY_CLUSTER,
+                    RECOVERING,
+                    LEARNER,
+                    STANDBY,
+                    DRAINING,
+                    STUCK ->
                     problem.withHeader(RETRY_AFTER, "1");
             case CORRUPT -> problem.withHeader(RETRY_AFTER, "60");
             default -> problem;
@@ -79,7 +86,8 @@ public final class EtcdProblems {
                     ProblemCode.EXISTS;
             case AUTH_FAILED, USER_EMPTY, INVALID_AUTH_TOKEN, AUTH_OLD_REVISION ->
                     ProblemCode.UNAUTHENTICATED;
-            case NO_LEADER, LEADER_CHANGED, UNHEALTHY -> ProblemCode.NO_LEADER;
+            case NO_LEADER, LEADER_CHANGED -> ProblemCode.NO_LEADER;
+            case UNHEALTHY -> ProblemCode.UNHEALTHY_CLUSTER;
             case NOT_SUPPORTED_FOR_LEARNER -> ProblemCode.LEARNER;
             case STOPPED, TENANT_GONE -> ProblemCode.DRAINING;
             case CORRUPT -> ProblemCode.CORRUPT;

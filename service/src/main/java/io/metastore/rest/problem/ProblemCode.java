@@ -87,6 +87,12 @@ public enum ProblemCode {
             503,
             "The cluster has no leader at the moment",
             "Try again soon. Reads with serializable=true work meanwhile."),
+    UNHEALTHY_CLUSTER(
+            503,
+            "Not enough members are healthy for this",
+            "It needs a member that is down, has just started, or whose disk stalls. See"
+                    + " /api/v1/members, start or remove that member, and try again after five"
+                    + " seconds."),
     RECOVERING(
             503,
             "This member waits for a majority of the cluster",

@@ -19,4 +19,12 @@ final class EtcdProblemsTest {
                 .containsExactlyInAnyOrder(
                         EtcdError.CANCELED, EtcdError.WATCH_CANCELED, EtcdError.UNKNOWN_METHOD);
     }
+
+    @Test
+    void a_refused_change_of_the_members_does_not_claim_that_there_is_no_leader() {
+        ProblemCode code = EtcdProblems.code(EtcdError.UNHEALTHY);
+
+        assertThat(code).isEqualTo(ProblemCode.UNHEALTHY_CLUSTER);
+        assertThat(code.status()).isEqualTo(503);
+    }
 }
