@@ -78,6 +78,23 @@ test('without an answer, the last content stays and the page tries again', async
   await page.getByText('This member does not respond.').waitFor({state: 'detached'});
 });
 
+test('a frozen member is noticed within seconds', async t => {
+  const {page, open} = await openConsole(t);
+  await open('overview');
+  await page.getByRole('heading', {name: 'Healthy'}).waitFor();
+  // No request gets an answer, and only short time limits end one.
+  await page.evaluate(() => {
+    AbortSignal.timeout = millis => {
+      const limit = new AbortController();
+      if (millis <= 5000) setTimeout(() => limit.abort(new DOMException('', 'TimeoutError')), millis);
+      return limit.signal;
+    };
+  });
+  await page.route('**/api/**', () => {});
+  await page.locator('.unreachable').getByText('This member does not respond.').waitFor();
+  await page.getByRole('banner').getByText('State unknown').waitFor();
+});
+
 test('a page that was opened without an answer appears when there is one', async t => {
   const {page, open} = await openConsole(t);
   let refused = 0;

@@ -5,6 +5,9 @@ import {recognize} from './tenant.js';
 
 const INTERVAL_MILLIS = 3_000;
 
+/** A member tells its status from memory. A frozen one keeps its connections open, so only a time limit shows it. */
+const LOOK_TIMEOUT_MILLIS = 4_000;
+
 /**
  * How the member is, asked for every few seconds while the page is visible.
  *
@@ -24,8 +27,8 @@ export const troublesOf = member => member.state?.troubles ?? [];
 export const hasFinding = (status, kind) => status?.findings.some(finding => finding.kind === kind) ?? false;
 
 /** The answer of /api/v1/status, with the members in the order of their names. */
-export async function readStatus(signal) {
-  const answer = await get('api/v1/status', {}, {signal});
+export async function readStatus(signal, options = {}) {
+  const answer = await get('api/v1/status', {}, {...options, signal});
   recognize(answer.data);
   answer.data.cluster.members.sort(byName);
   return answer;
@@ -33,7 +36,7 @@ export async function readStatus(signal) {
 
 export async function look() {
   try {
-    const {data} = await readStatus();
+    const {data} = await readStatus(undefined, {timeoutMillis: LOOK_TIMEOUT_MILLIS});
     const since = data.cluster.leader ? 0 : health.value.leaderlessSince || Date.now();
     const local = since > 0 ? 'NEEDS_LEADER' : Boolean(standbyOf(data)) && 'STANDBY';
     readLocally(data.member.servesClients === false ? 'LEARNER' : local);
