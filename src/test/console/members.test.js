@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import {openConsole, test} from './harness.js';
-import {until} from './members.js';
+import {startCluster, until} from './members.js';
 import {threeMembers} from './three-members.js';
 
 test('any member can hand the leadership over', async t => {
@@ -41,4 +41,27 @@ test('a learner is added with the command that starts it, and removed', async t 
   await page.getByRole('dialog').getByRole('button', {name: 'Remove'}).click();
   await row.waitFor({state: 'detached'});
   assert.equal((await store.status()).cluster.members.length, 3);
+});
+
+test('removing the member that serves the page leads to the others, and is no outage', async t => {
+  const cluster = await startCluster(3);
+  const [own, other] = cluster.members;
+  const {page, open} = await openConsole(t, {url: own.url});
+  t.after(cluster.stop);
+  await open('members');
+  await page.getByRole('row', {name: own.name}).getByRole('button', {name: 'Remove'}).click();
+  const question = page.getByRole('dialog');
+  await question.getByText('This member serves this page.').waitFor();
+  await question.getByLabel(/^Type/).fill(own.name);
+  const remove = question.getByRole('button', {name: 'Remove'});
+  // The leader removes nobody until it has heard from the others for some seconds.
+  await until('it is removed', async () => {
+    if (await question.count() === 0) return true;
+    if (await remove.isEnabled({timeout: 1000})) await remove.click({timeout: 1000});
+    return false;
+  });
+  await page.waitForEvent('requestfailed', request => request.url().endsWith('/status'));
+  await page.getByRole('heading', {name: 'This member has been removed'}).waitFor();
+  assert.equal(await page.getByRole('link', {name: other.name}).getAttribute('href'), `${other.url}/console/#/members`);
+  assert.doesNotMatch(await page.locator('body').innerText(), /does not respond|State unknown/);
 });

@@ -10,6 +10,7 @@ import {Frame} from './parts/frame.js';
 import {OverPage} from './parts/over-page.js';
 import {applyPreferences, preferences} from './parts/preferences.js';
 import {ProblemNotice} from './parts/problem-notice.js';
+import {RemovedMember, useRemoved} from './parts/removed-member.js';
 import {useResource} from './parts/state.js';
 import {NoTenant, NotInTenant, useObstacle} from './parts/tenant.js';
 import {escaped} from './parts/unseen.js';
@@ -58,6 +59,7 @@ function App() {
   const start = useStart();
   const tenant = useTenant();
   const obstacle = useObstacle();
+  const removed = useRemoved();
   useLayoutEffect(() => {
     if (!route) return;
     const names = [t(`page.${route.page.name}`), tenant, document.body.dataset.label || 'MetaStore'];
@@ -70,6 +72,7 @@ function App() {
   }, [route?.id]);
   if (!route) return null;
   const {page, params, Page, id} = route;
+  if (removed) return html`<${Frame} page=${page} bare><${RemovedMember} /><//>`;
   if (obstacle) return html`<${Frame} page=${page} bare><${NoTenant} obstacle=${obstacle} /><//>`;
   if (tenant && page.ofCluster) return html`<${Frame} page=${page}><${NotInTenant} page=${page.name} /><//>`;
   return html`<${Frame} page=${page}>

@@ -47,7 +47,7 @@ export function HealthBar() {
 }
 
 /** Other members serve the same console. */
-function OtherMembers({status}) {
+export function OtherMembers({status}) {
   const others = (status?.cluster.members ?? [])
     .filter(member => member.id !== status.member.id && member.clientUrls.length > 0);
   if (others.length === 0) return null;

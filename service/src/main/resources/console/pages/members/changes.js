@@ -5,6 +5,7 @@ import {AsCommand, bothTools} from '../../parts/command.js';
 import {Notice} from '../../parts/controls.js';
 import {Confirm} from '../../parts/dialog.js';
 import {memberText} from '../../parts/key-name.js';
+import {noteRemoval, servesPage} from '../../parts/removed-member.js';
 import {Effect} from './effect.js';
 import {withPromoted, withoutMember} from './quorum.js';
 
@@ -12,11 +13,16 @@ import {withPromoted, withoutMember} from './quorum.js';
 
 export function Remove({members, member, onClose}) {
   const path = `api/v1/members/${member.id}`;
+  const remove = async () => {
+    await del(path);
+    noteRemoval(member.id);
+  };
   return html`<${Confirm} title=${t('members.removeTitle', {name: memberText(member)})}
       action=${t('members.remove')} danger typeToConfirm=${memberText(member)}
-      onConfirm=${() => del(path)} onClose=${onClose}>
+      onConfirm=${remove} onClose=${onClose}>
     <${Effect} before=${members} after=${withoutMember(members, member.id)} />
     <p>${t(member.state?.role === 'leader' ? 'members.removeLeader' : 'members.removeHint')}</p>
+    ${servesPage(member.id) && html`<${Notice} tone="warn" title=${t('members.removeOwn')} />`}
     <${AsCommand} commands=${{
       ...bothTools('member', 'remove', member.id),
       curl: {method: 'DELETE', path},
