@@ -179,6 +179,32 @@ test('the first page sums up the tenants, and is not healthy while one cannot wr
   await checkAccessibility(page);
 });
 
+test('a full tenant is not almost full, and Maintenance has its alarm', async t => {
+  const {page, store, open, turnTo} = await openConsole(t);
+  const full = await addTenant(t, 'brimful', {limits: {quotaBytes: 10_000}});
+  await full.store.put('a', 'x'.repeat(8500));
+  await assert.rejects(full.store.put('b', 'y'.repeat(8500)));
+  await open('maintenance');
+  await page.getByText('1 tenant is full, and has the alarm NOSPACE.').waitFor();
+  assert.equal(await page.getByText('There are no alarms.').count(), 0);
+
+  await page.goto(`${store.url}/console/?tenant=brimful`);
+  await page.getByRole('heading', {name: 'Load and limits'}).waitFor();
+  assert.equal(await page.getByText('The tenant is almost full.').count(), 0);
+  await turnTo('maintenance');
+  await page.getByRole('button', {name: 'Clear alarms'}).waitFor();
+});
+
+test('a tenant sees an alarm of the cluster, and is not offered to clear it', async t => {
+  const {page, store} = await openConsole(t);
+  await addTenant(t, 'blocked');
+  await store.post('/v3/maintenance/alarm', {action: 'ACTIVATE', alarm: 'NOSPACE', memberID: '1'});
+  t.after(() => fetch(`${store.url}/api/v1/alarms`, {method: 'DELETE'}));
+  await page.goto(`${store.url}/console/?tenant=blocked#/maintenance`);
+  await page.getByText('This is an alarm of the whole cluster.').waitFor();
+  assert.equal(await page.getByRole('button', {name: 'Clear alarms'}).count(), 0);
+});
+
 test("a tenant's root sees its limits and its waiting", async t => {
   const {url: cluster} = await sharedMember();
   const url = cluster.replace('127.0.0.1', 'slow.localhost');

@@ -5,7 +5,12 @@ import {alarmsOf} from '../../../../service/src/main/resources/console/pages/mai
 
 test('alarms are found among the errors of the status', () => {
   const errors = ['etcdserver: no leader', 'memberID:10276657743932975437 alarm:NOSPACE'];
-  assert.deepEqual(alarmsOf(errors), [{alarm: 'NOSPACE', member: '8e9e05c52164694d'}]);
+  assert.deepEqual(alarmsOf(errors), [{alarm: 'NOSPACE', member: '8e9e05c52164694d', ofCluster: false}]);
+});
+
+test('a tenant tells the alarms of the cluster from its own', () => {
+  assert.deepEqual(alarmsOf(['alarm:NOSPACE', 'memberID:10 alarm:CORRUPT (of the whole cluster)']),
+    [{alarm: 'NOSPACE', member: '0', ofCluster: false}, {alarm: 'CORRUPT', member: 'a', ofCluster: true}]);
 });
 
 const members = [

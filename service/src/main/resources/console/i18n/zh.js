@@ -872,6 +872,8 @@ export default {
   'indexes.used': '使用索引 {name}',
   'indexes.unused': '正在读取所有键：{reason}',
   'maintenance.noAlarms': '没有告警。',
+  'maintenance.fullTenants.other': '{count} 个租户已满，并有 NOSPACE 告警。',
+  'maintenance.ofCluster': '这是整个集群的告警。请通知管理员清除。',
   'maintenance.alarm.NOSPACE': '数据库已达到配额。',
   'maintenance.alarm.CORRUPT': '各成员的数据不一致。',
   'maintenance.raisedBy': '报告者：{names}',
