@@ -119,6 +119,20 @@ test('the header and an empty page name the tenant, and switch to the same page 
   assert.match(page.url(), /\/console\/#\/keys$/);
 });
 
+test('the load leads to a busy key in its own tenant', async t => {
+  const {page, open} = await openConsole(t);
+  const busy = await addTenant(t, 'busy');
+  let writing = true;
+  const writes = (async () => { while (writing) await busy.store.put('/hot', 'v'); })();
+  await open('top');
+  await page.getByRole('table', {name: 'Keys', exact: true}).getByRole('link', {name: '/hot', exact: true}).click()
+    .finally(() => { writing = false; });
+  await writes;
+  await page.getByRole('link', {name: 'Open in Keys of the tenant busy'}).click();
+  await page.getByRole('banner').getByText('Tenant busy').waitFor();
+  await page.locator('.key-row', {hasText: 'hot'}).waitFor();
+});
+
 test('a page does not go on in another tenant that has taken the name', async t => {
   const {page, store, turnTo} = await openConsole(t);
   const first = await addTenant(t, 'twice');

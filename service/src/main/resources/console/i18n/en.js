@@ -256,6 +256,7 @@ export default {
   'top.onlyClient': 'Only the client',
   'top.onlyPrefix': 'Only keys that begin with',
   'top.showKeys': 'Open in Keys',
+  'top.showKeysOf': 'Open in Keys of the tenant {name}',
   'top.showAll': 'Show everything',
   'top.order': 'Order',
   'top.by.share': 'By largest share',

@@ -241,6 +241,7 @@ export default {
   'top.onlyClient': '仅限客户端',
   'top.onlyPrefix': '仅限以此开头的键：',
   'top.showKeys': '在“键”中打开',
+  'top.showKeysOf': '在租户 {name} 的“键”中打开',
   'top.showAll': '显示全部',
   'top.order': '排序',
   'top.by.share': '按最大占比',

@@ -1,13 +1,17 @@
 import {html} from '../lib.js';
 import {useSession} from '../api/session.js';
+import {inTenant} from '../api/tenant.js';
 import {t} from '../i18n/text.js';
 import {Heading, Notice, Tabs} from '../parts/controls.js';
-import {KeyName, Name} from '../parts/key-name.js';
+import {KeyName, Name, nameText} from '../parts/key-name.js';
 import {go, link} from '../routes.js';
 import {Space} from './top/space.js';
 import {Traffic} from './top/traffic.js';
 
-/** @typedef {{tab?: string, prefix?: Uint8Array, client?: string, sort?: string, interval?: string, limit?: string}} View */
+/**
+ * @typedef {{tab?: string, prefix?: Uint8Array, of?: string, client?: string, sort?: string, interval?: string,
+ *   limit?: string}} View `of` is the other tenant in whose row the prefix was chosen
+ */
 
 /**
  * Who causes the load, and what takes the space.
@@ -37,7 +41,15 @@ function Filter({view}) {
   return html`<p class="row top-filter">
     ${client && html`<span>${t('top.onlyClient')} <strong class="mono"><${Name} text=${client} /></strong></span>`}
     ${prefix?.length ? html`<span>${t('top.onlyPrefix')} <strong><${KeyName} bytes=${prefix} /></strong></span>
-      <a href=${link('keys', {prefix})}>${t('top.showKeys')}</a>` : null}
-    <a href=${link('top', {...view, prefix: undefined, client: undefined})}>${t('top.showAll')}</a>
+      <${KeysLink} view=${view} />` : null}
+    <a href=${link('top', {...view, prefix: undefined, of: undefined, client: undefined})}>${t('top.showAll')}</a>
   </p>`;
+}
+
+/** Only the administrator can enter another tenant. @param {{view: View}} props */
+function KeysLink({view: {prefix, of}}) {
+  const session = useSession();
+  const keys = link('keys', {prefix});
+  if (!of) return html`<a href=${keys}>${t('top.showKeys')}</a>`;
+  return session.all && html`<a href=${inTenant(of, keys)}>${t('top.showKeysOf', {name: nameText(of)})}</a>`;
 }

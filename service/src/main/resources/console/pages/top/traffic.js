@@ -98,7 +98,7 @@ function Lists({top, view}) {
     const name = fromEntry(row, field);
     const many = field === 'prefix' || row.range;
     const text = html`${name.length > 0 && html`<${KeyName} bytes=${name} />`}${many && html`<span class="mono">*</span>`}`;
-    const shown = name.length > 0 ? html`<a href=${link('top', {...view, prefix: name})}>${text}</a>`
+    const shown = name.length > 0 ? html`<a href=${link('top', {...view, prefix: name, of: row.tenant})}>${text}</a>`
       : html`${text} <span class="quiet">${t(row.range ? 'top.allKeys' : 'top.noFolder')}</span>`;
     return {load: row.load, name: html`${row.tenant && html`<${Badge} tone="quiet"><${Name} text=${row.tenant} /><//>${' '}`}${shown}`};
   };
