@@ -242,3 +242,10 @@ test('a search takes labels and conditions, shows fields, and says what is wrong
   await page.getByRole('button', {name: 'Search'}).click();
   await page.getByRole('alert').getByText(/"where"/).waitFor();
 });
+
+test('fields are shown with all their digits', async t => {
+  const {page, store, open} = await openConsole(t);
+  await store.put('/digits/a', '{"id": 90071992547409101, "more": {"id": 90071992547409103}}');
+  await open('keys', '/digits/', '?select=id,more');
+  await page.getByRole('row', {name: '/digits/a 90071992547409101 {"id":90071992547409103}'}).waitFor();
+});

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import {formatJson, isJson, yamlOf} from '../../../../service/src/main/resources/console/parts/json-text.js';
+import {formatJson, isJson, parseKeepingText, yamlOf} from '../../../../service/src/main/resources/console/parts/json-text.js';
 import {hexText} from '../../../../service/src/main/resources/console/parts/hex.js';
 import {inField, withLineEnds} from '../../../../service/src/main/resources/console/parts/line-ends.js';
 
@@ -32,6 +32,17 @@ test('formatting JSON changes blanks alone', () => {
   ]
 }`);
   assert.deepEqual(JSON.parse(formatted), JSON.parse(text));
+});
+
+test('selected fields keep all digits, and the rest is parsed as always', () => {
+  const fields = '{"id":90071992547409101,"f":-1.10,"s":"a\\"}","no":null,"on":true,"fields":{"a":[1e400,{}]},"e":[]}';
+  assert.deepEqual(parseKeepingText(`{"items":[{"key":"fields","fields":${fields},"size":3},{"fields":{}}],"n":1}`, 'fields'), {
+    items: [
+      {key: 'fields', size: 3, fields: {id: '90071992547409101', f: '-1.10', s: 'a"}', no: null, on: true, fields: '{"a":[1e400,{}]}', e: '[]'}},
+      {fields: {}},
+    ],
+    n: 1,
+  });
 });
 
 test('only objects and arrays count as JSON', () => {

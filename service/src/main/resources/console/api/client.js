@@ -128,7 +128,8 @@ async function answer(path, options) {
     return send(path, {...options, signal});
   });
   const json = response.headers.get('content-type')?.includes('json');
-  const body = json ? await response.json() : await response.text();
+  const text = await response.text();
+  const body = json ? (options.parse ?? JSON.parse)(text) : text;
   const enveloped = json && typeof body.code === 'string' && 'data' in body;
   return {
     data: enveloped ? body.data : body,
@@ -137,7 +138,11 @@ async function answer(path, options) {
   };
 }
 
-/** @returns {Promise<{data: any, revision: number, headers: Headers}>} */
+/**
+ * `options.parse` takes the place of JSON.parse.
+ *
+ * @returns {Promise<{data: any, revision: number, headers: Headers}>}
+ */
 export async function get(path, query, options = {}) {
   return answer(path, {...options, query: readable(path, query)});
 }

@@ -48,6 +48,38 @@ export function formatJson(text) {
 
 const newLine = depth => `\n${'  '.repeat(depth)}`;
 
+/**
+ * Parses valid JSON, but leaves the numbers, objects and arrays within each object of a name as their text.
+ * {"fields": {"id": 90071992547409101}} becomes {fields: {id: '90071992547409101'}}.
+ *
+ * @param {string} text
+ * @param {string} name
+ */
+export function parseKeepingText(text, name) {
+  const tokens = text.match(TOKENS) ?? [];
+  const quoted = JSON.stringify(name);
+  let depth = 0;
+  let kept = '';
+  let result = '';
+  tokens.forEach((token, at) => {
+    if (depth === 0) {
+      if (token === '{' && tokens[at - 1] === ':' && tokens[at - 2] === quoted) depth = 1;
+      result += token;
+    } else if (depth === 1 && !'[{'.includes(token)) {
+      if (token === '}') depth = 0;
+      result += /^[-\d]/.test(token) ? `"${token}"` : token;
+    } else {
+      if ('[{'.includes(token)) depth++;
+      if (']}'.includes(token)) depth--;
+      kept += token;
+      if (depth > 1) return;
+      result += JSON.stringify(kept);
+      kept = '';
+    }
+  });
+  return JSON.parse(result);
+}
+
 /** A number as it is written. */
 class Literal {
   constructor(source) {

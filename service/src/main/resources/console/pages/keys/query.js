@@ -9,7 +9,7 @@ import {keyAddress} from './place.js';
 
 /**
  * @typedef {{selector: string, where: string, select: string}} Query
- * @typedef {{name: Uint8Array, fields: Record<string, unknown>}} Hit
+ * @typedef {{name: Uint8Array, fields: Record<string, string|boolean|null>}} Hit
  */
 
 /** @type {[keyof Query, string][]} */
@@ -39,9 +39,9 @@ export function FieldTable({hits, revision}) {
   return html`<div class="selected"><${Table} label=${t('keys.search')} rows=${hits} columns=${columns} /></div>`;
 }
 
-/** @param {{value: unknown}} props */
+/** @param {{value: string|boolean|null}} props */
 function Value({value}) {
   if (value === null) return html`<span class="quiet">–</span>`;
-  const text = typeof value === 'string' ? value : JSON.stringify(value);
+  const text = String(value);
   return html`<span class="mono"><${Visible} text=${text.slice(0, CHARACTERS_MAX)} />${text.length > CHARACTERS_MAX && '…'}</span>`;
 }

@@ -3,6 +3,7 @@ import {get} from '../../api/client.js';
 import {t} from '../../i18n/text.js';
 import {AsCommand} from '../../parts/command.js';
 import {Button, Select} from '../../parts/controls.js';
+import {parseKeepingText} from '../../parts/json-text.js';
 import {operands} from '../../parts/operands.js';
 import {ProblemNotice} from '../../parts/problem-notice.js';
 import {Empty} from '../../parts/state.js';
@@ -23,6 +24,9 @@ const parametersOf = place => ({
   revision: place.revision || undefined,
 });
 
+/** Selected fields may have numbers that are too long for JavaScript. */
+const parse = text => parseKeepingText(text, 'fields');
+
 /** Searches step by step, so that the user sees hits early and can stop. */
 function useSearch(place) {
   const [state, setState] = useState({hits: [], scanned: 0, skipped: 0, running: true, more: false, problem: null,
@@ -40,7 +44,7 @@ function useSearch(place) {
       let restricted = false;
       let next;
       do {
-        const {data} = await get('api/v1/find', {...query, continue: next}, {signal});
+        const {data} = await get('api/v1/find', {...query, continue: next}, {signal, parse});
         hits = [...hits, ...data.items.map(item => ({...keyOf(item), fields: item.fields}))];
         skipped += (data.encrypted ?? 0) + (data.unreadable ?? 0) - (data.tooLarge ?? 0);
         tooLarge += data.tooLarge ?? 0;
