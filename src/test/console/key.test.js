@@ -36,6 +36,39 @@ test('changes of two writers at different places are combined', async t => {
   assert.equal(await store.get('/both'), 'mine\nb\nc\ntheirs\n');
 });
 
+/** Whether the browser would leave the document without a question. */
+const mayLeave = page => page.evaluate(() => globalThis.dispatchEvent(new Event('beforeunload', {cancelable: true})));
+
+test("the user's own text outlasts a look at the history after a conflict", async t => {
+  const {page, store, open} = await openConsole(t);
+  await store.put('/aside', 'old');
+  await open('key', '/aside');
+  await (await edit(page)).fill('mine');
+  await store.put('/aside', 'theirs');
+  await page.getByRole('button', {name: 'Compare'}).click();
+  await page.getByRole('button', {name: 'Edit their version'}).click();
+  await page.getByRole('tab', {name: 'History'}).click();
+  await page.locator('.diff').waitFor();
+  await page.getByRole('tab', {name: 'Value'}).click();
+  assert.equal(await value(page).inputValue(), 'theirs');
+  assert.deepEqual(await page.locator('pre.value').allTextContents(), ['mine']);
+  assert.equal(await mayLeave(page), false);
+});
+
+test('the browser asks before it drops a text that was left on another page', async t => {
+  const {page, store, open, turnTo} = await openConsole(t);
+  await store.put('/left', 'old');
+  await open('key', '/left');
+  const field = await edit(page);
+  assert.equal(await mayLeave(page), true);
+  await field.fill('mine');
+  await turnTo('leases');
+  assert.equal(await mayLeave(page), false);
+  await page.goBack();
+  await page.getByRole('button', {name: 'Cancel'}).click();
+  assert.equal(await mayLeave(page), true);
+});
+
 test('a save does not replace a change that the page has not seen', async t => {
   const {page, store, open} = await openConsole(t);
   await store.put('/conflict', 'old');

@@ -15,7 +15,7 @@ let owner;
 export const notEnded = sessionStorage.getItem(NOT_ENDED) !== null;
 sessionStorage.removeItem(NOT_ENDED);
 
-/** Takes everything off the page first, so that no draft can hold up the reload. */
+/** Takes everything off the page first, so that nothing on it can hold up the reload. */
 function startAnew() {
   sessionStore.patch({leaving: true});
   return new Promise(() => {});

@@ -1,9 +1,15 @@
-import {useEffect, useRef, useState} from '../../lib.js';
+import {useEffect, useLayoutEffect, useState} from '../../lib.js';
+import {sessionStore} from '../../api/session.js';
 import {base64url, textOf, utf8} from '../../parts/bytes.js';
 import {foundBy, lookFor, saveValue} from './save-value.js';
 
-/** Texts that the user has left without saving, so that they are there when he returns. */
+/** Texts that the user has not saved, so that they are there when he returns. */
 const drafts = new Map();
+
+// They end with the document, whichever page it shows. Those of a former user must not hold up the next one.
+addEventListener('beforeunload', event => {
+  if (drafts.size > 0 && !sessionStore.value.leaving) event.preventDefault();
+});
 
 /** Whether the user has left the key without saving. @param {Uint8Array} key */
 export const hasDraft = key => drafts.has(base64url(key));
@@ -29,20 +35,13 @@ export function useDraft(entry, onClose) {
   const dirty = text !== textOfEntry(base);
   useEffect(() => setLatest(entry), [entry]);
 
-  const left = useRef(null);
-  left.current = dirty ? draft : null;
-  useEffect(() => {
-    const warn = event => left.current && event.preventDefault();
-    addEventListener('beforeunload', warn);
-    return () => {
-      removeEventListener('beforeunload', warn);
-      if (left.current) drafts.set(name, left.current);
-      else drafts.delete(name);
-    };
-  }, []);
+  useLayoutEffect(() => {
+    // After a conflict, the field may have the other writer's version, and the user's own text is only aside.
+    if (dirty || draft.aside !== null) drafts.set(name, draft);
+    else drafts.delete(name);
+  }, [draft]);
 
   const close = () => {
-    left.current = null;
     drafts.delete(name);
     onClose();
   };
@@ -78,7 +77,7 @@ export function useDraft(entry, onClose) {
     original: textOfEntry(base),
     setText: changed => setDraft(before => ({...before, text: changed})),
     /** Goes on from the latest version. @param {string} [aside] a text to keep in view */
-    rebase: (changed, aside = null) => {
+    rebase: (changed, aside = draft.aside) => {
       setDraft({base: latest, text: changed, aside});
       compare(false);
     },
