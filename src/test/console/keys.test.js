@@ -249,3 +249,12 @@ test('fields are shown with all their digits', async t => {
   await open('keys', '/digits/', '?select=id,more');
   await page.getByRole('row', {name: '/digits/a 90071992547409101 {"id":90071992547409103}'}).waitFor();
 });
+
+test('a time to live that is no number of seconds says so', async t => {
+  const {page, open} = await openConsole(t);
+  await open('keys', '/timed/');
+  await page.getByRole('button', {name: 'New key'}).first().click();
+  await page.getByLabel('Time to live in seconds').fill('1h');
+  await page.getByText('Enter a whole number of seconds.').waitFor();
+  assert.ok(await page.getByRole('dialog').getByRole('button', {name: 'Create'}).isDisabled());
+});

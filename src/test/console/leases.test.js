@@ -44,6 +44,12 @@ test('many leases come in pages, and each is found by its id', async t => {
   await page.getByLabel('ID of a lease').fill('dead');
   await page.keyboard.press('Enter');
   await page.getByText('There is no lease dead.').waitFor();
+  await page.keyboard.press('Escape');
+  await page.getByRole('dialog').waitFor({state: 'detached'});
+  await page.getByLabel('ID of a lease').fill('my-lease');
+  await page.keyboard.press('Enter');
+  await page.getByText('my-lease is not the ID of a lease.').waitFor();
+  await page.getByText('An ID has up to 16 hexadecimal digits.').waitFor();
 });
 
 test('after a lost response the page shows whether the lease was granted', async t => {

@@ -696,6 +696,7 @@ export default {
   'leases.moreThan': 'more than {count}',
   'leases.hiddenKeys': 'You cannot read the keys of this lease.',
   'leases.gone': 'There is no lease {id}. It has expired or was revoked.',
+  'leases.noId': '{id} is not the ID of a lease.',
   'leases.renew': 'Renew once',
   'leases.revoke': 'Revoke',
   'leases.revokeTitle': 'Revoke the lease?',

@@ -639,6 +639,7 @@ export default {
   'leases.moreThan': '超过 {count} 个',
   'leases.hiddenKeys': '您无权读取此租约的键。',
   'leases.gone': '租约 {id} 不存在，可能已到期或已被撤销。',
+  'leases.noId': '{id} 不是租约 ID。',
   'leases.renew': '续期一次',
   'leases.revoke': '撤销',
   'leases.revokeTitle': '撤销该租约？',

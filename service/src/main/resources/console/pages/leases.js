@@ -41,7 +41,7 @@ export default function Page({params}) {
     <//>
     ${granting && html`<${GrantLease} onClose=${() => setGranting(false)}
       onGranted=${granted => go('leases', {from, id: granted})} />`}
-    ${id && html`<${LeaseDetails} key=${id} id=${id} onClose=${close} />`}`;
+    ${id && html`<${LeaseDetails} key=${id} id=${normalized(id)} onClose=${close} />`}`;
 }
 
 function NoLeases() {

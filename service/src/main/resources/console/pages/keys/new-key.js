@@ -13,7 +13,8 @@ export function NewKey({place, onClose}) {
   const [name, setName] = useState(textOf(place.prefix) ?? '');
   const [value, setValue] = useState('');
   const [ttl, setTtl] = useState('');
-  const valid = name !== '' && /^\d*$/.test(ttl.trim());
+  const wrongTtl = !/^\d{0,10}$/.test(ttl.trim());
+  const valid = name !== '' && !wrongTtl;
   const body = {value, ifRevision: 0, ...(Number(ttl) > 0 && {ttl: Number(ttl)})};
   const create = async () => {
     const key = utf8(name);
@@ -33,7 +34,7 @@ export function NewKey({place, onClose}) {
       <${Editor} original="" value=${value} label=${t('keys.value')} onInput=${setValue} />
     </div>
     <${Field} label=${t('keys.ttl')} value=${ttl} onInput=${setTtl} inputmode="numeric"
-      hint=${t('keys.ttlHint')} />
+      problem=${wrongTtl ? t('leases.ttlWrong') : ''} hint=${t('keys.ttlHint')} />
     <${AsCommand} commands=${{
       metastore: ['put', '--new', ...(body.ttl ? [`--ttl=${body.ttl}s`] : []), '--', name, value],
       curl: {method: 'PUT', path: 'api/v1/keys', query: {key: name}, body},

@@ -10,20 +10,24 @@ import {ProblemNotice} from '../../parts/problem-notice.js';
 import {useNow, useRefresh} from '../../parts/refresh.js';
 import {State, useResource} from '../../parts/state.js';
 import {findLease} from './find.js';
+import {isId} from './lease.js';
 import {KeyList, TimeLeft, keyCount} from './parts.js';
 
 /** One lease with its keys, and what can be done with it. */
 export function LeaseDetails({id, onClose}) {
+  return html`<${Dialog} title=${t('leases.lease')} onClose=${onClose}>
+    ${isId(id)
+      ? html`<${Found} id=${id} onRevoked=${onClose} />`
+      : html`<${Notice} tone="warn" title=${t('leases.noId', {id})}><p>${t('leases.idWrong')}</p><//>`}
+  <//>`;
+}
+
+function Found({id, onRevoked}) {
   const lease = useResource(signal => findLease(id, signal), [id]);
   useRefresh(lease);
-  const gone = lease.problem?.code === 'LEASE_NOT_FOUND';
-  return html`<${Dialog} title=${t('leases.lease')} onClose=${onClose}>
-    ${gone
-      ? html`<${Notice} tone="warn" title=${t('leases.gone', {id})} />`
-      : html`<${State} of=${lease}>
-          ${data => html`<${Lease} lease=${data} at=${lease.at} reload=${lease.reload}
-            onRevoked=${onClose} />`}
-        <//>`}
+  if (lease.problem?.code === 'LEASE_NOT_FOUND') return html`<${Notice} tone="warn" title=${t('leases.gone', {id})} />`;
+  return html`<${State} of=${lease}>
+    ${data => html`<${Lease} lease=${data} at=${lease.at} reload=${lease.reload} onRevoked=${onRevoked} />`}
   <//>`;
 }
 

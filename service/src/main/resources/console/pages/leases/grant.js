@@ -4,16 +4,14 @@ import {duration, t} from '../../i18n/text.js';
 import {Field} from '../../parts/controls.js';
 import {AsCommand} from '../../parts/command.js';
 import {Confirm} from '../../parts/dialog.js';
-import {normalized} from './lease.js';
-
-const ID = /^[0-9a-f]{1,16}$/;
+import {isId, normalized} from './lease.js';
 
 /** Asks for the time to live. @param {{onGranted: (id: string) => void, onClose: () => void}} props */
 export function GrantLease({onGranted, onClose}) {
   const [ttl, setTtl] = useState('60');
   const [id, setId] = useState('');
   const seconds = /^\d{1,10}$/.test(ttl) ? Number(ttl) : 0;
-  const wrongId = id !== '' && !ID.test(normalized(id));
+  const wrongId = id !== '' && !isId(normalized(id));
   const body = {ttl: seconds, ...(id && {id: normalized(id)})};
   const grant = async () => {
     const {data} = await post('api/v1/leases', body);
