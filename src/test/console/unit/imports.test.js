@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import {readFile, readdir} from 'node:fs/promises';
 import {dirname, join} from 'node:path';
 import test from 'node:test';
-import typescript from 'typescript';
 import {PAGES} from '../../../../service/src/main/resources/console/routes.js';
 
 const CONSOLE = join(import.meta.dirname, '../../../../service/src/main/resources/console');
@@ -12,8 +11,9 @@ async function readImports() {
   const imports = new Map();
   for (const file of await readdir(CONSOLE, {recursive: true})) {
     if (!file.endsWith('.js')) continue;
-    const {importedFiles} = typescript.preProcessFile(await readFile(join(CONSOLE, file), 'utf8'));
-    const own = importedFiles.map(({fileName}) => fileName).filter(name => name.startsWith('.'));
+    // Comments import types, which may lead in a circle.
+    const code = (await readFile(join(CONSOLE, file), 'utf8')).replaceAll(/\/\*\*.*?\*\//gs, '');
+    const own = Array.from(code.matchAll(/\b(?:from |import |import\()'(\.[^']+)'/g), ([, name]) => name);
     imports.set(file, own.map(name => join(dirname(file), name)));
   }
   imports.get('app.js').push(...PAGES.map(({name}) => `pages/${name}.js`));

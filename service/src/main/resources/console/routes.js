@@ -21,7 +21,7 @@ export const PAGES = [
 
 const named = name => PAGES.find(page => page.name === name);
 
-/** The address of a page: link('key', {key: bytes}). @param {object} params text or bytes */
+/** The address of a page: link('key', {key: bytes}). @param {any} params text or bytes */
 export function link(name, params = {}) {
   const {main} = named(name);
   const query = new URLSearchParams();

@@ -77,7 +77,7 @@ export const downloadAddress = (path, query) => address(path, {...query, 'consol
  * Sends a request and returns the response as it is.
  *
  * @param {string} path
- * @param {{method?: string, query?: object, body?: any, headers?: object, signal?: AbortSignal}} [options]
+ * @param {{method?: string, query?: any, body?: any, headers?: any, signal?: AbortSignal}} [options]
  */
 export async function send(path, {method = 'GET', query, body, headers, signal} = {}) {
   // Another tenant may have the name by now.
@@ -149,8 +149,8 @@ export async function get(path, query, options = {}) {
 
 /**
  * @param {string} path
- * @param {object} [body]
- * @param {{query?: object, headers?: object, signal?: AbortSignal, timeoutMillis?: number}} [options]
+ * @param {any} [body]
+ * @param {{query?: any, headers?: any, signal?: AbortSignal, timeoutMillis?: number}} [options]
  */
 export const post = (path, body = {}, options = {}) =>
   answer(path, {...options, method: 'POST', body});

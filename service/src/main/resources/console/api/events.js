@@ -13,7 +13,7 @@ const PAUSE_MAX_MILLIS = 10_000;
 /** Reasons that another try does not change. */
 const FINAL = ['COMPACTED', 'PERMISSION_DENIED', 'INVALID_ARGUMENT', 'LEARNER'];
 
-/** @type {Set<{bounds: object[], next: number, prevKv: boolean, values: boolean, onChange: Function,
+/** @type {Set<{bounds: any[], next: number, prevKv: boolean, values: boolean, onChange: Function,
  *   onProgress?: Function, onEnd?: Function}>} */
 const watchers = new Set();
 let connection = new AbortController();
@@ -27,7 +27,7 @@ let opened = 0;
  *
  * @param {({key: any}|{prefix: any}|{start: any, end: any})[]} ranges text or bytes
  * @param {{startRevision?: number, prevKv?: boolean, values?: boolean,
- *   onChange: (change: {revision: number, events: object[], past: boolean}) => void,
+ *   onChange: (change: {revision: number, events: any[], past: boolean}) => void,
  *   onProgress?: (next: number, opened: number) => void,
  *   onEnd?: (problem: Problem) => void}} options onProgress tells the first revision that has not come, and the
  *   last one of the past. onEnd tells why there will be no more changes;

@@ -1,7 +1,7 @@
 /** What a request failed with. Pages tell problems apart by `code`, as /problems lists them. */
 export class Problem extends Error {
   /** @param {{status?: number, code: string, message?: string, detail?: string, outcome?: string,
-   *   current?: object, compactRevision?: number,
+   *   current?: any, compactRevision?: number,
    *   continue?: string, revision?: number}} fields */
   constructor(fields) {
     super(fields.detail || fields.message || fields.code);

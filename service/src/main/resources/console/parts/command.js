@@ -47,7 +47,7 @@ function tool(name, args, {member = thisMember(), input = undefined, output = un
 }
 
 /**
- * @param {{method?: string, path: string, query?: object, headers?: object, body?: any, file?: string}}
+ * @param {{method?: string, path: string, query?: any, headers?: any, body?: any, file?: string}}
  *   request either a body, or a file whose content is sent
  */
 function curl({method = 'GET', path, query, headers = {}, body, file}) {
@@ -69,7 +69,7 @@ export const bothTools = (...args) => ({metastore: args, etcdctl: args});
 /**
  * A button that shows the same request as a command for a terminal.
  *
- * @param {{commands: {metastore?: any[], etcdctl?: any[], curl?: object, member?: string,
+ * @param {{commands: {metastore?: any[], etcdctl?: any[], curl?: any, member?: string,
  *   input?: string, output?: string}, label?: string}} props arguments are text or bytes, never passwords. The member
  *   is the address of one that has to do it itself; input and output are names of files
  */

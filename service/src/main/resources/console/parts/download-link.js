@@ -12,7 +12,7 @@ import {ProblemNotice} from './problem-notice.js';
  * Saves a response as a file. A link cannot carry the header of a tenant, and would get the data of "default". So in a
  * tenant that was entered, it is a button, and the browser holds the file until it is complete.
  *
- * @param {{path: string, query?: object, file: string, children?: unknown, [attribute: string]: unknown}} props
+ * @param {{path: string, query?: any, file: string, children?: unknown, [attribute: string]: unknown}} props
  */
 export function DownloadLink({path, query, file, children, ...rest}) {
   const [busy, setBusy] = useState(false);

@@ -17,7 +17,7 @@ import {SignIn} from './sign-in.js';
 import {StandbyBar} from './standby-bar.js';
 import {CurrentTenant, TenantSwitcher} from './tenant-switcher.js';
 
-/** What surrounds every page. @param {{page: object, bare?: boolean, children?: any}} props `bare` says nothing of the state */
+/** What surrounds every page. @param {{page: any, bare?: boolean, children?: any}} props `bare` says nothing of the state */
 export function Frame({page, bare, children}) {
   const [help, setHelp] = useState(false);
   const [menu, setMenu] = useState(false);

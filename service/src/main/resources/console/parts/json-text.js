@@ -89,7 +89,7 @@ class Literal {
 
 /** Writes valid JSON as YAML. */
 export function yamlOf(text) {
-  const value = JSON.parse(text, (_, part, context) =>
+  const value = JSON.parse(text, (_, part, context = undefined) =>
     typeof part === 'number' ? new Literal(context?.source ?? String(part)) : part);
   return `${block(value, '').replace(/^\n/, '')}\n`;
 }

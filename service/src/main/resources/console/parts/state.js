@@ -35,7 +35,7 @@ export function useResource(load, deps = []) {
   const [state, setState] = useState(
     {data: undefined, revision: 0, problem: null, loading: true, stale: false, at: 0});
   const [turn, next] = useReducer(count => count + 1, 0);
-  const reload = useCallback(() => next(), []);
+  const reload = useCallback(() => next(null), []);
   useEffect(() => {
     const controller = new AbortController();
     const {signal} = controller;
@@ -79,7 +79,7 @@ const isEmpty = data =>
 /**
  * Shows a resource in whichever state it is.
  *
- * @param {{of: object, empty?: any, revisionLink?: (revision: number) => string,
+ * @param {{of: any, empty?: any, revisionLink?: (revision: number) => string,
  *   children: (data: any) => any}} props `empty` is shown when there is nothing in the data
  */
 export function State({of, empty, revisionLink, children}) {

@@ -3,9 +3,9 @@ import {html} from '../lib.js';
 /**
  * Rows with aligned columns. Without rows, there is nothing.
  *
- * @param {{label: string, rows: object[], rowKey: (row: object) => any,
- *   columns: {title: any, cell: (row: object) => any, numeric?: boolean, wide?: boolean,
- *   grow?: boolean, sorted?: string}[], rowClass?: (row: object) => string}} props `wide` columns disappear on
+ * @param {{label: string, rows: any[], rowKey: (row: any) => any,
+ *   columns: {title: any, cell: (row: any) => any, numeric?: boolean, wide?: boolean,
+ *   grow?: boolean, sorted?: string}[], rowClass?: (row: any) => string}} props `wide` columns disappear on
  *   phones, one with `grow` takes the space that is left; `sorted` is ascending or descending
  */
 export function Table({label, rows, rowKey, columns, rowClass}) {

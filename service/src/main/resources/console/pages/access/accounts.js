@@ -43,7 +43,7 @@ export async function load(kind, name, signal) {
  *
  * @param {'users'|'roles'} kind
  * @param {{from?: string, contains?: string, role?: string, limit?: number}} choice
- * @returns {Promise<{items: object[], next?: string}>}
+ * @returns {Promise<{items: any[], next?: string}>}
  */
 export async function list(kind, {from, contains, role, limit = PAGE_SIZE}, signal) {
   if (!session.all) {

@@ -10,7 +10,7 @@ export const Back = () =>
 /**
  * Users or roles by pages.
  *
- * @param {{kind: 'users'|'roles', of: object, params: object, action?: any, none: string,
+ * @param {{kind: 'users'|'roles', of: any, params: any, action?: any, none: string,
  *   children?: any}} props children show the items
  */
 export function List({kind, of, params, action, none, children}) {

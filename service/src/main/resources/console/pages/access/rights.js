@@ -58,7 +58,7 @@ function furthest(permissions, place) {
 /**
  * Whether a user may read or write keys. Several permissions may cover a range together.
  *
- * @param {{name: string, permissions: object[]}[]} roles those of the user
+ * @param {{name: string, permissions: any[]}[]} roles those of the user
  * @param {'read'|'write'} action
  * @param {{start: Uint8Array, end: Uint8Array|null}} wanted an end of null means the last key
  * @returns {{role: string, type?: string, key?: Uint8Array, end?: Uint8Array}[]|null} the permissions that decide it,

@@ -10,7 +10,7 @@ import {GrantPermission} from './grant.js';
 import {PermissionType, RangeName} from './range-name.js';
 import {rangeArguments} from './rights.js';
 
-/** What a role allows. @param {{role: object, mayChange: boolean, reload: () => void}} props */
+/** What a role allows. @param {{role: any, mayChange: boolean, reload: () => void}} props */
 export function RolePermissions({role, mayChange, reload}) {
   const [granting, setGranting] = useState(false);
   const [revoking, setRevoking] = useState(null);

@@ -12,7 +12,7 @@ import {PermissionType, RangeName} from './range-name.js';
 
 const SHOWN_MAX = 3;
 
-/** @param {{of: object, params: object, mayChange: boolean}} props */
+/** @param {{of: any, params: any, mayChange: boolean}} props */
 export function Roles({of, params, mayChange}) {
   const [adding, setAdding] = useState(false);
   const columns = [

@@ -11,7 +11,7 @@ import {useResource} from '../../parts/state.js';
 import {link} from '../../routes.js';
 import {LIMIT_MAX, isSelf, list, pathOf} from './accounts.js';
 
-/** The roles of a user. @param {{user: object, mayChange: boolean, reload: () => void}} props */
+/** The roles of a user. @param {{user: any, mayChange: boolean, reload: () => void}} props */
 export function UserRoles({user, mayChange, reload}) {
   const [granting, setGranting] = useState(false);
   const [revoking, setRevoking] = useState(null);

@@ -10,7 +10,7 @@ import {go, link} from '../../routes.js';
 import {NewPassword} from './new-password.js';
 import {List} from './parts.js';
 
-/** @param {{of: object, params: object, mayChange: boolean}} props */
+/** @param {{of: any, params: any, mayChange: boolean}} props */
 export function Users({of, params, mayChange}) {
   const [adding, setAdding] = useState(false);
   const columns = [

@@ -7,7 +7,7 @@ import {nameText} from '../../parts/key-name.js';
 /**
  * Whether a change passes the filter.
  *
- * @param {object} event
+ * @param {any} event
  * @param {{type: string, text: string}} filter the type is all, put or delete
  */
 export const matches = (event, {type, text}) =>

@@ -23,7 +23,7 @@ async function hasChanged(range, first, to) {
   const [prefix] = Object.values(range);
   for (let from = first; from;) {
     const {data} = await get('api/v1/changes', {prefix, from, to});
-    if (data.items.some((/** @type {object} */ item) => 'prefix' in range || same(fromEntry(item), prefix))) return true;
+    if (data.items.some((/** @type {any} */ item) => 'prefix' in range || same(fromEntry(item), prefix))) return true;
     from = data.from;
   }
   return false;

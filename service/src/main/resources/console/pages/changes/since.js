@@ -34,7 +34,7 @@ export function usualStart() {
 /**
  * Leads to what has changed lately.
  *
- * @param {{range: object, since?: string}} props
+ * @param {{range: any, since?: string}} props
  */
 export function Periods({range, since}) {
   return html`<div class="row periods">${PERIODS.map(period => html`

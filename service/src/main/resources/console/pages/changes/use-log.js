@@ -29,7 +29,7 @@ export function useLog(range, from, typed) {
     progress.set(one, news);
     waiting.current ||= setTimeout(() => {
       waiting.current = 0;
-      show();
+      show(null);
     }, SHOW_MILLIS);
   }});
   useEffect(() => fill(all), [all]);

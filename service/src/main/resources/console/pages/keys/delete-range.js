@@ -10,7 +10,7 @@ const STEP = 1_000;
 /**
  * The transaction for a range.
  *
- * @param {object} range as in a request: {prefix: 'text'}
+ * @param {any} range as in a request: {prefix: 'text'}
  * @param {number} seen the revision that the user has looked at
  */
 export const deletion = (range, seen) => ({

@@ -41,7 +41,7 @@ const forget = id => del(`${PATH}/${id}`).catch(() => {});
  * Asks for a job until it is neither planning nor writing.
  *
  * @param {Promise<{data: State}>} first the answer to the request that has begun that
- * @param {object} again the body for a member that does not know the job
+ * @param {any} again the body for a member that does not know the job
  * @param {(state: State) => void} onState
  */
 async function follow(first, again, onState) {
@@ -71,7 +71,7 @@ export class Job {
   #id;
   #writing = false;
 
-  /** @param {object} body that has asked for the plan @param {string} id @param {Plan} plan */
+  /** @param {any} body that has asked for the plan @param {string} id @param {Plan} plan */
   constructor(body, id, plan) {
     this.#body = body;
     this.#id = id;

@@ -15,8 +15,8 @@ export class Level {
   #turn = 0;
 
   /**
-   * @param {{revision: number, entries: object[], next?: string, restricted: boolean}} first
-   * @param {(token: string|undefined) => Promise<object>} load gives a page like the first one
+   * @param {{revision: number, entries: any[], next?: string, restricted: boolean}} first
+   * @param {(token: string|undefined) => Promise<any>} load gives a page like the first one
    * @param {() => void} onChange called when entries have come, or a problem
    */
   constructor(first, load, onChange) {
@@ -29,7 +29,7 @@ export class Level {
     this.#add(undefined, first);
   }
 
-  /** @param {string|undefined} token @param {{entries: object[], next?: string}} page */
+  /** @param {string|undefined} token @param {{entries: any[], next?: string}} page */
   #add(token, {entries, next}) {
     this.pages.push({first: this.count, count: entries.length, token, entries, turn: this.#turn});
     this.next = next;

@@ -62,7 +62,7 @@ function ValueChange({keyBytes, plan, objectRevision = 0}) {
     const version = await readVersion(keyBytes, {type: 'put', modRevision}, 0, signal);
     return objectRevision ? withoutKept(version) : version;
   })));
-  return html`<${State} of=${values}>${(/** @type {object[]} */ [now, then]) =>
+  return html`<${State} of=${values}>${(/** @type {any[]} */ [now, then]) =>
     html`<${Difference} ...${comparable(now, then)} />`}<//>`;
 }
 

@@ -10,7 +10,7 @@ const LIMIT = 200;
  * @param {import('./place.js').Place} place
  * @param {string} [token] where to go on
  * @param {AbortSignal} [signal]
- * @returns {Promise<{revision: number, entries: object[], next?: string, restricted: boolean}>}
+ * @returns {Promise<{revision: number, entries: any[], next?: string, restricted: boolean}>}
  */
 export async function readPage({prefix, delimiter, revision}, token, signal) {
   const query = {prefix, delimiter, limit: LIMIT, keysOnly: true};

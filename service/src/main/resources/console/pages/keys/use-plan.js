@@ -17,11 +17,11 @@ export const TYPING_MILLIS = 400;
 export function usePlan(make, inputs, pauseMillis = 0) {
   const [turn, setTurn] = useState(0);
   const question = useMemo(() => ({}), [...inputs, turn]);
-  const [found, setFound] = useState(/** @type {{question: object, answer: object}|null} */ (null));
+  const [found, setFound] = useState(/** @type {{question: any, answer: any}|null} */ (null));
   useEffect(() => {
     if (!make) return undefined;
     const controller = new AbortController();
-    const keep = (/** @type {object} */ answer) => controller.signal.aborted || setFound({question, answer});
+    const keep = (/** @type {any} */ answer) => controller.signal.aborted || setFound({question, answer});
     const timer = setTimeout(() => make(controller.signal).then(plan => keep({plan}), problem => keep({problem})), pauseMillis);
     return () => {
       clearTimeout(timer);

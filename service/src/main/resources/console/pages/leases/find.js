@@ -3,7 +3,7 @@ import {get} from '../../api/client.js';
 /**
  * One lease with its first keys. Only the list limits their number.
  *
- * @returns {Promise<{id: string, ttl: number, grantedTtl: number, keys: object[], moreKeys: boolean,
+ * @returns {Promise<{id: string, ttl: number, grantedTtl: number, keys: any[], moreKeys: boolean,
  *   hidden?: boolean}>} `hidden` if the user may not read its keys
  */
 export async function findLease(id, signal) {

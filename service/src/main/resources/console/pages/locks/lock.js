@@ -8,7 +8,7 @@ const orNull = request => request.then(({data}) => data, () => null);
  * the lease.
  *
  * @param {Uint8Array} name
- * @returns {Promise<{queue: object[], more: boolean, value: object|null, lease: object|null}|null>}
+ * @returns {Promise<{queue: any[], more: boolean, value: any|null, lease: any|null}|null>}
  */
 export async function findLock(name, signal) {
   const {data} = await get('api/v1/locks', {name}, {signal});

@@ -6,7 +6,7 @@ import {KeyName} from '../../parts/key-name.js';
 import {Revision} from '../../parts/revision-time.js';
 import {link} from '../../routes.js';
 
-/** @param {{locks: object[], revision: number, from?: string}} props the revision of the answer */
+/** @param {{locks: any[], revision: number, from?: string}} props the revision of the answer */
 export function LockTable({locks, revision, from}) {
   const columns = [
     {title: t('locks.name'), grow: true, cell: lock => {

@@ -8,7 +8,7 @@ export const leaderLast = members => [
  * Does something with one member after the other, and stops at the first failure.
  *
  * @param {{id: string}[]} members
- * @param {(member: object) => Promise<any>} work
+ * @param {(member: any) => Promise<any>} work
  * @param {(id: string, step: 'running'|'done'|'failed') => void} onStep
  */
 export async function oneByOne(members, work, onStep) {

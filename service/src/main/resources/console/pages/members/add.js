@@ -11,7 +11,7 @@ import {freeName, isAddress} from './start-command.js';
 /**
  * Adds a member to the list. It has to be started afterwards.
  *
- * @param {{members: object[], onAdded: (member: object) => void, onClose: () => void}} props
+ * @param {{members: any[], onAdded: (member: any) => void, onClose: () => void}} props
  */
 export function AddMember({members, onAdded, onClose}) {
   const [url, setUrl] = useState('');

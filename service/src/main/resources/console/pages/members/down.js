@@ -7,7 +7,7 @@ import {quorum} from './quorum.js';
 /**
  * Members that should respond and do not.
  *
- * @param {{members: {id: string, name: string, learner: boolean, state: object|null}[]}} props
+ * @param {{members: {id: string, name: string, learner: boolean, state: any|null}[]}} props
  */
 export function Down({members}) {
   const down = members.filter(member => member.name && !member.state);

@@ -9,7 +9,7 @@ export function tolerance({mayFail}) {
   return mayFail === 0 ? t('members.noneMayFail') : t('members.mayFail', {count: mayFail});
 }
 
-/** What a change does to the majority. @param {{before: object[], after: object[]}} props members */
+/** What a change does to the majority. @param {{before: any[], after: any[]}} props members */
 export function Effect({before, after}) {
   const [now, then] = [quorum(before), quorum(after)];
   const worse = then.mayFail < now.mayFail;

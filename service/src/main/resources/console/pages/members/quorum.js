@@ -5,7 +5,7 @@
  */
 
 /**
- * @param {{learner: boolean, state: object|null}[]} members `state` is null if one does not respond
+ * @param {{learner: boolean, state: any|null}[]} members `state` is null if one does not respond
  * @returns {{voters: number, majority: number, mayFail: number}} `mayFail` is how many more may fail
  *   from now on; it is negative if there is no majority
  */

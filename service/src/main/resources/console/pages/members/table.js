@@ -9,7 +9,7 @@ import {DownSince} from '../overview/timeline.js';
 import {versionOf} from './upgrade.js';
 
 /**
- * @param {{members: object[], events?: any[], mayChange: boolean, onOpen: (dialog: string, member: object) => void}}
+ * @param {{members: any[], events?: any[], mayChange: boolean, onOpen: (dialog: string, member: any) => void}}
  *   props
  */
 export function MemberTable({members, events, mayChange, onOpen}) {

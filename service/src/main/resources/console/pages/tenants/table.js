@@ -18,7 +18,7 @@ const LOADS = ['writesPerSecond', 'readsPerSecond', 'watchers', 'connections'];
 
 /** One page of tenants. The title of a column sorts by it. @param {{rows: Tenant[], view: import('../tenants.js').View}} props */
 export function TenantTable({rows, view}) {
-  /** @param {string} sort @param {(tenant: Tenant) => unknown} cell @param {object} look */
+  /** @param {string} sort @param {(tenant: Tenant) => unknown} cell @param {any} look */
   const column = (sort, cell, look) => {
     const current = sort === (view.sort ?? 'state');
     const order = (sort === 'name') === !view.reverse ? 'ascending' : 'descending';
