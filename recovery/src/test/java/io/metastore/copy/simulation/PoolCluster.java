@@ -117,28 +117,20 @@ final class PoolCluster extends Cluster {
 
     @Override
     @Nullable Message respond(Message request) {
-        switch (request) {
-            case GetTenantRequest get -> {
-                return TenantResponse.newBuilder()
-                        .setTenant(existing(get.getName()).info())
-                        .build();
-            }
+        return switch (request) {
+            case GetTenantRequest get -> TenantResponse.newBuilder().setTenant(existing(get.getName()).info()).build();
             case PlaceTenantRequest step -> {
                 change(placing(step));
                 Resident placed = resident(step.getName());
-                return placed == null
+                yield placed == null
                         ? TenantResponse.getDefaultInstance()
                         : TenantResponse.newBuilder().setTenant(placed.info()).build();
             }
-            case ListRepeatableWritesRequest list -> {
-                return AuthStore.withTokens(
+            case ListRepeatableWritesRequest list -> AuthStore.withTokens(
                         ListRepeatableWritesResponse.getDefaultInstance(),
                         existing(list.getName()).leader().engine);
-            }
-            default -> {
-                return null;
-            }
-        }
+            default -> null;
+        };
     }
 
     private Resident existing(String tenant) {

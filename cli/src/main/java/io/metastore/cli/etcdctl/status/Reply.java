@@ -26,6 +26,8 @@ sealed interface Reply {
     String url();
 
     /**
+     * The facts of a member.
+     *
      * @param ofAllMembers whether the member knows how the others are
      */
     record Told(String url, ClusterFacts facts, boolean ofAllMembers) implements Reply {}
@@ -38,7 +40,9 @@ sealed interface Reply {
             var patient = client.stub(AdminGrpc::newBlockingStub);
             return ask(call, url, patient.getChannel(), patient.getCallOptions().getDeadline());
         } catch (StatusRuntimeException e) {
-            return failed(call, url, RpcErrors.message(e), e);
+            // Remedy would take the cause for the failed request.
+            var request = e.getStatus().withCause(null).asRuntimeException();
+            return failed(call, url, RpcErrors.message(e), request);
         } catch (ExplainedFailure e) {
             return failed(call, url, String.valueOf(e.getMessage()), e);
         }
@@ -81,6 +85,7 @@ sealed interface Reply {
     private static Failed failed(
             Invocation call, String url, String reason, RuntimeException failure) {
         Optional<String> remedy = Remedy.of(failure, call.arguments().with("endpoints", url));
-        return new Failed(url, reason + remedy.map(text -> ". " + text).orElse(""));
+        // One that names the URL has found out more than the failed request knows.
+        return new Failed(url, remedy.map(text -> text.contains(url) ? text : reason + ". " + text).orElse(reason));
     }
 }
