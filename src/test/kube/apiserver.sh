@@ -23,7 +23,7 @@ apiserver_certificates() {
     local pki=$1/pki
     mkdir -p "$pki"
     apiserver_key "$pki/ca.key"
-    openssl req -x509 -new -key "$pki/ca.key" -subj /CN=acceptance-ca -days 2 -out "$pki/ca.crt"
+    openssl req -x509 -new -key "$pki/ca.key" -subj /CN=acceptance-ca -days 2 -addext keyUsage=critical,keyCertSign -out "$pki/ca.crt"
     apiserver_certificate "$pki" server /CN=kube-apiserver serverAuth \
         "subjectAltName=IP:127.0.0.1,DNS:localhost"
     # The group system:masters may do everything and is exempt from the server's rate limits.

@@ -109,6 +109,17 @@ record DataRules(ClusterFacts facts) {
                     Finding.of(FindingKind.TENANT_MOVED, WARNING, title, advice)
                             .explained(List.of("It takes no changes.", other)));
         }
+        if (standby.getAwaitsData()) {
+            Advice advice =
+                    Advice.of(
+                            "Fill it with \"metastore tenant restore\", or wait for the restore that runs.");
+            return Optional.of(
+                    Finding.of(
+                            FindingKind.AWAITS_DATA,
+                            CRITICAL,
+                            "The tenant waits for its data",
+                            advice));
+        }
         boolean stopped = !standby.getObstacle().isEmpty();
         boolean current = standby.getFollowing() && standby.getLagMillis() < LAG_MILLIS_MAX;
         if (!facts.hasStandby() || (current && !stopped)) {

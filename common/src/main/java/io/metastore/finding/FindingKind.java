@@ -8,6 +8,8 @@ public enum FindingKind {
     NO_MAJORITY,
     NO_LEADER,
     FULL,
+    WRITES_FAIL,
+    AWAITS_DATA,
     MEMBER_DOWN,
     MEMBER_SICK,
     DISK_SHORT,

@@ -26,7 +26,14 @@ final class MemberRules {
     }
 
     Stream<Optional<Finding>> apply() {
-        return Stream.of(corrupt(), leaderless(), down(), sick(), shortOfSpace(), notStarted());
+        return Stream.of(
+                corrupt(),
+                leaderless(),
+                writesFail(),
+                down(),
+                sick(),
+                shortOfSpace(),
+                notStarted());
     }
 
     private Optional<Finding> corrupt() {
@@ -75,6 +82,15 @@ final class MemberRules {
                         .counting(Map.of("quorum", voters.quorum(), "responding", responding)));
     }
 
+    private Optional<Finding> writesFail() {
+        if (!facts.getWritesFail()) {
+            return Optional.empty();
+        }
+        Advice advice = Advice.of("The administrator must repair the cluster.");
+        return Optional.of(
+                Finding.of(FindingKind.WRITES_FAIL, CRITICAL, "The cluster cannot write", advice));
+    }
+
     /** Without a working majority, a replacement fails or makes matters worse. */
     private Optional<Finding> down() {
         List<MemberFacts> down = members(one -> !one.getResponds() && !one.getName().isEmpty());
@@ -98,7 +114,7 @@ final class MemberRules {
     /** A member whose only trouble is its space has a finding of its own. */
     private Optional<Finding> sick() {
         List<MemberFacts> sick =
-                members(one -> one.getTroublesCount() > (one.getShortOfSpace() ? 1 : 0));
+                members(one -> one.getTroublesCount() > 0 && !one.getOnlyLacksSpace());
         if (sick.isEmpty()) {
             return Optional.empty();
         }
@@ -118,7 +134,7 @@ final class MemberRules {
         if (lacking.isEmpty()) {
             return Optional.empty();
         }
-        boolean stops = voters.responding(one -> !one.getShortOfSpace()) < voters.quorum();
+        boolean stops = !voters.majorityHasRoom();
         String effect =
                 stops
                         ? "Writes are rejected, or soon will be. Reads go on."
@@ -138,7 +154,7 @@ final class MemberRules {
         }
         var advice =
                 new Advice(
-                        "Start it with an empty data directory. If it was added by mistake, remove it:",
+                        "Start it with an empty data directory and initial-cluster-state existing. If it was added by mistake, remove it:",
                         List.of(removal(added.getFirst())));
         List<String> addresses =
                 added.stream()
@@ -162,7 +178,12 @@ final class MemberRules {
         if (member.getLearner()) {
             addition.add("--learner");
         }
-        String settings = facts.getEtcd() ? "the settings that they print" : "its usual settings";
+        // With the settings of a founder, an empty member that asks nobody would begin a new
+        // cluster.
+        String settings =
+                facts.getEtcd()
+                        ? "the settings that they print"
+                        : "initial-cluster-state existing. Its initial-cluster must name a member that runs";
         return new Advice(
                 "%s: run these commands, and then start it with an empty data directory and %s."
                         .formatted(when.formatted(member.getName()), settings),

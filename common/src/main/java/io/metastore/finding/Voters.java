@@ -28,6 +28,15 @@ public record Voters(List<MemberFacts> all) {
         return responding(_ -> true) >= quorum();
     }
 
+    boolean majorityHasRoom() {
+        return responding(member -> !member.getShortOfSpace()) >= quorum();
+    }
+
+    /** Whether a majority responds, but too few of them are well or have room. */
+    public boolean cannotWrite() {
+        return majorityResponds() && (spare() < 0 || !majorityHasRoom());
+    }
+
     /** How many more may fail; negative if too few are well. */
     public int spare() {
         return responding(member -> member.getTroublesCount() == 0) - quorum();

@@ -83,11 +83,20 @@ final class FindingRulesTest {
 
     @Test
     void full_disks_are_critical_when_no_majority_has_room() {
-        change(1, member -> member.setShortOfSpace(true).addTroubles("its disk is almost full"));
+        change(
+                1,
+                member ->
+                        member.setShortOfSpace(true)
+                                .setOnlyLacksSpace(true)
+                                .addTroubles("its disk is almost full"));
         assertThat(ranked()).isEqualTo("DISK_SHORT");
 
         change(2, member -> member.setShortOfSpace(true));
         assertThat(ranked()).isEqualTo("DISK_SHORT!");
+        assertThat(Voters.of(facts.build()).cannotWrite()).isTrue();
+
+        change(2, member -> member.addTroubles("its disk is slow"));
+        assertThat(ranked()).isEqualTo("MEMBER_SICK! DISK_SHORT!");
     }
 
     @Test
@@ -146,6 +155,13 @@ final class FindingRulesTest {
         assertThat(ranked()).isEmpty();
         facts.setLeaderId(0);
         assertThat(ranked()).isEqualTo("NO_LEADER!");
+    }
+
+    @Test
+    void a_tenant_that_cannot_be_written_is_not_healthy() {
+        facts.clearMembers().setTenant("acme").setWritesFail(true);
+        facts.getStandbyBuilder().setAwaitsData(true);
+        assertThat(ranked()).isEqualTo("WRITES_FAIL! AWAITS_DATA!");
     }
 
     @Test

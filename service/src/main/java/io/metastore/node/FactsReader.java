@@ -14,9 +14,11 @@ import io.metastore.api.tenant.TenantLoad;
 import io.metastore.api.tenant.TenantPlace;
 import io.metastore.finding.FindingRules;
 import io.metastore.finding.Onsets;
+import io.metastore.finding.Voters;
 import io.metastore.node.health.MemberHealth;
 import io.metastore.node.membership.MemberReport;
 import io.metastore.node.standby.StandbyStatus;
+import io.metastore.standby.StandbyStore;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -69,11 +71,14 @@ public final class FactsReader {
             facts.setStandby(standby(tenant, mode, observer));
         }
         if (!tenant.isDefault()) {
-            return facts.setTenant(tenant.name()).setAtLimit(observer && isAtLimit(tenant)).build();
+            var members = ClusterFacts.newBuilder();
+            addMembers(members, alarms);
+            return facts.setTenant(tenant.name())
+                    .setWritesFail(Voters.of(members.build()).cannotWrite())
+                    .setAtLimit(observer && isAtLimit(tenant))
+                    .build();
         }
-        for (Member member : shared.cluster.members()) {
-            addMember(facts, member, alarms);
-        }
+        addMembers(facts, alarms);
         return facts.setBlockedTenants(blockedTenants(facts.hasStandby()))
                 .addAllOnsets(onsets.known())
                 .build();
@@ -93,6 +98,7 @@ public final class FactsReader {
                                 && !state.getYielded()
                                 && status.isFollowing())
                 .setLagMillis(status.lagMillis())
+                .setAwaitsData(StandbyStore.awaitsData(state))
                 .setObstacle(state.getObstacle())
                 .setOtherCluster(moves ? tenant.record().getOtherCluster() : "")
                 .build();
@@ -101,6 +107,10 @@ public final class FactsReader {
     private static boolean isAtLimit(Tenant tenant) {
         TenantLoad load = tenant.load();
         return load.getDelaysPerSecond() + load.getRefusalsPerSecond() > 0;
+    }
+
+    private void addMembers(ClusterFacts.Builder facts, List<AlarmMember> alarms) {
+        shared.cluster.members().forEach(member -> addMember(facts, member, alarms));
     }
 
     private void addMember(ClusterFacts.Builder facts, Member member, List<AlarmMember> alarms) {
@@ -116,18 +126,20 @@ public final class FactsReader {
                                 alarms.stream()
                                         .filter(one -> is(one, AlarmType.CORRUPT))
                                         .anyMatch(one -> one.getMemberID() == id));
-        if (id == facts.getMemberId()) {
+        if (id == shared.cluster.self()) {
             MemberHealth health = shared.membership.ownHealth();
             told.setResponds(true)
                     .addAllTroubles(health.troubles())
-                    .setShortOfSpace(health.isShortOfSpace());
+                    .setShortOfSpace(health.isShortOfSpace())
+                    .setOnlyLacksSpace(health.onlyLacksSpace());
             return;
         }
         MemberReport report = shared.membership.report(id).orElse(null);
         if (report != null) {
             told.setResponds(true)
                     .addAllTroubles(report.troubles())
-                    .setShortOfSpace(report.shortOfSpace());
+                    .setShortOfSpace(report.shortOfSpace())
+                    .setOnlyLacksSpace(report.onlyLacksSpace());
             facts.setUsedBytes(Math.max(facts.getUsedBytes(), report.dataBytesInUse()));
         }
     }

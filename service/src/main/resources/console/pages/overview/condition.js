@@ -32,6 +32,8 @@ const WORDS = {
   FULL: finding => ({
     title: t('overview.NOSPACE'), text: sentences(t('overview.NOSPACE.advice'), historyText(finding)), page: 'maintenance',
   }),
+  WRITES_FAIL: () => ({title: t('overview.writesFail'), text: t('overview.writesFail.advice')}),
+  AWAITS_DATA: () => ({title: t('overview.awaitsData'), text: t('overview.awaitsData.advice')}),
   ALMOST_FULL: finding => ({
     title: t('overview.almostFull', finding.figures),
     text: sentences(t('overview.almostFull.advice'), historyText(finding)), page: 'maintenance',

@@ -118,7 +118,8 @@ final class PoolCluster extends Cluster {
     @Override
     @Nullable Message respond(Message request) {
         return switch (request) {
-            case GetTenantRequest get -> TenantResponse.newBuilder().setTenant(existing(get.getName()).info()).build();
+            case GetTenantRequest get ->
+                    TenantResponse.newBuilder().setTenant(existing(get.getName()).info()).build();
             case PlaceTenantRequest step -> {
                 change(placing(step));
                 Resident placed = resident(step.getName());
@@ -126,9 +127,10 @@ final class PoolCluster extends Cluster {
                         ? TenantResponse.getDefaultInstance()
                         : TenantResponse.newBuilder().setTenant(placed.info()).build();
             }
-            case ListRepeatableWritesRequest list -> AuthStore.withTokens(
-                        ListRepeatableWritesResponse.getDefaultInstance(),
-                        existing(list.getName()).leader().engine);
+            case ListRepeatableWritesRequest list ->
+                    AuthStore.withTokens(
+                            ListRepeatableWritesResponse.getDefaultInstance(),
+                            existing(list.getName()).leader().engine);
             default -> null;
         };
     }

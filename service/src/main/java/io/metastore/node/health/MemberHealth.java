@@ -430,6 +430,11 @@ public final class MemberHealth {
                 .toList();
     }
 
+    /** Whether its space is its only trouble. */
+    public boolean onlyLacksSpace() {
+        return verdict.troubles().keySet().equals(Set.of(TroubleCause.SPACE));
+    }
+
     /** Whether it has a trouble of its own, so that it should not lead. */
     public boolean isAtFault() {
         return verdict.atFault();

@@ -76,13 +76,6 @@ public final class ClusterJoin {
                                 + " information from the given URLs";
                 continue;
             }
-            // While a cluster grows back, the settings also name members that it lacks so far.
-            if (cluster.get().getMembersCount() < peerUrls.size()) {
-                Optional<Identity> added = addedPlace(answers().toList(), 0);
-                if (added.isPresent()) {
-                    return added.get();
-                }
-            }
             // The member that responded may not have applied the addition of this one yet.
             Map<String, Member> named = byName(cluster.get().getMembersList());
             trouble = mismatch(cluster.get().getMembersList(), named.values());
@@ -90,6 +83,11 @@ public final class ClusterJoin {
                 return identity(
                         cluster.get(),
                         Objects.requireNonNull(named.get(name), "the settings lack this member"));
+            }
+            // The settings may be older than the last change of the members.
+            Optional<Identity> added = addedPlace(answers().toList(), 0);
+            if (added.isPresent()) {
+                return added.get();
             }
         }
         throw new IllegalStateException(trouble);
@@ -113,32 +111,51 @@ public final class ClusterJoin {
     }
 
     /**
-     * A member that lags may not know that the place is taken, so all answers count.
+     * The member without a name that has this one's peer URL in a running cluster.
      *
      * @param founderId the ID that this member would have as a founder; 0 if it is none
      */
     private Optional<Identity> addedPlace(List<ClusterResponse> answers, long founderId) {
-        List<Member> own =
-                answers.stream()
-                        .flatMap(cluster -> cluster.getMembersList().stream())
-                        .filter(this::hasOwnUrl)
-                        .toList();
-        if (own.stream()
-                .anyMatch(one -> one.getID() == founderId || StartedMembers.hasStarted(one))) {
-            return Optional.empty();
-        }
         return answers.stream()
                 .filter(cluster -> !cluster.hasWaitingHistory())
-                .filter(
-                        cluster ->
-                                cluster.getMembersList().stream()
-                                        .anyMatch(one -> one.getClientURLsCount() > 0))
                 .flatMap(
                         cluster ->
                                 cluster.getMembersList().stream()
-                                        .filter(this::hasOwnUrl)
+                                        .filter(
+                                                self ->
+                                                        hasOwnUrl(self)
+                                                                && self.getID() != founderId)
+                                        .filter(self -> isFree(self, cluster, answers))
                                         .map(self -> identity(cluster, self)))
                 .findFirst();
+    }
+
+    /**
+     * A member that lags may not know that the place is taken. So a majority of those that have
+     * started must answer, and none may object.
+     */
+    private boolean isFree(Member place, ClusterResponse cluster, List<ClusterResponse> earlier) {
+        List<Member> running =
+                cluster.getMembersList().stream()
+                        .filter(one -> one.getClientURLsCount() > 0 && !one.getIsLearner())
+                        .toList();
+        if (isTaken(place, earlier)) {
+            return false;
+        }
+        List<ClusterResponse> answers =
+                running.stream()
+                        .flatMap(one -> answerAtAny(one.getPeerURLsList()).stream())
+                        .map(ClusterJoin::parse)
+                        .filter(answer -> answer.getClusterId() == cluster.getClusterId())
+                        .toList();
+        return StartedMembers.isMajority(answers.size(), running.size())
+                && !isTaken(place, answers);
+    }
+
+    private static boolean isTaken(Member place, List<ClusterResponse> answers) {
+        return answers.stream()
+                .flatMap(answer -> answer.getMembersList().stream())
+                .anyMatch(one -> one.getID() == place.getID() && StartedMembers.hasStarted(one));
     }
 
     private void requireNew(List<ClusterResponse> answers, long clusterId, long memberId) {

@@ -17,6 +17,7 @@ import java.util.List;
  * @param leaderPriority its {@code --leader-priority}
  * @param troubles why it cannot do its work; empty if it can
  * @param shortOfSpace whether its disk is almost full
+ * @param onlyLacksSpace whether that is its only trouble
  */
 public record MemberReport(
         String version,
@@ -27,7 +28,8 @@ public record MemberReport(
         long roundTripNanos,
         int leaderPriority,
         List<String> troubles,
-        boolean shortOfSpace) {
+        boolean shortOfSpace,
+        boolean onlyLacksSpace) {
     static MemberReport of(ProgressResponse progress, long committedIndex, long roundTripNanos) {
         return new MemberReport(
                 progress.getVersion(),
@@ -38,7 +40,8 @@ public record MemberReport(
                 roundTripNanos,
                 progress.getLeaderPriority(),
                 progress.getTroublesList(),
-                roomOf(progress) != DiskRoom.SUFFICIENT);
+                roomOf(progress) != DiskRoom.SUFFICIENT,
+                progress.getOnlyLacksSpace());
     }
 
     /** A value that this version does not know is less than sufficient. */

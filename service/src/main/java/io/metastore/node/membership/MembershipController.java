@@ -244,6 +244,7 @@ public final class MembershipController {
                 .addAllUnreachedMemberIds(health.unreached())
                 .addAllReplaceableMemberIds(stepAside.replaceable())
                 .addAllTroubles(ownHealth.troubles())
+                .setOnlyLacksSpace(ownHealth.onlyLacksSpace())
                 .build();
     }
 

@@ -109,7 +109,8 @@ public final class MemberStates {
                 0,
                 cluster.leaderPriority(),
                 membership.ownHealth().troubles(),
-                membership.ownHealth().isShortOfSpace());
+                membership.ownHealth().isShortOfSpace(),
+                membership.ownHealth().onlyLacksSpace());
     }
 
     static String role(boolean learner, boolean leader) {

@@ -138,6 +138,28 @@ final class ClusterJoinTest {
     }
 
     @Test
+    void joins_a_cluster_that_has_grown_only_if_a_majority_says_that_its_place_is_free() {
+        Member three =
+                member(3, "three", "http://three:2380").toBuilder()
+                        .addClientURLs("http://three:1")
+                        .build();
+        Member running = ONE.toBuilder().addClientURLs("http://one:1").build();
+        byte[] answer = cluster(running, three, member(7, "", "http://two:2380")).toByteArray();
+        List<String> silent = new ArrayList<>(List.of("three"));
+        var asking =
+                new ClusterJoin(
+                        "two",
+                        List.of(),
+                        TOLD,
+                        (peer, request) ->
+                                Optional.of(answer).filter(_ -> !silent.contains(peer.host())));
+
+        assertThatThrownBy(() -> asking.join(() -> {})).hasMessageContaining("count is unequal");
+        silent.clear();
+        assertThat(asking.join(() -> {}).memberId()).isEqualTo(7);
+    }
+
+    @Test
     void a_place_is_taken_if_any_member_says_so() {
         Member running = ONE.toBuilder().addClientURLs("http://one:1").build();
         Member added = member(7, "", "http://two:2380");

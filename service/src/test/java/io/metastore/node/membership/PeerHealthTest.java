@@ -51,7 +51,7 @@ final class PeerHealthTest {
 
         // It has applied more than this member knows to be committed.
         assertThat(health.report(2))
-                .contains(new MemberReport("3.7.3", own, 0, 70, 40, 0, 1, List.of(), false));
+                .contains(new MemberReport("3.7.3", own, 0, 70, 40, 0, 1, List.of(), false, false));
         assertThat(health.report(3)).isEmpty();
     }
 

@@ -86,6 +86,9 @@ sealed interface Reply {
             Invocation call, String url, String reason, RuntimeException failure) {
         Optional<String> remedy = Remedy.of(failure, call.arguments().with("endpoints", url));
         // One that names the URL has found out more than the failed request knows.
-        return new Failed(url, remedy.map(text -> text.contains(url) ? text : reason + ". " + text).orElse(reason));
+        return new Failed(
+                url,
+                remedy.map(text -> text.contains(url) ? text : reason + ". " + text)
+                        .orElse(reason));
     }
 }
