@@ -23,7 +23,7 @@ class Certificates:
     def make(self, address, service_address):
         self._key("ca")
         self._openssl("req", "-x509", "-new", "-key", "ca.key", "-subj", "/CN=lab", "-days", DAYS,
-                      "-out", "ca.crt")
+                      "-addext", "keyUsage=critical,keyCertSign", "-out", "ca.crt")
         names = ["kubernetes", "kubernetes.default", "kubernetes.default.svc",
                  "kubernetes.default.svc.cluster.local"]
         self._certificate("apiserver", "/CN=kube-apiserver",
