@@ -52,6 +52,8 @@ public final class Program {
         command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
         // Otherwise the JVM copies the class archive to another address at each start.
         command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
+        // As in the launcher. Otherwise Java warns of two libraries on the error output.
+        command.add("--sun-misc-unsafe-memory-access=allow");
         command.addAll(archive(jar));
         command.addAll(hostNames());
         command.addAll(List.of(options));

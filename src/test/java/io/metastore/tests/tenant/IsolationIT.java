@@ -89,7 +89,7 @@ final class IsolationIT {
                             + "|(etcdserverpb\\.(KV|Watch|Lease|Auth)|v3lockpb\\.Lock|v3electionpb\\.Election|raftkv\\..*)/.*"
                             + "|etcdserverpb\\.Cluster/MemberList"
                             + "|etcdserverpb\\.Maintenance/(Alarm|Status|Defragment|Hash|HashKV|Snapshot)"
-                            + "|metastore\\.v1\\.Admin/(Version|Search|AddIndex|ListIndexes|RemoveIndex|Top|TopSpace|RevisionAt|RevisionTimes|History|StandbyStatus|ReportBackup)"
+                            + "|metastore\\.v1\\.Admin/(Version|Facts|Search|AddIndex|ListIndexes|RemoveIndex|Top|TopSpace|RevisionAt|RevisionTimes|History|StandbyStatus|ReportBackup)"
                             + "|(GET|PUT|DELETE) /(kv|store|status)(/\\{key})?"
                             + "|\\w+ /api/v1/(keys|history|changes|time|find|indexes|restore|actions|undo|batch|txn|watch|leases|locks"
                             + "|backup|alarms|authentication|compaction|recent/backups|roles|users|session|status|top)(/.*)?");
