@@ -53,7 +53,7 @@
  * <h2>Where a new limit goes</h2>
  *
  * <ol>
- *   <li>Name it. A limit of the member is a row of {@link io.metastore.settings.SettingsTable}. A
+ *   <li>Name it. A limit of the member is a constant of {@link io.metastore.settings.OwnFlags}. A
  *       limit of each tenant is a field of the message {@code TenantLimits}, a constant of {@link
  *       io.metastore.api.TenantLimit} for its flag and default, and a line on the console's page of
  *       a tenant. The field goes through the log, so it needs a new {@link
