@@ -21,22 +21,19 @@ final class LimitsPage {
 
             - As in etcd, a client that may write can fill the quota of its tenant. In `default`, that is the quota of the cluster.
             - Many clients that do not read their responses can delay the large responses of their tenant for some seconds. From `default`, that also hits the other tenants.
-            - Writes are applied one at a time. One that deletes 100,000 keys, or ends a lease with as many, can take seconds.
-              While the member [advances through it](#large-reads-and-writes), no write in the log times out.
+            - Writes are applied one at a time. One that deletes 100,000 keys, or ends a lease with as many, [can take seconds](#large-reads-and-writes).
             - A client that floods a member with large requests, and never finishes them, makes Java's collector pause the member for 100 ms or more at a time.
             - A new process is slower for its first minute or two.
             - A member that takes over four fifths of its machine's memory collects garbage more often, and is slower. With 512 MiB, a full quota can cause that.
             - A connection with TLS and a watch takes about 22 kB. With a heap below 1 GiB, lower `max-connections`.
             - All tenants share the [memory](#memory) for leases. One that fills it leaves each other tenant 256 leases.
 
-            This page lists the limits that have a setting, the metric that shows each, and what happens to a client that reaches it.
             [HTTP](../using/rest.md) has some fixed limits of its own.
             Each [tenant](tenant-reference.md#limits) has its own quota and limits, and at most a quarter of several of these.
 
             - `metastore_client_refusals_total` counts refusals by the label `limit`, which is the name of the setting, or `strangers`.
             - Where it can, a member makes a client wait. Where a request fails at a limit that etcd lacks, the member logs the limit and its remedy,
               at most once a minute for each. For connections, it warns at four fifths. `metastore_limit_reached_total` counts the failed requests by `limit` and `cause`.
-            - A `max-request-bytes` above 10 MiB counts as 10 MiB, with a warning.
             - Programs behind one proxy or NAT share its IP address. If there are many, raise `max-connections-per-address`.
             - A connection also takes a file descriptor. The limit for open files (`ulimit -n`) should be higher than `max-connections`.
 
@@ -48,9 +45,8 @@ final class LimitsPage {
             - A compaction does not disturb a response that is being sent. But if its client takes nothing for 30 to 60 s, or the [earlier states](#memory) of the
               memory engine take too much, the member stops protecting it. If its revision is then compacted, the call ends with an error.
               gRPC cannot send an error in the middle of a message, so Go's client reports `unexpected EOF`. The member's log has the cause.
-            - A watcher that is behind takes memory for a page of history before it reads it. Pages shrink as the memory fills, so all watchers go on.
             - A watcher gets the previous values of a large revision, such as the deletion of a prefix, in pieces too. The other watchers of its stream wait meanwhile.
-              If it does not allow fragments, the member reads the values twice, and the JSON gateway sends the one line in several chunks.
+              If it does not allow fragments, the JSON gateway sends the one line in several chunks.
             - The deletion of a million keys takes seconds to apply. It gets its response, and so do the writes behind it, unless their [tenant](tenants.md) has used up its own time. The time in which the member
               advances through such an entry does not count towards `request timed out`. The client's own deadline still applies, and `etcdctl` waits only 5 s
               without `--command-timeout`.
@@ -102,9 +98,9 @@ final class LimitsPage {
             # Other members
             Connections to a peer URL from processes that are not members|max-non-member-connections|metastore_peer_connections_dropped_total|The oldest of them is closed.
             # Requests
-            Size of a request|max-request-bytes|grpc_server_handled_total|`etcdserver: request is too large`
+            Size of a request, at most 10 MiB|max-request-bytes|grpc_server_handled_total|`etcdserver: request is too large`
             Operations in a transaction|max-txn-ops|grpc_server_handled_total|`etcdserver: too many operations in txn request`
-            Memory for requests and responses in progress|message-memory-bytes|metastore_message_memory_refusals_total|Responses wait in a queue, and get `etcdserver: too many requests` only if that has not moved for 7 s. While one connection reads more than an eighth of the memory, they wait up to 16 times `connection-stall-timeout` longer. A request above 16 KiB gets that error if the memory is full, or if its client's requests take half of it. Each waiting request takes 64 KiB.
+            Memory for requests and responses in progress|message-memory-bytes|metastore_message_memory_refusals_total|Responses wait, and [large requests are refused](#when-the-memory-for-messages-is-full).
             Size of the response to a write, or to a transaction with an [`Idempotency-Key`](../using/rest.md#repeat-requests)|message-memory-bytes|metastore_limit_reached_total|`etcdserver: request is too large`, and nothing is written. Read the keys with a separate request.|a third of the setting
             Memory to sort a range that has a `limit` by anything but the key. Each selected key counts its size and 160 bytes, and its value if the range is sorted by value|message-memory-bytes|metastore_limit_reached_total|`grpc: trying to send message larger than max`. Without the `limit`, the range succeeds.|about twice the setting
             Size of the stored values that one write reuses with `ignore_value`. In a tenant, the values that a transaction compares have the same limit, or twice the tenant's size if that is more|message-memory-bytes|grpc_server_handled_total|`this write keeps, compares or deletes more bytes than one write may`|a quarter of the setting
@@ -162,6 +158,13 @@ final class LimitsPage {
             If they and the earlier states leave too little of the heap, fewer live keys stay in memory. Then the memory for ordinary responses shrinks by up to half, and clients wait longer.
             `metastore_message_memory_lent_bytes` shows that. If it is not enough, slow snapshots end before their own limit.
             The earlier state that a Raft snapshot or a hash is reading counts too, but these always finish.
+
+            ## When the memory for messages is full
+
+            - **A response** waits in a queue. It gets `etcdserver: too many requests` only if the queue has not moved for 7 s.
+            - While one connection reads more than an eighth of the memory, responses wait up to 16 times `connection-stall-timeout` longer.
+            - **A request above 16 KiB** gets that error if the memory is full, or if its client's requests take half of it.
+            - Each waiting request takes 64 KiB.
 
             ## Fixed by the protocol
 
