@@ -57,6 +57,13 @@ final class HelmRuns {
             return goesOnAt(when) && (status.isEmpty() || isUnfinished());
         }
 
+        /** Whether an object is in a namespace that it has touched, or in none. */
+        private boolean worksBeside(ObjectName object) {
+            return object.namespace().isEmpty()
+                    || deeds.stream()
+                            .anyMatch(deed -> deed.object.namespace().equals(object.namespace()));
+        }
+
         private void add(Deed deed) {
             deeds.add(deed);
             last = deed.last;
@@ -98,7 +105,10 @@ final class HelmRuns {
         } else if (written || (deed.verb == Deed.Verb.DELETED && annotations.has("helm.sh/hook"))) {
             // A hook names no release.
             List<Run> open =
-                    latest.values().stream().filter(one -> one.takesObjectsAt(deed.last)).toList();
+                    latest.values().stream()
+                            .filter(one -> one.takesObjectsAt(deed.last))
+                            .filter(one -> written || one.worksBeside(deed.object))
+                            .toList();
             run = open.size() == 1 ? open.get(0) : null;
         }
         if (run == null || !run.takesObjectsAt(deed.last)) {

@@ -286,6 +286,18 @@ final class ObjectActionsTest {
     }
 
     @Test
+    void a_hook_that_ends_in_another_namespace_is_no_part_of_a_command_of_helm() {
+        Stream.of("jobs/a/migrate", "jobs/b/migrate")
+                .forEach(key -> scene.create(key, "helm", "'annotations':{'helm.sh/hook':'x'},"));
+        var _ = record(1, "deployed", false);
+        scene.later();
+        long name = record(1, "uninstalling", false);
+        scene.delete("jobs/a/migrate", "jobs/b/migrate", RECORD + 1);
+
+        assertThat(scene.undo(name)).containsExactly("+ jobs/a/migrate", "+ " + RECORD + 1);
+    }
+
+    @Test
     void an_encrypted_object_is_a_question_of_each_action_in_its_seconds() {
         scene.store.put(Scene.PREFIX + "secrets/a/kept", Samples.encrypted("one"));
         scene.store.put(Scene.PREFIX + "secrets/a/card", Samples.encrypted("one"));
