@@ -5,6 +5,7 @@ import static io.metastore.kubernetes.Samples.object;
 import static io.metastore.kubernetes.Samples.ownedBy;
 import static io.metastore.kubernetes.Samples.withSpec;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.metastore.grpc.SoloServer;
@@ -243,6 +244,52 @@ final class ObjectsTest {
         assertThat(ok("undo deploy web -n shop --dry-run")).contains(WEB);
         ok("undo deploymnet/web");
         assertThat(script.err()).contains("names no kind");
+    }
+
+    private static String withMetadata(String uid, String fields) {
+        return "{'apiVersion':'v1','metadata':{'uid':'%s',%s}}".formatted(uid, fields);
+    }
+
+    /** The keys of a plan, each after its sign. */
+    private List<String> plan(String flags) {
+        return ok("undo --dry-run " + flags).replace("/registry/", "").lines().toList();
+    }
+
+    @Test
+    void flags_choose_by_label_manager_kind_object_and_namespace() {
+        String written = "'labels':{'app':'%s'},'managedFields':[{'manager':'%s'}]";
+        put("configmaps/shop/a", withMetadata("a", written.formatted("shop", "ann")));
+        put("configmaps/blog/b", withMetadata("b", written.formatted("shop", "bob")));
+        put("roles/shop/c", withMetadata("c", written.formatted("wiki", "bob")));
+        put("roles/wiki/d", withMetadata("d", written.formatted("wiki", "ann")));
+
+        assertThat(plan("--before 7 -l app=shop"))
+                .containsExactly("- configmaps/blog/b", "- configmaps/shop/a");
+        assertThat(plan("--before 7 --manager ann"))
+                .containsExactly("- configmaps/shop/a", "- roles/wiki/d");
+        assertThat(plan("--before 7 --manager ann --until 9"))
+                .containsExactly("- configmaps/shop/a");
+        assertThat(plan("--before 7 roles -n shop -n wiki"))
+                .containsExactly("- roles/shop/c", "- roles/wiki/d");
+        assertThat(plan("--before 7 cm/a role/c role/d -n shop"))
+                .containsExactly("- configmaps/shop/a", "- roles/shop/c");
+        assertThat(ok("history --manager bob")).contains("bob").doesNotContain("ann");
+    }
+
+    @Test
+    void a_name_means_the_same_object_when_flags_choose_among_its_changes() {
+        Stream.of("deployments/default/web", "deployments/shop/node")
+                .forEach(key -> put(key, object(key)));
+        delete("deployments/default/web", "deployments/shop/node", WEB);
+
+        assertSoftly(
+                softly -> {
+                    softly.assertThat(plan("deploy/web --before 9 --until 11"))
+                            .containsExactly("+ deployments/default/web");
+                    softly.assertThat(plan("deploy/web -A --before 9 --until 11")).hasSize(2);
+                    softly.assertThat(plan("deploy node -n shop --before 9 --until 11"))
+                            .containsExactly("+ deployments/shop/node");
+                });
     }
 
     @Test

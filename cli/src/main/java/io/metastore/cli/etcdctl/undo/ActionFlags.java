@@ -102,7 +102,18 @@ public final class ActionFlags {
                         change -> change.key().startsWith(prefix),
                         given.text("manager"),
                         given.isOn("housekeeping"));
-        List<ObjectName> objects = words.stream().map(names::require).toList();
+        boolean kindStandsApart =
+                !namespaces.isEmpty()
+                        && words.size() == 2
+                        && words.stream().noneMatch(word -> word.contains("/"));
+        List<ObjectName> objects =
+                (kindStandsApart ? Stream.of(String.join("/", words)) : words.stream())
+                        .map(names::require)
+                        .toList();
+        List<String> places =
+                namespaces.isEmpty() && !objects.isEmpty() && !given.isOn("all-namespaces")
+                        ? List.of("default")
+                        : namespaces;
         if (!objects.isEmpty() || !namespaces.isEmpty()) {
             filter =
                     filter.and(
@@ -110,10 +121,7 @@ public final class ActionFlags {
                                     ObjectName.ofKey(apiPrefix, change.key())
                                             .filter(
                                                     object ->
-                                                            isIn(
-                                                                            object,
-                                                                            namespaces,
-                                                                            !objects.isEmpty())
+                                                            isIn(object, places, !objects.isEmpty())
                                                                     && isAmong(object, objects))
                                             .isPresent());
         }
