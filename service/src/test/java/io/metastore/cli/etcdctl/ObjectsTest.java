@@ -23,6 +23,7 @@ final class ObjectsTest {
     private static final String WEB = "deployments/shop/web";
     private static final String SET = "replicasets/shop/set";
     private static final String POD = "pods/shop/pod";
+    private static final String RECORD = "secrets/shop/sh.helm.release.v1.shop.v1";
 
     private SoloServer server;
     private EtcdctlRun script;
@@ -290,6 +291,48 @@ final class ObjectsTest {
                     softly.assertThat(plan("deploy node -n shop --before 9 --until 11"))
                             .containsExactly("+ deployments/shop/node");
                 });
+    }
+
+    /** Helm's command has the revisions 10 to 12, and somebody else's has 13. */
+    private void uninstallAndRevoke() {
+        put(RECORD, withMetadata("record", "'labels':{'status':'deployed'}"));
+        put(
+                "configmaps/shop/settings",
+                withMetadata(
+                        "settings",
+                        "'annotations':{'meta.helm.sh/release-name':'shop','meta.helm.sh/release-namespace':'shop'}"));
+        put(
+                "rolebindings/shop/admin",
+                withMetadata("admin", "'managedFields':[{'manager':'ann'}]"));
+        put(RECORD, withMetadata("record", "'labels':{'status':'uninstalling'}"));
+        delete("configmaps/shop/settings", RECORD, "rolebindings/shop/admin");
+    }
+
+    @Test
+    void only_deleted_also_counts_an_action_that_began_before_its_time() {
+        uninstallAndRevoke();
+
+        assertThat(refused("undo -A --before 11 --only-deleted -y"))
+                .contains("2 actions have deleted", "Helm uninstalled shop");
+    }
+
+    @Test
+    void only_deleted_brings_back_a_release_as_it_was_before_helm_marked_it() {
+        uninstallAndRevoke();
+
+        ok("undo -A --before 10 --until 12 --only-deleted -y");
+
+        assertThat(ok("get /registry/" + RECORD)).contains("deployed");
+    }
+
+    @Test
+    void a_moment_within_a_command_of_helm_leads_to_its_action() {
+        uninstallAndRevoke();
+
+        plan("-n shop --before 11 --only-deleted --until now");
+        assertThat(script.err()).contains("Helm was at work", "undo --action 10..12");
+        plan("-n shop --before 10 --only-deleted --until now");
+        assertThat(script.err()).doesNotContain("Helm was at work");
     }
 
     @Test

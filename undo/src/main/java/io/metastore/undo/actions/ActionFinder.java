@@ -86,6 +86,7 @@ final class ActionFinder {
      */
     Revisions ofWantedDeeds(long first, long last) {
         var revisions = new Revisions();
+        causes.helm.all.forEach(HelmRuns.Run::matchMarksOfRecords);
         Stream.concat(
                         causes.deeds.stream(),
                         causes.helm.all.stream().flatMap(run -> run.deeds.stream()))

@@ -7,8 +7,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +49,27 @@ final class HelmRuns {
             return (status.isEmpty() && awaited != null)
                     || status.startsWith("pending")
                     || status.equals("uninstalling");
+        }
+
+        /**
+         * Helm marks a record by a label before it deletes it. If only the deletion were taken
+         * back, the release could not be upgraded.
+         */
+        void matchMarksOfRecords() {
+            Set<ObjectName> deleted =
+                    deeds.stream()
+                            .filter(
+                                    deed ->
+                                            deed.matches
+                                                    && deed.verb == Deed.Verb.DELETED
+                                                    && isRecord(deed.object))
+                            .map(deed -> deed.object)
+                            .collect(Collectors.toSet());
+            deeds.forEach(
+                    deed ->
+                            deed.matches |=
+                                    deed.verb == Deed.Verb.CHANGED
+                                            && deleted.contains(deed.object));
         }
 
         private boolean goesOnAt(When when) {

@@ -12,7 +12,11 @@ public record VersionSpan(long after, long sinceSecond, long to) {
 
     /** Whether a change is known to be before the span. */
     public boolean beginsAfter(KeyChange change) {
-        return change.revision() <= after
-                || (change.second() != 0 && change.second() < sinceSecond);
+        return beginsAfter(change.revision(), change.second());
+    }
+
+    /** The same for a revision, whose second is 0 if it is not known. */
+    public boolean beginsAfter(long revision, long second) {
+        return revision <= after || (second != 0 && second < sinceSecond);
     }
 }

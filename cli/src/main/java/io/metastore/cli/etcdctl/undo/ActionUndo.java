@@ -182,19 +182,19 @@ final class ActionUndo {
         ActionSearch search = ActionFlags.search(versions, flags.prefix);
         boolean onlyDeleted = call.arguments().isOn("only-deleted");
         Filter filter = onlyDeleted ? flags.filter.and(Filter::deletes) : flags.filter;
-        if (onlyDeleted && !call.arguments().isGiven(Versions.UNTIL.name())) {
-            ActionsSince.requireOne(
-                    versions,
-                    search,
-                    search.since(filter, new VersionSpan(first - 1, 0, last), change -> {})
-                            .wanted());
-        }
         Choice choice =
                 search.between(
                         filter,
                         onlyDeleted ? flags.unjudged.and(Filter::deletes) : flags.unjudged,
                         first,
                         last);
+        if (onlyDeleted && !call.arguments().isGiven(Versions.UNTIL.name())) {
+            ActionsSince.requireOne(
+                    versions,
+                    search,
+                    search.since(filter, new VersionSpan(first - 1, 0, last), change -> {}).all(),
+                    choice.revisions());
+        }
         if (choice.revisions().isEmpty() && choice.doubts().isEmpty()) {
             throw new CommandFailure(
                     "nothing was changed, because no change in that time matches; the same flags for history list what does");

@@ -68,16 +68,22 @@ final class ActionsSince {
                                 })
                         .all();
         if (single) {
-            requireOne(
-                    versions,
-                    search,
-                    all.stream()
-                            .filter(
-                                    action ->
-                                            action.count().deleted() > 0
-                                                    && action.revisions().overlaps(deleting))
-                            .toList());
+            requireOne(versions, search, all, deleting);
         }
+        all.stream()
+                .filter(
+                        action ->
+                                action.manager().equals("helm")
+                                        && span.beginsAfter(action.name(), action.first().second()))
+                .filter(action -> byKey.values().stream().anyMatch(action.revisions()::overlaps))
+                .forEach(
+                        action ->
+                                versions.call()
+                                        .terminal()
+                                        .alert(
+                                                "Helm was at work at that moment, so the release may be left in a state that Helm cannot upgrade. To take back its whole command instead, run: "
+                                                        + ActionFlags.commandFor(
+                                                                versions, action, search)));
         Map<ByteString, String> headings = new HashMap<>();
         byKey.forEach(
                 (key, revisions) ->
@@ -93,8 +99,20 @@ final class ActionsSince {
                 : key -> "";
     }
 
-    /** Whoever takes back an accident must not bring back what was deleted on purpose since. */
-    static void requireOne(Versions versions, ActionSearch search, List<Action> deleting) {
+    /**
+     * Whoever takes back an accident must not bring back what was deleted on purpose since.
+     *
+     * @param all also those that began before the moment, whose rest may be taken back
+     */
+    static void requireOne(
+            Versions versions, ActionSearch search, List<Action> all, Revisions takenBack) {
+        List<Action> deleting =
+                all.stream()
+                        .filter(
+                                action ->
+                                        action.count().deleted() > 0
+                                                && action.revisions().overlaps(takenBack))
+                        .toList();
         if (deleting.size() > 1) {
             String commands =
                     Lists.reverse(deleting).stream()
