@@ -5,6 +5,7 @@ import contextlib
 import ctypes
 import dataclasses
 import fcntl
+import hashlib
 import json
 import os
 import re
@@ -23,7 +24,11 @@ BUILD = "build"
 LANES = 2
 """How many tiers run at once if their first line ends with "# shares". All others have the machine for themselves."""
 
+SOURCES = r"(^|/)pom\.xml$|^\.mvn/|./src/(main|test|fixtures)/|^src/test/(java|resources)/|^deploy/prometheus/"
+"""What the build compiles or packs. Scripts and pages are read where they are."""
+
 LOGS = Path("target/ci")
+BUILT = LOGS / "built.json"
 USUAL_MINUTES = 10
 CLEANING_SECONDS = 30
 PR_SET_PDEATHSIG = 1
@@ -51,6 +56,34 @@ def read_tiers(script: Path) -> list[Tier]:
     if unread := set(defined) - {name for _, name, _, _ in found}:
         sys.exit(f"{script}: write a comment and then \"tier_NAME() {{\" for {', '.join(sorted(unread))}")
     return [Tier(name, description, bool(shares), 60 * int(minutes or USUAL_MINUTES)) for description, name, shares, minutes in found]
+
+
+def git(*arguments: str) -> str:
+    result = subprocess.run(["git", *arguments], stdout=subprocess.PIPE, text=True, errors="surrogateescape", check=False)
+    if result.returncode:
+        sys.exit(f"git {arguments[0]} has failed; the gates need a clone of the repository")
+    return result.stdout
+
+
+def some(paths: list[str]) -> str:
+    return ", ".join(paths[:3]) + (f" and {len(paths) - 3} more" if len(paths) > 3 else "")
+
+
+def read_sources() -> dict[str, str]:
+    """The time counts beside the content: a file that was changed back may have been compiled in between."""
+    paths = git("ls-files", "-z", "--cached", "--others", "--exclude-standard").split("\0")
+    files = [Path(path) for path in paths if re.search(SOURCES, path)]
+    return {str(file): f"{file.stat().st_mtime_ns} {hashlib.sha256(file.read_bytes()).hexdigest()}" for file in files if file.is_file()}
+
+
+def require_built(script: Path, sources: dict[str, str]) -> None:
+    advice = f'leave out --built, or first run "{script} {BUILD}"'
+    try:
+        built = dict(json.loads(BUILT.read_text()))
+    except (OSError, ValueError, TypeError):
+        sys.exit(f"the tier {BUILD} has not passed in this checkout; {advice}")
+    if changed := sorted(path for path in built.keys() | sources.keys() if built.get(path) != sources.get(path)):
+        sys.exit(f"the classes are stale, because the build has not seen the changes of {some(changed)}; {advice}")
 
 
 class History:
@@ -217,7 +250,7 @@ def parse(script: Path, tiers: list[Tier], arguments: list[str]) -> argparse.Nam
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("tiers", nargs="*", metavar="TIER", help="all by default")
     parser.add_argument("--list", action="store_true", help="print the tiers")
-    parser.add_argument("--built", action="store_true", help=f"leave out the tier {BUILD}, because the sources have not changed since it ran")
+    parser.add_argument("--built", action="store_true", help=f"leave out the tier {BUILD}; refused if the sources have changed since it ran")
     parser.add_argument("--for", dest="seconds", type=seconds, metavar="DURATION",
                         help="run the tiers that have not run on this machine for the longest time, for about as long, such as 30m")
     options = parser.parse_intermixed_args(arguments)
@@ -245,8 +278,13 @@ def main(script: Path, arguments: list[str]) -> bool:
     named = [tier for tier in tiers if tier.name in options.tiers] or tiers
     early = [tier for tier in named if tiers.index(tier) < tiers.index(build)]
     late = [tier for tier in named if tiers.index(tier) > tiers.index(build)]
+    # Before any tier, because the build takes over what an earlier one has compiled.
+    sources = read_sources()
     if (late and not options.built) or BUILD in options.tiers:
         early.append(build)
+        BUILT.unlink(missing_ok=True)
+    elif late:
+        require_built(script, sources)
 
     run, wanted = Run(script), early + ([] if options.seconds else late)
     signal.signal(signal.SIGTERM, signal.default_int_handler)
@@ -256,6 +294,8 @@ def main(script: Path, arguments: list[str]) -> bool:
             run.start(tier, tier.shares and len(named) > 1)
         run.finish()
         if build not in early or run.results[BUILD].passed:
+            if build in early:
+                BUILT.write_text(json.dumps(sources))
             chosen = longest_waiting(late, run.history.read(), lambda: options.seconds - run.elapsed()) if options.seconds else late
             for tier in chosen:
                 run.start(tier, tier.shares and len(late) > 1)

@@ -11,6 +11,7 @@ import unittest
 from pathlib import Path
 
 RUNNER = Path(__file__).resolve().parents[3] / ".ci/runner.py"
+SOURCE = "store/src/main/java/Store.java"
 
 
 class RunnerTest(unittest.TestCase):
@@ -18,6 +19,25 @@ class RunnerTest(unittest.TestCase):
         directory = tempfile.TemporaryDirectory()
         self.addCleanup(directory.cleanup)
         self.home, self.minutes = Path(directory.name), "5"
+        self.git("init")
+        self.commit(SOURCE)
+
+    def git(self, *arguments: str) -> str:
+        # A hook's variables would lead to the real repository.
+        own = {"PATH": os.environ["PATH"], "GIT_CONFIG_NOSYSTEM": "1"}
+        return subprocess.run(["git", "-c", "user.name=Test", "-c", "user.email=test@example.com", *arguments],
+                              cwd=self.home, env=own, check=True, capture_output=True, text=True).stdout.strip()
+
+    def change(self, path: str) -> None:
+        (self.home / path).parent.mkdir(parents=True, exist_ok=True)
+        with (self.home / path).open("a") as file:
+            file.write("more\n")
+
+    def commit(self, *paths: str) -> None:
+        for path in paths:
+            self.change(path)
+        self.git("add", *paths)
+        self.git("commit", "-m", "Change")
 
     def write(self, shared: tuple[str, ...] = (), **tiers: str) -> None:
         functions = "".join(f"# About {name}.\ntier_{name}() {{{' # shares' * (name in shared)}\necho {name} >>ran\n{body}\n}}\n"
@@ -54,6 +74,47 @@ class RunnerTest(unittest.TestCase):
         self.assertEqual(self.gate("cheap"), ["cheap"])
         self.assertEqual(self.gate("two"), ["build", "two"])
         self.assertEqual(self.gate("two", "--built", "one"), ["one", "two"])
+
+    def assert_stale(self, message: str) -> None:
+        self.assertEqual(self.gate("--built", "one", status=1), [])
+        self.assertIn(f'{message}; leave out --built, or first run "gate build"', self.output)
+
+    def test_built_refuses_sources_that_are_new_changed_touched_or_gone(self) -> None:
+        self.write(build="", one="")
+        for path in (SOURCE, "pom.xml", "store/src/test/java/NewTest.java", "src/test/java/NewIT.java"):
+            self.gate("build")
+            self.change(path)
+            self.assert_stale(f"the changes of {path}")
+        source = self.home / SOURCE
+        self.gate("build")
+        before = source.stat()
+        source.write_text(source.read_text().upper())
+        os.utime(source, ns=(before.st_atime_ns, before.st_mtime_ns))
+        self.assert_stale(SOURCE)
+        for change in (source.touch, source.unlink):
+            self.gate("build")
+            change()
+            self.assert_stale(SOURCE)
+
+    def test_built_takes_changed_scripts_and_pages(self) -> None:
+        self.write(build="", one="")
+        self.gate("build")
+        self.commit("README.md", "src/test/checks/soak.sh", ".ci/long")
+        self.assertEqual(self.gate("--built", "one"), ["one"])
+
+    def test_built_needs_a_build_that_has_passed(self) -> None:
+        self.write(cheap="", build="[ ! -e broken ]", one="")
+        self.assert_stale("has not passed in this checkout")
+        self.assertEqual(self.gate("--built", "cheap"), ["cheap"])
+        self.gate("build")
+        self.change("broken")
+        self.gate("build", status=1)
+        self.assert_stale("has not passed in this checkout")
+
+    def test_built_refuses_what_has_changed_during_the_build(self) -> None:
+        self.write(build=f"echo late >>{SOURCE}", one="")
+        self.gate("build")
+        self.assert_stale(SOURCE)
 
     def test_mistakes_run_nothing(self) -> None:
         self.write(cheap="", build="", one="")
@@ -101,6 +162,7 @@ class RunnerTest(unittest.TestCase):
 
     def test_a_tier_that_fails_does_not_keep_others_waiting(self) -> None:
         self.write(build="", bad="false", good="")
+        self.gate("build")
         self.assertEqual(self.gate("--for", "1m", "--built", status=1), ["bad"])
         self.assertEqual(self.gate("--for", "1m", "--built"), ["good"])
 
