@@ -9,8 +9,9 @@ run_tiers() {
   need python3 "it runs the tiers"
   [[ -v CI_TIER ]] || exec python3 .ci/runner.py ".ci/${0##*/}" "$@"
   tier=$CI_TIER
-  unset CI_TIER
-  "tier_$tier"
+  local form=${CI_FORM:-tier}
+  unset CI_TIER CI_FORM
+  "${form}_$tier"
 }
 
 need() {

@@ -1,4 +1,6 @@
-"""Runs the tiers of .ci/run or .ci/long. Each is a shell function tier_NAME, and the comment above it describes it."""
+"""Runs the tiers of .ci/run or .ci/long. Each is a shell function tier_NAME, and the comment above it describes it.
+
+--release takes those whose first line ends with ", release", and calls release_NAME in place of tier_NAME if there is one."""
 
 import argparse
 import contextlib
@@ -27,6 +29,9 @@ LANES = 2
 SOURCES = r"(^|/)pom\.xml$|^\.mvn/|./src/(main|test|fixtures)/|^src/test/(java|resources)/|^deploy/prometheus/"
 """What the build compiles or packs. Scripts and pages are read where they are."""
 
+NO_PRODUCT = r"(^|/)src/(test|fixtures|jmh)/|^(docs|\.ci|\.github)/|\.md$"
+"""What may change while the tiers that have passed for a release still count."""
+
 LOGS = Path("target/ci")
 BUILT = LOGS / "built.json"
 USUAL_MINUTES = 10
@@ -41,6 +46,9 @@ class Tier:
     description: str
     shares: bool
     expected_seconds: float
+    in_release: bool
+    form: str = "tier"
+    """How the name of its function begins."""
 
 
 @dataclasses.dataclass(frozen=True)
@@ -51,11 +59,21 @@ class Result:
 
 
 def read_tiers(script: Path) -> list[Tier]:
-    found = re.findall(r"(?m)^# (.*)\ntier_([\w-]+)\(\) \{(?: # (shares)| # (\d+) minutes)?$", script.read_text())
+    found = re.findall(r"(?m)^# (.*)\ntier_([\w-]+)\(\) \{(?: # (shares)| # (\d+) minutes(, release)?)?$", script.read_text())
     defined = re.findall(r"(?m)^tier_([\w-]+)", script.read_text())
-    if unread := set(defined) - {name for _, name, _, _ in found}:
+    if unread := set(defined) - {name for _, name, *_ in found}:
         sys.exit(f"{script}: write a comment and then \"tier_NAME() {{\" for {', '.join(sorted(unread))}")
-    return [Tier(name, description, bool(shares), 60 * int(minutes or USUAL_MINUTES)) for description, name, shares, minutes in found]
+    return [Tier(name, description, bool(shares), 60 * int(minutes or USUAL_MINUTES), bool(release))
+            for description, name, shares, minutes, release in found]
+
+
+def release_tiers(script: Path, tiers: list[Tier]) -> list[Tier]:
+    short = {name: description for description, name in re.findall(r"(?m)^# (.*)\nrelease_([\w-]+)\(\) \{$", script.read_text())}
+    chosen = [dataclasses.replace(tier, description=short[tier.name], form="release") if tier.name in short else tier
+              for tier in tiers if tier.in_release or tier.name == BUILD]
+    if unused := set(re.findall(r"(?m)^release_([\w-]+)", script.read_text())) - {tier.name for tier in chosen if tier.name in short}:
+        sys.exit(f'{script}: the short form of {some(sorted(unused))} needs a comment, and a tier whose first line ends with ", release"')
+    return chosen
 
 
 def git(*arguments: str) -> str:
@@ -89,9 +107,11 @@ def require_built(script: Path, sources: dict[str, str]) -> None:
 class History:
     """When each tier last ran on this machine, and how long that took. It outlasts a checkout."""
 
-    def __init__(self, script: Path) -> None:
+    option = "--for"
+
+    def __init__(self, name: str) -> None:
         cache = Path(os.environ.get("METASTORE_TOOLS") or Path.home() / ".cache/metastore")
-        self.file = cache / f"ci-{script.name}.json"
+        self.file = cache / f"ci-{name}.json"
 
     def read(self) -> dict[str, tuple[float, float]]:
         try:
@@ -102,14 +122,66 @@ class History:
             print(f"{self.file} cannot be read, so all tiers count as never run: {error}", file=sys.stderr)
             return {}
 
-    def add(self, name: str, seconds: float) -> None:
+    def add(self, tier: Tier, result: Result) -> None:
+        # A failure may have come early.
+        took = result.seconds if result.passed else max(result.seconds, tier.expected_seconds)
+        self.write(tier, self.read() | {tier.name: (time.time(), took)})
+
+    def write(self, tier: Tier, entries: dict[str, tuple[float, float]]) -> None:
         unfinished = self.file.with_suffix(f".{os.getpid()}")
         try:
             self.file.parent.mkdir(parents=True, exist_ok=True)
-            unfinished.write_text(json.dumps(self.read() | {name: (time.time(), seconds)}))
+            unfinished.write_text(json.dumps(entries))
             unfinished.replace(self.file)
         except OSError as error:
-            print(f"--for will not know that {name} has run: {error}", file=sys.stderr)
+            print(f"{self.option} will not know that {tier.name} has run: {error}", file=sys.stderr)
+
+
+def committed_product() -> str:
+    entries = [entry for entry in git("ls-tree", "-rz", "HEAD").split("\0") if not re.search(NO_PRODUCT, entry.partition("\t")[2])]
+    return hashlib.sha256(os.fsencode("\0".join(entries))).hexdigest()[:16]
+
+
+def uncommitted() -> list[str]:
+    """Without new files in the root, such as the log of this run."""
+    entries = git("--no-optional-locks", "status", "--porcelain", "-z", "--no-renames", "--untracked-files=all").split("\0")
+    return [entry[3:] for entry in entries if entry and not re.fullmatch(r"\?\? [^/]*", entry)]
+
+
+def uncommitted_product() -> list[str]:
+    return [path for path in uncommitted() if not re.search(NO_PRODUCT, path)]
+
+
+class Release(History):
+    """The tiers that have passed on the product's code. --for learns nothing from them, or a short form would put off the long one."""
+
+    option = "--release"
+
+    def __init__(self, script: Path) -> None:
+        if changed := uncommitted_product():
+            sys.exit(f"--release checks a commit, and some tiers clone it; commit or remove the changes of {some(changed)}")
+        self.product, self.has_changed = committed_product(), False
+        self.commit = git("rev-parse", "HEAD").strip() + (f" with uncommitted {some(rest)}" if (rest := uncommitted()) else "")
+        super().__init__(f"{script.name}-release-{self.product}")
+        self.passed = self.read()
+
+    def add(self, tier: Tier, result: Result) -> None:
+        self.has_changed |= bool(uncommitted_product()) or committed_product() != self.product
+        if self.has_changed:
+            return
+        self.passed.pop(tier.name, None)
+        if result.passed:
+            self.passed[tier.name] = (time.time(), result.seconds)
+        self.write(tier, self.passed)
+
+    def report(self, tiers: list[Tier]) -> None:
+        if self.has_changed:
+            print(f"the product's code has changed since commit {self.commit}, so the last tier does not count; run --release again")
+        elif missing := [tier.name for tier in tiers if tier.name not in self.passed]:
+            print(f"the release check is incomplete on commit {self.commit}; --release goes on with: {' '.join(missing)}")
+        else:
+            minutes = sum(self.passed[tier.name][1] for tier in tiers) / 60
+            print(f"the release check has passed on commit {self.commit}; its {len(tiers)} tiers took {minutes:.0f} minutes")
 
 
 def longest_waiting(tiers: list[Tier], ran: dict[str, tuple[float, float]], left: Callable[[], float]) -> Iterator[Tier]:
@@ -136,7 +208,7 @@ def supervise(script: Path, tier: Tier, passed: list[str]) -> int:
     # Also if the runner is killed.
     ctypes.CDLL(None).prctl(PR_SET_PDEATHSIG, signal.SIGTERM, 0, 0, 0)
     ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
-    variables = {"CI_TIER": tier.name, "CI_PASSED": " ".join(passed)}
+    variables = {"CI_TIER": tier.name, "CI_FORM": tier.form, "CI_PASSED": " ".join(passed)}
     shell = subprocess.Popen(["bash", script], env=os.environ | variables, stdin=subprocess.DEVNULL)
     while (ended := os.wait())[0] != shell.pid:
         pass
@@ -165,8 +237,8 @@ def children() -> list[int]:
 class Run:
     """The tiers that are under way, and the results of those that have ended."""
 
-    def __init__(self, script: Path) -> None:
-        self.script, self.history, self.began = script, History(script), time.monotonic()
+    def __init__(self, script: Path, history: History) -> None:
+        self.script, self.history, self.began = script, history, time.monotonic()
         self.running: dict[int, tuple[Tier, float, Path | None]] = {}
         self.results: dict[str, Result] = {}
         self.interrupted = False
@@ -208,8 +280,7 @@ class Run:
         print(f"== {tier.name} {'passed' if result.passed else 'FAILED'} in {result.seconds:.0f} s, "
               f"with {result.cpu_seconds:.0f} s of CPU time", flush=True)
         if not self.interrupted:
-            # A failure may have come early.
-            self.history.add(tier.name, result.seconds if result.passed else max(result.seconds, tier.expected_seconds))
+            self.history.add(tier, result)
 
     def interrupt(self) -> None:
         self.interrupted = True
@@ -230,7 +301,8 @@ class Run:
         if missing:
             print(f"not run: {' '.join(missing)}")
         if failed:
-            print(f"to repeat what has failed: {self.script} {' '.join(failed + missing)}")
+            again = ["--release"] if isinstance(self.history, Release) else []
+            print(f"to repeat what has failed: {self.script} {' '.join(again + failed + missing)}")
         return not failed and not missing
 
 
@@ -251,13 +323,20 @@ def parse(script: Path, tiers: list[Tier], arguments: list[str]) -> argparse.Nam
     parser.add_argument("tiers", nargs="*", metavar="TIER", help="all by default")
     parser.add_argument("--list", action="store_true", help="print the tiers")
     parser.add_argument("--built", action="store_true", help=f"leave out the tier {BUILD}; refused if the sources have changed since it ran")
-    parser.add_argument("--for", dest="seconds", type=seconds, metavar="DURATION",
+    choice = parser.add_mutually_exclusive_group()
+    choice.add_argument("--release", action="store_true",
+                        help="run the tiers that a release needs, some in a short form, unless they have passed on the same product code")
+    choice.add_argument("--for", dest="seconds", type=seconds, metavar="DURATION",
                         help="run the tiers that have not run on this machine for the longest time, for about as long, such as 30m")
     options = parser.parse_intermixed_args(arguments)
     if unknown := set(options.tiers) - {tier.name for tier in tiers}:
         parser.error(f"there is no tier {', '.join(sorted(unknown))} here; see .ci/run --list and .ci/long --list")
     if options.seconds and tiers[0].name != BUILD:
         parser.error("a change must pass all of these tiers; --for spreads out those of .ci/long")
+    if options.release and not any(tier.in_release for tier in tiers):
+        parser.error("a release must pass all of these tiers; --release chooses among those of .ci/long")
+    if options.release and (others := set(options.tiers) - {tier.name for tier in release_tiers(script, tiers)}):
+        parser.error(f"--release has no tier {', '.join(sorted(others))}; see --release --list")
     if not re.fullmatch(r"\d+(\.\d+)?", os.environ["CI_MINUTES_MAX"]):
         parser.error("CI_MINUTES_MAX must be a number of minutes, such as 40")
     return options
@@ -266,6 +345,8 @@ def parse(script: Path, tiers: list[Tier], arguments: list[str]) -> argparse.Nam
 def main(script: Path, arguments: list[str]) -> bool:
     tiers = read_tiers(script)
     options = parse(script, tiers, arguments)
+    if options.release:
+        tiers = release_tiers(script, tiers)
     if options.list:
         print(listing(tiers))
         return True
@@ -278,6 +359,12 @@ def main(script: Path, arguments: list[str]) -> bool:
     named = [tier for tier in tiers if tier.name in options.tiers] or tiers
     early = [tier for tier in named if tiers.index(tier) < tiers.index(build)]
     late = [tier for tier in named if tiers.index(tier) > tiers.index(build)]
+    release = Release(script) if options.release else None
+    if release:
+        print(f"the release check of commit {release.commit}")
+        if not options.tiers and (done := [tier.name for tier in late if tier.name in release.passed]):
+            print(f"passed earlier on the same product code: {' '.join(done)}")
+            late = [tier for tier in late if tier.name not in done]
     # Before any tier, because the build takes over what an earlier one has compiled.
     sources = read_sources()
     if (late and not options.built) or BUILD in options.tiers:
@@ -286,7 +373,7 @@ def main(script: Path, arguments: list[str]) -> bool:
     elif late:
         require_built(script, sources)
 
-    run, wanted = Run(script), early + ([] if options.seconds else late)
+    run, wanted = Run(script, release or History(script.name)), early + ([] if options.seconds else late)
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     signal.signal(signal.SIGPIPE, signal.SIG_DFL)
     try:
@@ -298,14 +385,17 @@ def main(script: Path, arguments: list[str]) -> bool:
                 BUILT.write_text(json.dumps(sources))
             chosen = longest_waiting(late, run.history.read(), lambda: options.seconds - run.elapsed()) if options.seconds else late
             for tier in chosen:
+                if release and release.has_changed:
+                    break
                 run.start(tier, tier.shares and len(late) > 1)
             run.finish()
     except KeyboardInterrupt:
         run.interrupt()
-        run.report(wanted)
-        return False
-    passed = run.report(wanted)
-    if options.seconds and (waiting := [tier.name for tier in late if tier.name not in run.results]):
+    passed = run.report(wanted) and not run.interrupted
+    if release:
+        release.report([tier for tier in tiers if tier.in_release])
+        return passed and not release.has_changed
+    if options.seconds and not run.interrupted and (waiting := [tier.name for tier in late if tier.name not in run.results]):
         print(f"left for another time: {' '.join(waiting)}")
     return passed
 

@@ -22,6 +22,7 @@ END_TO_END = "src/test"
 UNITS = "the unit tests"
 SELECTING = {"end_to_end": END_TO_END, "operator_tests": "operator", "unit_tests": UNITS}
 NO_TAG = "none()"
+SHORT_FORM = r"(?ms)^release_[\w-]+\(\) \{$.*?^}$"
 
 JAVA_TEST = r"@(?:[\w.]+\.)?(?:Test|ParameterizedTest|RepeatedTest|TestFactory|TestTemplate|ArchTest)\b"
 JAVA_TAG = r'@(?:[\w.]+\.)?(?:Arch)?Tag\((?:value = )?"?([\w.-]+)'
@@ -219,9 +220,18 @@ def other_orphans(tree: Tree, by_hand: list[str]) -> Iterator[str]:
             yield f"{path}: it can skip a test"
 
 
+def missing_classes(tree: Tree) -> Iterator[str]:
+    """A short form may name classes, and Maven passes over one that is gone."""
+    classes = {Path(path).stem for path in tree if path.endswith(".java")}
+    for names in re.findall(r"-Dit\.test=([\w,]+)", "\n".join(gate_lines(tree))):
+        yield from (f".ci: there is no class {name}" for name in names.split(",") if name not in classes)
+
+
 def orphans(tree: Tree) -> list[str]:
     by_hand = code(tree[BY_HAND]).split()
-    problems = [*java_orphans(tree), *other_orphans(tree, by_hand)]
+    # The short forms of --release run only a part of what they select, and not every week.
+    whole = tree | {gate: re.sub(SHORT_FORM, "", tree[gate]) for gate in GATES}
+    problems = [*java_orphans(whole), *other_orphans(whole, by_hand), *missing_classes(tree)]
     return ([f"{BY_HAND}: there is no {path}" for path in by_hand if path not in tree]
             + [problem for problem in problems if problem.partition(":")[0] not in by_hand])
 

@@ -10,7 +10,10 @@ import time
 import unittest
 from pathlib import Path
 
-RUNNER = Path(__file__).resolve().parents[3] / ".ci/runner.py"
+import orphans
+
+ROOT = Path(__file__).resolve().parents[3]
+RUNNER = ROOT / ".ci/runner.py"
 SOURCE = "store/src/main/java/Store.java"
 
 
@@ -20,6 +23,7 @@ class RunnerTest(unittest.TestCase):
         self.addCleanup(directory.cleanup)
         self.home, self.minutes = Path(directory.name), "5"
         self.git("init")
+        (self.home / ".gitignore").write_text("target/\n")
         self.commit(SOURCE)
 
     def git(self, *arguments: str) -> str:
@@ -43,6 +47,19 @@ class RunnerTest(unittest.TestCase):
         functions = "".join(f"# About {name}.\ntier_{name}() {{{' # shares' * (name in shared)}\necho {name} >>ran\n{body}\n}}\n"
                             for name, body in tiers.items())
         (self.home / "gate").write_text(f'#!/bin/bash\n# A gate.\nset -e\n{functions}"tier_$CI_TIER"\n')
+
+    def write_release(self, one: str = "", two: str = "") -> None:
+        """A gate that ends like the real ones. A release has the tier one, and the short form of two."""
+        for name in (".ci/common.sh", "src/test/tools/retry.sh"):
+            (self.home / name).parent.mkdir(parents=True, exist_ok=True)
+            (self.home / name).write_text((ROOT / name).read_text())
+        functions = (("tier_build", "", ""), ("tier_one", " # 1 minutes, release", one), ("tier_weekly", " # 1 minutes", ""),
+                     ("tier_two", " # 1 minutes, release", ""), ("release_two", "", two))
+        text = "".join(f"# About {name}.\n{name}() {{{mark}\necho {name.removeprefix('tier_')} >>ran\n{body}\n}}\n"
+                       for name, mark, body in functions)
+        (self.home / "gate").write_text(f"#!/bin/bash\n# A gate.\nset -e\nsource .ci/common.sh\n{text}run_tiers\n")
+        self.git("add", ".ci", "src")
+        self.git("commit", "--allow-empty", "-m", "Add the gate's functions")
 
     def start(self, *arguments: str) -> subprocess.Popen[str]:
         (self.home / "ran").write_text("")
@@ -188,6 +205,89 @@ class RunnerTest(unittest.TestCase):
         process.kill()
         # Its output ends only with the last process that has it.
         self.assertNotIn("passed", process.communicate(timeout=120)[0])
+
+    def test_only_a_release_takes_short_forms_and_it_puts_off_no_long_one(self) -> None:
+        self.write_release()
+        self.assertEqual(self.gate("--release"), ["build", "one", "release_two"])
+        self.assertIn(f"has passed on commit {self.git('rev-parse', 'HEAD')}; its 2 tiers took", self.output)
+        self.assertFalse((self.home / "ci-gate.json").exists())
+        self.assertEqual(self.gate(), ["build", "one", "weekly", "two"])
+
+    def test_a_release_resumes_until_the_product_changes(self) -> None:
+        self.write_release(one="[ -e mended ]")
+        self.gate("--release", status=1)
+        self.assertIn("gate --release one\n", self.output)
+        self.assertIn("--release goes on with: one\n", self.output)
+        self.change("mended")
+        self.commit("README.md", "docs/using/console.png", "store/src/test/java/StoreTest.java", "src/test/checks/soak.sh")
+        self.assertEqual(self.gate("--release"), ["build", "one"])
+        self.assertEqual(self.gate("--release"), [])
+        self.assertIn(f"has passed on commit {self.git('rev-parse', 'HEAD')};", self.output)
+        for path in (SOURCE, "pom.xml", "metastore", "deploy/helm/values.yaml"):
+            self.commit(path)
+            self.assertEqual(self.gate("--release"), ["build", "one", "release_two"])
+
+    def test_a_release_resumes_after_it_was_interrupted(self) -> None:
+        self.write_release(two="[ -e begun ] || { touch begun; sleep 600; }")
+        process = self.start("--release")
+        while process.poll() is None and not (self.home / "begun").exists():
+            time.sleep(0.01)
+        process.terminate()
+        self.assertIn("--release goes on with: two\n", process.communicate(timeout=120)[0])
+        self.assertEqual(self.gate("--release", "--built"), ["release_two"])
+
+    def test_a_named_tier_of_a_release_runs_again_and_can_lose_its_pass(self) -> None:
+        self.write_release(one="[ ! -e broken ]")
+        self.gate("--release", "one")
+        self.assertIn("is incomplete", self.output)
+        self.gate("--release")
+        self.change("broken")
+        self.assertEqual(self.gate("--release", "one", status=1), ["build", "one"])
+        self.assertEqual(self.gate("--release", status=1), ["build", "one"])
+
+    def test_a_release_refuses_uncommitted_code_and_names_other_changes(self) -> None:
+        self.write_release()
+        for path in (SOURCE, "store/src/main/java/New.java"):
+            self.change(path)
+            self.assertEqual(self.gate("--release", status=1), [])
+            self.assertIn(f"commit or remove the changes of {path}", self.output)
+            self.commit(path)
+        self.change("docs/new.md")
+        self.gate("--release")
+        self.assertIn(" with uncommitted docs/new.md;", self.output)
+
+    def test_a_release_ends_when_the_product_changes_below_it(self) -> None:
+        self.write_release(one=f"[ -e once ] || echo late | tee once >>{SOURCE}")
+        self.assertEqual(self.gate("--release", status=1), ["build", "one"])
+        self.assertIn("the last tier does not count", self.output)
+        self.git("checkout", SOURCE)
+        self.assertEqual(self.gate("--release"), ["build", "one", "release_two"])
+
+    def test_mistakes_with_a_release_run_nothing(self) -> None:
+        self.write(build="", one="")
+        self.assertEqual(self.gate("--release", status=2), [])
+        self.write_release()
+        for arguments, message in ((["weekly"], "--release has no tier weekly"), (["--for", "1h"], "not allowed with")):
+            self.assertEqual(self.gate("--release", *arguments, status=2), [])
+            self.assertIn(message, self.output)
+        with (self.home / "gate").open("a") as gate:
+            gate.write("# Unused.\nrelease_weekly() {\nfalse\n}\n")
+        self.assertEqual(self.gate("--release", status=1), [])
+        self.assertIn("the short form of weekly needs", self.output)
+
+
+class ShortFormsTest(unittest.TestCase):
+    def test_those_of_the_real_gate_can_be_read(self) -> None:
+        self.assertIn("\nfull-upgrade ", subprocess.check_output([ROOT / ".ci/long", "--release", "--list"], text=True))
+
+    def test_they_hide_no_orphan_and_name_no_class_that_is_gone(self) -> None:
+        tree = orphans.read_tree()
+        tree["src/test/checks/planted.sh"] = "exit 1"
+        tree[".ci/long"] += "release_planted() {\n  src/test/checks/planted.sh\n  end_to_end long -Dit.test=GrowthIT,GoneIT\n}\n"
+        found = orphans.orphans(tree)
+        self.assertIn(".ci: there is no class GoneIT", found)
+        self.assertIn("planted.sh: no gate runs this script", "\n".join(found))
+        self.assertNotIn("GrowthIT", "\n".join(found))
 
 
 if __name__ == "__main__":
