@@ -29,3 +29,22 @@ jobs:
           name: metastore-${{ github.ref_name }}-${{ runner.arch }}
           path: target/release
           if-no-files-found: error
+  # Only this job may write, and it builds nothing.
+  publish:
+    needs: build
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@v6
+        with:
+          pattern: metastore-*
+          path: target/releases
+      - run: .ci/publish "$GITHUB_REF_NAME" target/releases/*
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}

@@ -1,4 +1,4 @@
-"""Runs the runner of .ci on tiers of a few lines."""
+"""Runs the runner of .ci on tiers of a few lines, and .ci/publish with a stand-in for gh."""
 
 import json
 import os
@@ -288,6 +288,50 @@ class ShortFormsTest(unittest.TestCase):
         self.assertIn(".ci: there is no class GoneIT", found)
         self.assertIn("planted.sh: no gate runs this script", "\n".join(found))
         self.assertNotIn("GrowthIT", "\n".join(found))
+
+
+class PublishTest(unittest.TestCase):
+    def setUp(self) -> None:
+        directory = tempfile.TemporaryDirectory()
+        self.addCleanup(directory.cleanup)
+        self.home = Path(directory.name)
+        (self.home / "gh").write_text('#!/bin/bash\necho "$*" >call\nmkdir sent\nfor one; do [[ $one != /* ]] || cp "$one" sent; done\n')
+        (self.home / "gh").chmod(0o755)
+
+    def build(self, version: str) -> None:
+        for machine, debian in (("x86_64", "amd64"), ("aarch64", "arm64")):
+            (self.home / machine).mkdir()
+            for name in (f"metastore-{version}.tar.gz", f"metastore-{version}-linux-{machine}.tar.gz", f"metastore-{version}.tgz",
+                         f"metastore_{version.replace('-', '~')}_{debian}.deb",
+                         f"metastore-service-{version}-image.tar", f"metastore-service-{version}.cdx.json"):
+                (self.home / machine / name).write_text(machine)
+            subprocess.run("sha256sum metastore* >SHA256SUMS", shell=True, cwd=self.home / machine, check=True)
+
+    def publish(self, tag: str) -> subprocess.CompletedProcess[str]:
+        return subprocess.run([ROOT / ".ci/publish", tag, "x86_64", "aarch64"], cwd=self.home, text=True, capture_output=True,
+                              env={"PATH": f"{self.home}:{os.environ['PATH']}"}, check=False)
+
+    def test_each_machine_keeps_its_images_and_one_list_has_all_checksums(self) -> None:
+        self.build("1.0.0")
+        self.assertEqual(self.publish("v1.0.0").returncode, 0)
+        self.assertIn("release create v1.0.0 --verify-tag --title MetaStore 1.0.0 --notes", (self.home / "call").read_text())
+        sent = self.home / "sent"
+        for machine in ("x86_64", "aarch64"):
+            self.assertEqual((sent / f"metastore-service-1.0.0-{machine}-image.tar").read_text(), machine)
+        self.assertEqual(subprocess.check_output(["sha256sum", "--check", "SHA256SUMS"], cwd=sent, text=True).count(": OK"), 10)
+
+    def test_a_candidate_is_marked_and_no_name_has_a_tilde(self) -> None:
+        self.build("1.0.0-rc1")
+        self.assertEqual(self.publish("v1.0.0-rc1").returncode, 0)
+        self.assertIn("--prerelease", (self.home / "call").read_text())
+        self.assertIn("metastore_1.0.0.rc1_amd64.deb", (self.home / "sent/SHA256SUMS").read_text())
+
+    def test_another_version_or_a_damaged_file_publishes_nothing(self) -> None:
+        self.build("1.0.0")
+        self.assertIn("has no archive of version 2.0.0", self.publish("v2.0.0").stderr)
+        (self.home / "aarch64/metastore-1.0.0.tgz").write_text("damaged")
+        self.assertIn("aarch64 is no whole release", self.publish("v1.0.0").stderr)
+        self.assertFalse((self.home / "call").exists())
 
 
 if __name__ == "__main__":
