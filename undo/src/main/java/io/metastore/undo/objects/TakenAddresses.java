@@ -32,7 +32,10 @@ final class TakenAddresses {
         this.present = present;
     }
 
-    /** Checks an object in the folder of a resource, such as {@code /registry/services/specs/}. */
+    /**
+     * Checks an object in the folder of a resource, such as {@code /registry/services/specs/}. What
+     * it gets is taken for those that are checked later.
+     */
     Optional<Conflict> check(
             String resource, String key, StoredObject then, @Nullable StoredObject now) {
         boolean devices = resource.endsWith(RESOURCE_CLAIMS);
@@ -77,6 +80,9 @@ final class TakenAddresses {
                 return conflict("%s has addresses of its range %s".formatted(holder.get(), range));
             }
         }
+        // A plan for several actions has objects that have never lived at the same time.
+        wanted.forEach(address -> holders.byAddress.put(address, name));
+        ranges.forEach(range -> holders.ranges.add(range, name));
         String kind = nodes ? "nodes" : "services";
         return holders.complete
                 ? Optional.empty()

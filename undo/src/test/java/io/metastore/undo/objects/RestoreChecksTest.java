@@ -258,6 +258,23 @@ final class RestoreChecksTest {
         }
     }
 
+    /** Several actions bring back objects that have never lived at the same time. */
+    @Test
+    void two_objects_of_one_plan_do_not_get_the_same_addresses() {
+        past.put("/r/namespaces/kube-system", object("system"));
+        RestoreChecks checks = checks(past, present);
+        StoredObject service = parse(service("a", "None", 30080), 2);
+        StoredObject node = parse(withSpec("n", "'podCIDR':'10.244.0.0/24'"), 2);
+
+        assertThat(checks.check(WEB, service, null)).isEmpty();
+        assertThat(checks.check(WEB + "2", parse(service("b", "None", 30080), 5), null))
+                .hasValue(new Conflict(Kind.ADDRESS, "shop/web has its node port 30080"));
+        assertThat(checks.check("/r/minions/a", node, null)).isEmpty();
+        assertThat(checks.check("/r/minions/b", node, null).map(Conflict::kind))
+                .hasValue(Kind.ADDRESS);
+        assertThat(checks.checkAddresses(WEB, service, null)).as("a second check").isEmpty();
+    }
+
     @Test
     void encryption_keys_that_were_rotated_within_one_hour_differ() {
         present.put("/r/secrets/shop/other", encrypted("aescbckey-2025-01-05T09:41:03Z"));
