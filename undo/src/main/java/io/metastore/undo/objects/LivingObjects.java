@@ -46,14 +46,20 @@ public final class LivingObjects {
         if (meanTheSame(thenValue, nowValue)) {
             return nowValue;
         }
-        ObjectFields<?> object =
-                ObjectFields.of(
-                        now.isBeingDeleted() ? thenValue : withRecordOf(thenValue, nowValue));
-        if (now.generation > 0) {
-            // Operators skip an update whose generation has not risen.
-            object.setGeneration(now.generation + 1);
+        ByteString value =
+                withGenerationAfter(
+                        now.isBeingDeleted() ? thenValue : withRecordOf(thenValue, nowValue), now);
+        return ObjectFields.of(value).isSameAs(ObjectFields.of(thenValue)) ? thenValue : value;
+    }
+
+    /** For a readable value. Operators skip an update whose generation has not risen. */
+    public static ByteString withGenerationAfter(ByteString value, StoredObject now) {
+        if (now.generation <= 0) {
+            return value;
         }
-        return object.isSameAs(ObjectFields.of(thenValue)) ? thenValue : object.value();
+        ObjectFields<?> object = ObjectFields.of(value);
+        object.setGeneration(now.generation + 1);
+        return object.value();
     }
 
     /** One version with the record of another. Both must be mergeable. */

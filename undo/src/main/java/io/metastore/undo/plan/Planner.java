@@ -220,7 +220,9 @@ public final class Planner {
             return pair.withValueBefore(LivingObjects.joinTables(wanted, present.getValue()));
         }
         if (!then.isMergeableWith(now)) {
-            return pair;
+            return then.isReadable() && then.uid().equals(now.uid())
+                    ? pair.withValueBefore(LivingObjects.withGenerationAfter(wanted, now))
+                    : pair;
         }
         ByteString recorded =
                 then.isEndingAs(now)

@@ -112,6 +112,19 @@ final class MomentTest {
     }
 
     @Test
+    void the_generation_also_rises_if_the_object_is_stored_in_another_version_now() {
+        String key = "/r/a.io/widgets/shop/a";
+        String widget = "{'apiVersion':'a.io/%s','metadata':{'uid':'a','generation':%d},'spec':%d}";
+        long revision = store.put(key, widget.formatted("v1", 1, 10));
+        store.put(key, widget.formatted("v2", 2, 20));
+
+        plan(revision).carryOut(progress);
+
+        assertThat(store.text(key)).isEqualTo(widget.formatted("v1", 3, 10));
+        assertThat(plan(revision).changes()).isEmpty();
+    }
+
+    @Test
     void a_change_that_the_plan_has_not_shown_stays() {
         long revision = store.put(JOB, job(1, "old", "monday"));
         store.put(JOB, job(2, "new", "monday"));
