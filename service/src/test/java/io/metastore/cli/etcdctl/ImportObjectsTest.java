@@ -210,6 +210,19 @@ final class ImportObjectsTest {
     }
 
     @Test
+    void a_lock_stays_although_the_user_may_not_read_a_key_beside_it() {
+        ok("put /app/lock mine --lease " + ok("lease grant 600").split(" ", -1)[1]);
+        addUserShop("readwrite /app/", "write /inbox/");
+        exported("/app/lock", "theirs");
+        exported("/inbox/a", "1");
+
+        assertThat(run("import --overwrite --user shop:s")).isZero();
+
+        assertThat(ok("get /app/lock --print-value-only --user root:r")).isEqualTo("mine\n");
+        assertThat(importer.err()).contains("you may not read", "1 keys written");
+    }
+
+    @Test
     @Tag("real-time")
     void only_what_the_user_may_read_is_checked() {
         ok("put /r/pods/shop/adopted " + object("adopted"));

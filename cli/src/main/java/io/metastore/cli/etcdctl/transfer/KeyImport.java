@@ -1,5 +1,6 @@
 package io.metastore.cli.etcdctl.transfer;
 
+import com.google.common.collect.Streams;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -23,9 +24,11 @@ import io.metastore.undo.plan.Progress;
 import io.metastore.undo.store.Fault;
 import io.metastore.undo.store.StoreKeys;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +59,7 @@ final class KeyImport {
     private final PlanRun run;
     private final ImportedObjects objects;
     private @Nullable Plan plan;
-    private boolean guardsLeases;
+    private final boolean guardsLeases;
     private boolean unguarded;
     private final List<Entry> waiting = new ArrayList<>();
     private long waitingBytes;
@@ -195,11 +198,9 @@ final class KeyImport {
 
     private void flush() {
         if (dry) {
-            new StoreKeys(run.setting().store(), 0)
-                    .tryAll(waiting.stream().map(Entry::key).toList())
-                    .forEachRemaining(this::show);
+            read(waiting).forEachRemaining(this::show);
         } else {
-            write(waiting);
+            write(waiting, Set.of());
         }
         waiting.clear();
         waitingBytes = 0;
@@ -245,42 +246,59 @@ final class KeyImport {
         }
     }
 
-    /** Divides the batch if the member has lower limits. */
-    private void write(List<Entry> batch) {
+    /**
+     * Divides the batch if the member has lower limits.
+     *
+     * @param unreadable the keys that are written without a look at their leases
+     */
+    private void write(List<Entry> batch, Set<ByteString> unreadable) {
         if (batch.isEmpty()) {
             return;
         }
         TxnRequest.Builder txn = TxnRequest.newBuilder();
-        batch.forEach(entry -> txn.addSuccess(operation(entry)));
+        batch.forEach(entry -> txn.addSuccess(operation(entry, unreadable)));
         var member = call.kv();
         try {
             count(batch, member.txn(txn.build()));
         } catch (StatusRuntimeException e) {
-            if (guardsLeases && Fault.of(e) == Fault.DENIED) {
+            if (guardsLeases && unreadable.isEmpty() && Fault.of(e) == Fault.DENIED) {
                 // A comparison needs the permission to read.
-                guardsLeases = false;
-                write(batch);
-                guardsLeases = true;
-                unguarded = true;
-                return;
+                Set<ByteString> denied = unreadableIn(batch);
+                if (!denied.isEmpty()) {
+                    write(batch, denied);
+                    unguarded = true;
+                    return;
+                }
             }
             if (batch.size() == 1 || Fault.of(e) != Fault.TOO_LARGE) {
                 failed = failure(batch, e.getStatus());
                 throw e;
             }
-            write(batch.subList(0, batch.size() / 2));
-            write(batch.subList(batch.size() / 2, batch.size()));
+            write(batch.subList(0, batch.size() / 2), unreadable);
+            write(batch.subList(batch.size() / 2, batch.size()), unreadable);
         }
     }
 
+    private Set<ByteString> unreadableIn(List<Entry> batch) {
+        return Streams.stream(read(batch))
+                .filter(StoreKeys.Read::denied)
+                .map(StoreKeys.Read::key)
+                .collect(Collectors.toSet());
+    }
+
+    private Iterator<StoreKeys.Read> read(List<Entry> batch) {
+        return new StoreKeys(run.setting().store(), 0)
+                .tryAll(batch.stream().map(Entry::key).toList());
+    }
+
     /** A separate transaction for each key, so that existing keys do not stop the others. */
-    private RequestOp operation(Entry entry) {
+    private RequestOp operation(Entry entry, Set<ByteString> unreadable) {
         var put = PutRequest.newBuilder().setKey(entry.key()).setValue(entry.value());
         var one = TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestPut(put));
         if (!overwrite) {
             var absent = Compare.newBuilder().setKey(entry.key());
             one.addCompare(absent.setTarget(CompareTarget.CREATE).setCreateRevision(0));
-        } else if (guardsLeases) {
+        } else if (guardsLeases && !unreadable.contains(entry.key())) {
             one.addCompareBuilder().setKey(entry.key()).setTarget(CompareTarget.LEASE).setLease(0);
         }
         return RequestOp.newBuilder().setRequestTxn(one).build();
