@@ -52,11 +52,10 @@ public final class UndoJob {
     /** How far it has come. It has only the first setbacks. */
     public record Result(RestoreCount done, List<Progress.Setback> setbacks, int setbackCount) {
         static Result of(Progress progress) {
-            List<Progress.Setback> all = progress.setbacks();
             return new Result(
                     progress.done(),
-                    all.stream().limit(PlanSummary.SHOWN_MAX).toList(),
-                    all.size());
+                    progress.setbacks().stream().limit(PlanSummary.SHOWN_MAX).toList(),
+                    progress.setbackCount());
         }
     }
 
@@ -67,6 +66,30 @@ public final class UndoJob {
      * @param force although the quota seems too small, or its action may be cut
      */
     public record Consent(boolean partial, boolean force) {}
+
+    /**
+     * Counts the keys that are kept because they have failed. The first are free, so that a plan
+     * which only just fits does not stop for a few. Used by the writing thread.
+     */
+    private static final class SetbackMemory implements Progress.Listener {
+        /** About what one takes, without its key. */
+        private static final long ENTRY_BYTES = 150;
+
+        private final JobSpace space;
+        private int count;
+
+        SetbackMemory(JobSpace space) {
+            this.space = space;
+        }
+
+        @Override
+        public void setBack(Progress.Setback setback) {
+            if (setback.kind() != Progress.Setback.Kind.CONSUMED
+                    && ++count > PlanSummary.SHOWN_MAX) {
+                space.takeHeap(ENTRY_BYTES + setback.key().size());
+            }
+        }
+    }
 
     private final String id;
     private final MemberStore store;
@@ -144,7 +167,7 @@ public final class UndoJob {
         boolean whole = plan.leftOut().isEmpty() && !planned.passedOver();
         requireWritable(
                 planned, Objects.requireNonNull(summary).shortage(), consent, store.caller());
-        var writing = new Progress(new Progress.Listener() {});
+        var writing = new Progress(new SetbackMemory(space));
         progress = writing;
         state = State.WRITING;
         settled = settled.isDone() ? new CompletableFuture<>() : settled;

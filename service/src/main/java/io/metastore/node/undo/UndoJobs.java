@@ -55,7 +55,7 @@ public final class UndoJobs {
 
     private record Kept(UndoJob job, long askedNanos) {}
 
-    private final MemberStore.Parts parts;
+    final MemberStore.Parts parts;
     private final UndoLimits limits;
     private final Executor threads;
     private final TaskScheduler timer;

@@ -12,6 +12,7 @@ import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.mvccpb.Event;
 import io.metastore.input.Range;
+import io.metastore.node.ManualTimer;
 import io.metastore.node.Tenant;
 import io.metastore.node.access.Caller;
 import io.metastore.node.access.Credentials;
@@ -38,7 +39,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a job takes of its member, and with whose rights. */
@@ -48,8 +51,12 @@ final class UndoJobsTest {
 
     private static final Caller MEMBER = Caller.ofMember(Runnable::run);
     private static final long PATIENCE_MILLIS = 30_000;
+    private static final UndoJob.Consent CONSENT = new UndoJob.Consent(false, false);
 
     private final Tenant tenant = REST.node().tenant();
+    private final ManualTimer timer = new ManualTimer();
+
+    @TempDir Path directory;
 
     @CanIgnoreReturnValue
     private static <T> T await(CompletionStage<T> stage) {
@@ -208,6 +215,70 @@ final class UndoJobsTest {
         assertThat(memory.used()).isZero();
     }
 
+    private UndoLimits limits(long memoryBytes, long diskBytes) {
+        return new UndoLimits(
+                new Budget(() -> 2),
+                new Budget(() -> memoryBytes),
+                new Budget(() -> diskBytes),
+                () -> true,
+                directory);
+    }
+
+    /** Jobs on the tenant's keys, which do their work on the calling thread. */
+    private UndoJobs jobsWithin(UndoLimits limits) {
+        return new UndoJobs(tenant.undos().parts, limits, Runnable::run, timer.scheduler());
+    }
+
+    @Test
+    void a_plan_beyond_the_limit_of_the_disk_writes_nothing() {
+        fill("disk/", 3, "x".repeat(100_000));
+        long revision = delete(tenant, below("disk/"));
+        UndoLimits limits = limits(Long.MAX_VALUE, 250_000);
+
+        UndoJob job = jobsWithin(limits).create(backTo(revision - 1, "disk/"), CONSENT, MEMBER);
+
+        assertThat(job.view().failure()).hasMessageContaining("undo-plan-bytes");
+        assertThat(tenant.revision()).isEqualTo(revision);
+        assertThat(limits.disk().used()).isZero();
+    }
+
+    @Test
+    void a_plan_that_nobody_asks_about_expires_and_gives_its_room_back() {
+        fill("idle/", 1, "x".repeat(100_000));
+        long revision = delete(tenant, below("idle/"));
+        UndoLimits limits = limits(Long.MAX_VALUE, Long.MAX_VALUE);
+        UndoJobs jobs = jobsWithin(limits);
+        String id = jobs.create(backTo(revision - 1, "idle/"), null, MEMBER).view().id();
+
+        for (int asked = 0; asked < 2; asked++) {
+            timer.passMillis(UndoJobs.IDLE_MILLIS - 1);
+            assertThat(jobs.find(id, MEMBER).map(UndoJob::state)).hasValue(UndoJob.State.PLANNED);
+        }
+        assertThat(limits.disk().used()).isPositive();
+        timer.passMillis(2 * UndoJobs.IDLE_MILLIS);
+
+        assertThat(jobs.find(id, MEMBER)).isEmpty();
+        assertThat(List.of(limits.jobs().used(), limits.memory().used(), limits.disk().used()))
+                .containsOnly(0L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, INCOMPLETE", "150, FAILED"})
+    void many_keys_that_were_not_written_count_as_memory(int count, UndoJob.State end) {
+        String prefix = "changed-" + count + "/" + "k".repeat(2_000);
+        fill(prefix, count, "old");
+        long revision = delete(tenant, below(prefix));
+        UndoJob job =
+                jobsWithin(limits(JobSpace.BASE_BYTES + 50_000, Long.MAX_VALUE))
+                        .create(backTo(revision - 1, prefix), null, MEMBER);
+        assertThat(job.state()).isEqualTo(UndoJob.State.PLANNED);
+        fill(prefix, count, "new");
+
+        job.run(CONSENT);
+
+        assertThat(job.state()).isEqualTo(end);
+    }
+
     @Test
     void discarding_a_job_does_not_wait_for_its_file() {
         var busy = new CompletableFuture<Void>();
@@ -269,7 +340,7 @@ final class UndoJobsTest {
             assertThat(job.state()).isEqualTo(UndoJob.State.PLANNED);
             send("DELETE", "users/ann/roles?role=root", "");
 
-            job.run(new UndoJob.Consent(false, false));
+            job.run(CONSENT);
             await(job.settled(PATIENCE_MILLIS));
 
             var key = RangeRequest.newBuilder().setKey(bytes("app/a")).build();

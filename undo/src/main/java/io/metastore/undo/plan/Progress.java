@@ -8,6 +8,8 @@ import java.util.Map;
 
 /** How far a plan has been carried out. One thread writes it, and any may read it. */
 public final class Progress {
+    /** A whole queue may be consumed, so its keys are only counted after so many setbacks. */
+    private static final int CONSUMED_KEPT_MAX = 100;
 
     /** A key that has not become as planned. */
     public record Setback(ByteString key, Kind kind, String reason) {
@@ -45,6 +47,7 @@ public final class Progress {
     final Listener listener;
     private final Map<ByteString, Setback> setbacks = new LinkedHashMap<>();
     private final Revisions revisions = new Revisions();
+    private int onlyCounted;
     private volatile boolean unconfirmed;
     private volatile RestoreCount done = RestoreCount.NONE;
 
@@ -57,8 +60,13 @@ public final class Progress {
         return done;
     }
 
+    /** All failures, and the first keys that were consumed. */
     public synchronized List<Setback> setbacks() {
         return List.copyOf(setbacks.values());
+    }
+
+    public synchronized int setbackCount() {
+        return setbacks.size() + onlyCounted;
     }
 
     public synchronized boolean isUnwritten(ByteString key) {
@@ -101,7 +109,11 @@ public final class Progress {
     void add(ByteString key, Setback.Kind kind, String reason) {
         var setback = new Setback(key, kind, reason);
         synchronized (this) {
-            setbacks.put(key, setback);
+            if (kind == Setback.Kind.CONSUMED && setbacks.size() >= CONSUMED_KEPT_MAX) {
+                onlyCounted++;
+            } else {
+                setbacks.put(key, setback);
+            }
         }
         listener.setBack(setback);
     }

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -122,6 +123,22 @@ final class MomentTest {
 
         assertThat(store.text(key)).isEqualTo(widget.formatted("v1", 3, 10));
         assertThat(plan(revision).changes()).isEmpty();
+    }
+
+    @Test
+    void of_many_keys_that_are_consumed_at_once_all_are_counted_and_the_first_are_kept() {
+        String[] keys = IntStream.range(0, 150).mapToObj(at -> "q/" + at).toArray(String[]::new);
+        Stream.of(keys).forEach(key -> store.put(key, "job"));
+        long revision = store.put(JOB, job(1, "old", "monday"));
+        store.delete(keys);
+        store.delete(JOB);
+        store.atPause(() -> store.delete(keys));
+
+        plan(revision).carryOut(progress);
+
+        assertThat(progress.setbacks()).hasSize(100);
+        assertThat(progress.setbackCount()).isEqualTo(150);
+        assertThat(progress.isFaultless()).isTrue();
     }
 
     @Test
