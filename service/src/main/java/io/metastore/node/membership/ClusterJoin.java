@@ -95,19 +95,39 @@ public final class ClusterJoin {
 
     /**
      * For a member whose settings would found a cluster: it does so, unless "member add" has made a
-     * place for it in a running one. So a machine is replaced without a change to its settings.
+     * place for it in that very cluster. So a machine is replaced without a change to its settings.
+     *
+     * <p>It takes no place in another cluster, such as one that has grown from a single member.
+     * After the loss of its disk, it would not know that cluster again, and would found its own.
      *
      * @throws IllegalStateException if it has already been part of the cluster, or if empty members
      *     could outvote one that has data
      */
     public Identity foundOrJoin(Identity founder) {
         List<ClusterResponse> answers = answers().toList();
-        Optional<Identity> added = addedPlace(answers, founder.memberId());
-        if (added.isPresent()) {
-            return added.get();
+        requireNeverStarted(answers, founder.clusterId(), founder.memberId());
+        List<ClusterResponse> expecting =
+                answers.stream().filter(cluster -> expects(cluster, founder.memberId())).toList();
+        if (expecting.isEmpty()) {
+            requireNew(answers, founder.clusterId(), founder.memberId());
+            return founder;
         }
-        requireNew(answers, founder.clusterId(), founder.memberId());
-        return founder;
+        if (expecting.stream().anyMatch(cluster -> cluster.getClusterId() != founder.clusterId())) {
+            throw new IllegalStateException(
+                    "this member was added to a running cluster, but its settings would found another one. Set initial-cluster-state to existing, and start it again");
+        }
+        return addedPlace(answers, founder.memberId())
+                .orElseThrow(
+                        () ->
+                                new IllegalStateException(
+                                        "this member was added to a running cluster, but no majority of the others confirms that its place is free. Start it again when they have a leader"));
+    }
+
+    /** Whether "member add" has made a place for this member there. */
+    private boolean expects(ClusterResponse cluster, long founderId) {
+        return cluster.getMembersList().stream()
+                .filter(member -> hasOwnUrl(member) && member.getID() != founderId)
+                .anyMatch(member -> !StartedMembers.hasStarted(member));
     }
 
     /**
@@ -158,7 +178,7 @@ public final class ClusterJoin {
                 .anyMatch(one -> one.getID() == place.getID() && StartedMembers.hasStarted(one));
     }
 
-    private void requireNew(List<ClusterResponse> answers, long clusterId, long memberId) {
+    private void requireNeverStarted(List<ClusterResponse> answers, long clusterId, long memberId) {
         for (ClusterResponse cluster : answers) {
             for (Member member : cluster.getMembersList()) {
                 // A member that was replaced has another ID than its flags say.
@@ -169,6 +189,11 @@ public final class ClusterJoin {
                     throw bootstrapped(member.getID());
                 }
             }
+        }
+    }
+
+    private void requireNew(List<ClusterResponse> answers, long clusterId, long memberId) {
+        for (ClusterResponse cluster : answers) {
             if (cluster.getClusterId() == clusterId && hasRemoved(cluster, memberId)) {
                 throw new IllegalStateException(
                         "this member has no data, and its settings would found a cluster that already runs. Run \"metastore member add\" with its peer URLs, and start it again");

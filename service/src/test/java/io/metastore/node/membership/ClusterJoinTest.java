@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ClusterJoinTest {
     private static final Map<String, List<String>> TOLD =
@@ -159,8 +161,9 @@ final class ClusterJoinTest {
         assertThat(asking.join(() -> {}).memberId()).isEqualTo(7);
     }
 
-    @Test
-    void a_place_is_taken_if_any_member_says_so() {
+    @ParameterizedTest
+    @ValueSource(strings = {"one", "three"})
+    void a_place_is_taken_if_any_member_says_so(String lagging) {
         Member running = ONE.toBuilder().addClientURLs("http://one:1").build();
         Member added = member(7, "", "http://two:2380");
         Member started = added.toBuilder().setName("two").addClientURLs("http://two:1").build();
@@ -175,11 +178,35 @@ final class ClusterJoinTest {
                                 Optional.of(
                                         cluster(
                                                         running,
-                                                        peer.host().equals("one") ? added : started)
+                                                        peer.host().equals(lagging)
+                                                                ? added
+                                                                : started)
                                                 .toByteArray()));
 
         assertThatThrownBy(() -> asking.foundOrJoin(FOUNDER))
                 .hasMessageContaining("7 has already been bootstrapped");
+    }
+
+    /** After the loss of its disk, nothing would tell it that it has been part of that cluster. */
+    @Test
+    void a_founder_of_another_cluster_neither_takes_its_place_nor_founds() {
+        Member running = ONE.toBuilder().addClientURLs("http://one:1").build();
+        var grown = cluster(running, member(7, "", "http://two:2380")).toBuilder().setClusterId(8);
+        answers.add(grown.build());
+
+        assertThatThrownBy(this::foundOrJoin)
+                .hasMessageContaining("Set initial-cluster-state to existing");
+        assertThat(join().memberId()).isEqualTo(7);
+    }
+
+    @Test
+    void a_member_that_was_added_is_not_told_to_be_added_while_the_others_have_no_leader() {
+        Member running = ONE.toBuilder().addClientURLs("http://one:1").build();
+        var leaderless = cluster(running, member(7, "", "http://two:2380")).toBuilder();
+        answers.add(leaderless.setWaitingHistory(HistoryInfo.newBuilder().setId(7)).build());
+
+        assertThatThrownBy(this::foundOrJoin)
+                .hasMessageContaining("Start it again when they have a leader");
     }
 
     @Test
