@@ -28,7 +28,7 @@ public record SeenEvent(
 
     /** The facts that tell two events of a kind apart. */
     private static final List<String> SUBJECT =
-            List.of("member-id", "alarm", "term", "revision", "tenant");
+            List.of("member-id", "alarm", "term", "revision", "tenant", "cluster-level");
 
     static SeenEvent of(TimelineEvent event, String member) {
         return new SeenEvent(
@@ -75,10 +75,14 @@ public record SeenEvent(
                 .toList();
     }
 
-    /** A member that starts tells who leads, however long ago the election of that term was. */
+    /**
+     * A member that starts tells who leads, however long ago the election of that term was. A new
+     * one also tells the level.
+     */
     private boolean isSameAs(SeenEvent later) {
+        boolean happensOnce = facts.containsKey("term") || facts.containsKey("cluster-level");
         return Collections.disjoint(seenBy, later.seenBy)
-                && (facts.containsKey("term") || later.unixMillis - unixMillis <= SAME_MILLIS_MAX);
+                && (happensOnce || later.unixMillis - unixMillis <= SAME_MILLIS_MAX);
     }
 
     private SeenEvent alsoSeenBy(List<String> others) {

@@ -41,6 +41,28 @@ final class ClusterTimelineTest {
     }
 
     @Test
+    void a_new_member_does_not_repeat_that_the_cluster_has_reached_its_level() {
+        var joined =
+                ClusterTimeline.join(
+                        List.of(
+                                reached("m1", "9", 1000),
+                                reached("m2", "10", 2000),
+                                reached("new", "10", 3_600_000)));
+
+        assertThat(joined.events()).extracting(SeenEvent::unixMillis).containsExactly(2000L, 1000L);
+        assertThat(joined.events().getFirst().seenBy()).containsExactly("m2", "new");
+    }
+
+    private static Told reached(String member, String level, long unixMillis) {
+        var own = TimelineResponse.newBuilder();
+        own.addEventsBuilder()
+                .setKind("level")
+                .setUnixMillis(unixMillis)
+                .putFacts("cluster-level", level);
+        return new Told(member, own.build());
+    }
+
+    @Test
     void silent_members_and_kinds_that_have_reached_their_limit_are_named() {
         var own =
                 TimelineResponse.newBuilder()
