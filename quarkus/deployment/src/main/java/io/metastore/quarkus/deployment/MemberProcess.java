@@ -1,10 +1,12 @@
 package io.metastore.quarkus.deployment;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,9 +49,11 @@ final class MemberProcess {
 
     private final Process process;
     private final String url;
-    private final Path log;
 
-    private MemberProcess(Process process, String url, Path log) {
+    /** Open from the start, because the directory is deleted as soon as the member ends. */
+    private final InputStream log;
+
+    private MemberProcess(Process process, String url, InputStream log) {
         this.process = process;
         this.url = url;
         this.log = log;
@@ -77,11 +81,17 @@ final class MemberProcess {
                         "--listen-peer-urls=" + peers,
                         "--initial-advertise-peer-urls=" + peers,
                         "--initial-cluster=default=" + peers));
-        Path log = directory.resolve("log");
+        Path log = Files.createFile(directory.resolve("log"));
         var builder = new ProcessBuilder(command);
         builder.environment().keySet().removeIf(SETTING.asMatchPredicate());
         builder.redirectErrorStream(true).redirectOutput(log.toFile());
-        return new MemberProcess(builder.start(), clients, log);
+        InputStream output = Files.newInputStream(log);
+        try {
+            return new MemberProcess(builder.start(), clients, output);
+        } catch (IOException e) {
+            output.close();
+            throw e;
+        }
     }
 
     private static List<String> freeUrls() throws IOException {
@@ -129,6 +139,7 @@ final class MemberProcess {
 
     /** Stops the member, or kills it if that takes too long. */
     void end() throws IOException {
+        log.close();
         process.getOutputStream().close();
         try {
             if (process.waitFor(END_MAX.toSeconds(), TimeUnit.SECONDS)) {
@@ -141,9 +152,10 @@ final class MemberProcess {
         process.destroyForcibly();
     }
 
-    /** The end of its output. */
+    /** The end of its output. Call it once, before {@link #end}. */
     String lastLines() throws IOException {
-        List<String> lines = Files.readAllLines(log);
+        List<String> lines =
+                new String(log.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
         return String.join(
                 "\n", lines.subList(Math.max(0, lines.size() - LINES_SHOWN), lines.size()));
     }
