@@ -143,6 +143,7 @@ export default {
   'overview.tenants.awaiting.one': '{count} waits for its data.',
   'overview.tenants.awaiting.other': '{count} wait for their data.',
   'overview.notFollowing': 'The standby is not up to date',
+  'overview.notFollowing.advice': 'The command metastore standby status says what is behind or missing, and why.',
   'overview.single': 'The cluster has one member. Without it, there is no access to the data.',
   'overview.all.one': 'The only member responds.',
   'overview.all.other': 'All {count} members respond.',

@@ -135,6 +135,7 @@ export default {
   'overview.tenants.full.other': '{count} 个已满。',
   'overview.tenants.awaiting.other': '{count} 个正在等待数据。',
   'overview.notFollowing': '备用集群的数据不是最新的',
+  'overview.notFollowing.advice': '命令 metastore standby status 会说明哪些数据落后或缺失，以及原因。',
   'overview.single': '集群只有一个成员。如果它停止，数据将无法访问。',
   'overview.all.other': '全部 {count} 个成员均有响应。',
   'overview.spare.other': '集群可容忍 {count} 个成员故障。',

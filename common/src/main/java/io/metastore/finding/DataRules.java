@@ -122,15 +122,28 @@ record DataRules(ClusterFacts facts) {
         }
         boolean stopped = !standby.getObstacle().isEmpty();
         boolean current = standby.getFollowing() && standby.getLagMillis() < LAG_MILLIS_MAX;
-        if (!facts.hasStandby() || (current && !stopped)) {
+        boolean tenantLags = standby.getTenantLagMillis() >= LAG_MILLIS_MAX;
+        boolean ofTenants =
+                tenantLags || standby.getStoppedTenants() > 0 || standby.getMissingTenants() > 0;
+        if (!facts.hasStandby() || (current && !stopped && !ofTenants)) {
             return Optional.empty();
         }
         String title = "The standby is not up to date";
         Advice advice = Advice.of("\"metastore standby status\" and the follower's log say why.");
         String reason = stopped ? "It cannot follow: %s.".formatted(standby.getObstacle()) : "";
+        Severity severity = stopped || standby.getStoppedTenants() > 0 ? CRITICAL : WARNING;
         return Optional.of(
-                Finding.of(FindingKind.STANDBY_STALE, stopped ? CRITICAL : WARNING, title, advice)
-                        .explained(List.of(reason)));
+                Finding.of(FindingKind.STANDBY_STALE, severity, title, advice)
+                        .explained(
+                                List.of(
+                                        reason,
+                                        tenantLags ? "A tenant is ten seconds or more behind." : "",
+                                        some(
+                                                "Tenants that cannot follow",
+                                                standby.getStoppedTenants()),
+                                        some(
+                                                "Tenants that it lacks",
+                                                standby.getMissingTenants()))));
     }
 
     private Optional<Finding> limit() {

@@ -142,6 +142,18 @@ final class FindingRulesTest {
     }
 
     @Test
+    void a_standby_is_up_to_date_only_with_all_its_tenants() {
+        facts.getStandbyBuilder().setFollowing(true).setTenantLagMillis(9999);
+        assertThat(ranked()).isEmpty();
+        facts.getStandbyBuilder().setTenantLagMillis(10_000);
+        assertThat(ranked()).isEqualTo("STANDBY_STALE");
+        facts.getStandbyBuilder().setTenantLagMillis(0).setMissingTenants(1);
+        assertThat(ranked()).isEqualTo("STANDBY_STALE");
+        facts.getStandbyBuilder().setMissingTenants(0).setStoppedTenants(1);
+        assertThat(ranked()).isEqualTo("STANDBY_STALE!");
+    }
+
+    @Test
     void tenants_that_a_failover_has_left_behind_are_critical() {
         facts.getBlockedTenantsBuilder().setCount(1).setFull(1);
         assertThat(ranked()).isEqualTo("TENANTS_BLOCKED");

@@ -79,6 +79,9 @@ public final class FactsReader {
                     .build();
         }
         addMembers(facts, alarms);
+        if (facts.hasStandby()) {
+            addTenants(facts.getStandbyBuilder(), mode);
+        }
         return facts.setBlockedTenants(blockedTenants(facts.hasStandby()))
                 .addAllOnsets(onsets.known())
                 .build();
@@ -102,6 +105,19 @@ public final class FactsReader {
                 .setObstacle(state.getObstacle())
                 .setOtherCluster(moves ? tenant.record().getOtherCluster() : "")
                 .build();
+    }
+
+    /** A failover loses what any tenant lacks. Those that still load count as blocked. */
+    private void addTenants(StandbyFacts.Builder standby, StandbyState ofCluster) {
+        standby.setMissingTenants(ofCluster.getTenants().getMissingCount());
+        for (Tenant tenant : shared.tenants.added()) {
+            standby.setTenantLagMillis(
+                    Math.max(standby.getTenantLagMillis(), TenantState.lagMillis(tenant)));
+            if (TenantState.STANDBY.isOf(tenant)
+                    && !tenant.callers().gate().standby().getObstacle().isEmpty()) {
+                standby.setStoppedTenants(standby.getStoppedTenants() + 1);
+            }
+        }
     }
 
     private static boolean isAtLimit(Tenant tenant) {

@@ -60,7 +60,7 @@ const WORDS = {
     page: session.observes ? 'tenants' : undefined,
   }),
   TENANT_MOVED: (_, status) => ({title: t(`standby.moved.${moveOf(status)?.place}`, moveOf(status)), text: t('standby.copy')}),
-  STANDBY_STALE: () => ({title: t('overview.notFollowing'), text: ''}),
+  STANDBY_STALE: () => ({title: t('overview.notFollowing'), text: t('overview.notFollowing.advice')}),
   AT_LIMIT: () => ({title: t('tenants.mark.limited'), text: t('tenants.about.limited')}),
 };
 

@@ -3,13 +3,19 @@ package io.metastore.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.metastore.api.admin.ChangeModeRequest;
 import io.metastore.api.admin.ChangeModeRequest.Action;
+import io.metastore.api.admin.ImportRequest;
 import io.metastore.api.tenant.AddTenantRequest;
 import io.metastore.api.tenant.BeginTenantRestoreRequest;
 import io.metastore.app.health.KvProbe;
 import io.metastore.app.tenants.TenantMetrics;
 import io.metastore.engine.memory.MemoryEngine;
+import io.metastore.finding.Finding;
+import io.metastore.finding.FindingKind;
+import io.metastore.finding.FindingRules;
+import io.metastore.finding.Severity;
 import io.metastore.http.health.CheckResult;
 import io.metastore.metrics.Buckets;
 import io.metastore.metrics.Meters;
@@ -92,10 +98,55 @@ class TenantStateTest {
         assertThat(figures()).containsEntry("metastore_standby_lag_seconds[]", 0.0);
     }
 
+    @Test
+    void the_findings_of_a_standby_cover_its_tenants() {
+        Tenant acme = member.add("acme", limits -> {});
+        change(acme, Action.YIELD);
+        member.skippedMillis += 90_000;
+        change(cluster, Action.YIELD);
+        change(cluster, Action.FOLLOW);
+        assertThat(findings(cluster).getFirst().details())
+                .containsExactly("A tenant is ten seconds or more behind.");
+
+        change(acme, Action.FOLLOW, "revision 7 is compacted");
+        long epoch = cluster.callers().gate().standby().getEpoch();
+        var told = ImportRequest.newBuilder().setEpoch(epoch).setSequence(1);
+        told.getTenantsBuilder().addMissing("shop");
+        member.await(cluster.standby().importChanges(told.build(), MEMBER));
+
+        Finding stale = findings(cluster).getFirst();
+        assertThat(stale.severity()).isEqualTo(Severity.CRITICAL);
+        assertThat(stale.details())
+                .contains("Tenants that cannot follow: 1.", "Tenants that it lacks: 1.");
+        assertThat(findings(acme).getFirst().details())
+                .containsExactly("It cannot follow: revision 7 is compacted.");
+    }
+
+    @Test
+    void a_tenant_learns_nothing_about_members_or_other_tenants() {
+        Tenant acme = member.add("acme", limits -> {});
+        change(member.add("shop", limits -> {}), Action.YIELD);
+
+        assertThat(findings(cluster)).map(Finding::kind).contains(FindingKind.TENANTS_BLOCKED);
+        assertThat(findings(acme)).isEmpty();
+        assertThat(member.node.facts().read(acme, true).getAllFields().keySet())
+                .map(FieldDescriptor::getName)
+                .doesNotContain("members", "blocked_tenants", "onsets");
+    }
+
+    private List<Finding> findings(Tenant tenant) {
+        return FindingRules.apply(member.node.facts().read(tenant, true));
+    }
+
     private void change(Tenant tenant, Action action) {
+        change(tenant, action, "");
+    }
+
+    private void change(Tenant tenant, Action action, String obstacle) {
         var request =
                 ChangeModeRequest.newBuilder()
                         .setAction(action)
+                        .setObstacle(obstacle)
                         .setPrimary("other:1")
                         .setPrimaryClusterId(8)
                         .setExpectedEpoch(tenant.callers().gate().standby().getEpoch());
