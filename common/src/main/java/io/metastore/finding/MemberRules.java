@@ -74,8 +74,10 @@ final class MemberRules {
                 "Reads and writes need %d members that reach each other, and only %d can be reached."
                         .formatted(voters.quorum(), responding);
         String advice =
-                "Start the others with their data, and let them reach each other's peer URLs. Start none with an empty directory. If their data is lost, follow docs/running/%s."
-                        .formatted(facts.getEtcd() ? "etcd.md" : "lost.md");
+                voters.onlyNewOnesAreMissing()
+                        ? "A member that was added counts already. Start it with an empty data directory and the settings that \"member add\" has printed."
+                        : "Start the others with their data, and let them reach each other's peer URLs. Start none with an empty directory. If their data is lost, follow docs/running/%s."
+                                .formatted(facts.getEtcd() ? "etcd.md" : "lost.md");
         return Optional.of(
                 Finding.of(FindingKind.NO_MAJORITY, CRITICAL, "No majority", Advice.of(advice))
                         .explained(List.of(count))
@@ -152,10 +154,13 @@ final class MemberRules {
         if (added.isEmpty()) {
             return Optional.empty();
         }
-        var advice =
-                new Advice(
-                        "Start it with an empty data directory and initial-cluster-state existing. If it was added by mistake, remove it:",
-                        List.of(removal(added.getFirst())));
+        String start = "Start it with an empty data directory and initial-cluster-state existing.";
+        Advice advice =
+                facts.getLeaderId() == 0
+                        ? Advice.of(start)
+                        : new Advice(
+                                start + " If it was added by mistake, remove it:",
+                                List.of(removal(added.getFirst())));
         List<String> addresses =
                 added.stream()
                         .map(one -> String.join(",", one.getPeerUrlsList()))

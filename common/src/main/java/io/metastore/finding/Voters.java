@@ -28,6 +28,13 @@ public record Voters(List<MemberFacts> all) {
         return responding(_ -> true) >= quorum();
     }
 
+    /** Whether all that have ever started respond. */
+    boolean onlyNewOnesAreMissing() {
+        return !all.isEmpty()
+                && all.stream()
+                        .allMatch(member -> member.getResponds() || member.getName().isEmpty());
+    }
+
     boolean majorityHasRoom() {
         return responding(member -> !member.getShortOfSpace()) >= quorum();
     }

@@ -109,6 +109,17 @@ final class FindingRulesTest {
     }
 
     @Test
+    void an_etcd_that_waits_for_a_new_member_needs_it_started_empty_and_cannot_remove_it() {
+        facts.setEtcd(true).setLeaderId(0).clearMembers().addMembers(member(1));
+        facts.addMembersBuilder().setId(2);
+
+        assertThat(ranked()).isEqualTo("NO_MAJORITY! MEMBER_NOT_STARTED");
+        assertThat(findings().getFirst().advice().text())
+                .contains("Start it with an empty data directory");
+        assertThat(findings()).allMatch(finding -> finding.advice().commands().isEmpty());
+    }
+
+    @Test
     void a_store_is_almost_full_or_full_but_not_both() {
         facts.setUsedBytes(799);
         assertThat(ranked()).isEmpty();

@@ -26,6 +26,8 @@ import java.util.stream.Stream;
  * @param findings the worst first
  */
 public record ClusterState(ClusterFacts facts, List<Finding> findings) {
+    private static final String UNREACHED = "This client does not reach every member";
+
     /** A member that is cut off or sick may blame the others for it. */
     private static final Comparator<Told> BEST_INFORMED =
             Comparator.<Told, Boolean>comparing(told -> told.facts().getMembersCount() > 0)
@@ -87,6 +89,9 @@ public record ClusterState(ClusterFacts facts, List<Finding> findings) {
         if (best == null) {
             return new ClusterState(ClusterFacts.getDefaultInstance(), List.of(noAnswer(replies)));
         }
+        if (!best.ofAllMembers() && best.facts().getMembersCount() == 0) {
+            return new ClusterState(best.facts(), List.of(onlyLearner(best)));
+        }
         ClusterFacts facts =
                 best.ofAllMembers()
                         ? best.facts()
@@ -108,6 +113,13 @@ public record ClusterState(ClusterFacts facts, List<Finding> findings) {
                 .explained(failed(replies).map(ClusterState::sentence).toList());
     }
 
+    private static Finding onlyLearner(Told learner) {
+        Advice advice = Advice.of("Name a member that votes in --endpoints.");
+        String reason = learner.url() + " is a learner, which does not tell who the others are.";
+        return Finding.of(FindingKind.UNREACHABLE, Severity.WARNING, UNREACHED, advice)
+                .explained(List.of(reason));
+    }
+
     /** Leaves out the URLs of members that are down, or have answered at another one. */
     private static Optional<Finding> unreachable(ClusterFacts facts, List<Reply> replies) {
         List<String> explained =
@@ -123,12 +135,11 @@ public record ClusterState(ClusterFacts facts, List<Finding> findings) {
         if (reasons.isEmpty()) {
             return Optional.empty();
         }
-        String title = "This client does not reach every member";
         Advice advice =
                 Advice.of(
                         "Check --endpoints, the members' advertise-client-urls and the network in between. Behind a proxy or a port forward, this may be as intended.");
         return Optional.of(
-                Finding.of(FindingKind.UNREACHABLE, Severity.WARNING, title, advice)
+                Finding.of(FindingKind.UNREACHABLE, Severity.WARNING, UNREACHED, advice)
                         .explained(reasons));
     }
 

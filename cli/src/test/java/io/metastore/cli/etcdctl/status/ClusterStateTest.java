@@ -90,6 +90,18 @@ final class ClusterStateTest {
     }
 
     @Test
+    void a_learner_of_etcd_alone_does_not_show_that_the_cluster_is_healthy() {
+        var status = StatusResponse.newBuilder().setLeader(1).setIsLearner(true);
+        status.getHeaderBuilder().setMemberId(3);
+        var learner =
+                new Reply.Told(
+                        url(3), EtcdStatus.facts(status.build(), List.of(), 1000, true), false);
+
+        assertThat(kinds(learner)).containsExactly(FindingKind.UNREACHABLE);
+        assertThat(kinds(learner, etcd(1), etcd(2))).isEmpty();
+    }
+
+    @Test
     void the_text_fits_80_columns_and_keeps_names_as_text() {
         var state = ClusterState.of(List.of(etcd(1, 1, 600, ""), etcd(2), refused(3)));
         var answer = new StatusAnswer(state, " --user=root", ZoneOffset.UTC);
