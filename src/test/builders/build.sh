@@ -27,6 +27,12 @@ provide_older-etcd() {
     from_go "etcd-$version" "$module" etcd=go.etcd.io/etcd/server/v3 etcdutl=go.etcd.io/etcd/etcdutl/v3
 }
 
+# The same, with etcd's load tool, which is called benchmark
+provide_etcd-benchmark() {
+    provide_etcd
+    from_go etcd-3.7.3 "$tests/go/etcd-tools" benchmark=go.etcd.io/etcd/v3/tools/benchmark
+}
+
 # An OpenTelemetry Collector that prints the spans it receives
 provide_collector() {
     # Under its own name, the check of Go files would compile the whole collector in every run.

@@ -3,7 +3,7 @@
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 
-etcd=$("$here/../builders/build.sh" etcd)
+etcd=$("$here/../builders/build.sh" etcd-benchmark)
 load=$("$here/../builders/build.sh" own kubeload)/kubeload
 export PYTHONPATH=$here/../tools PYTHONDONTWRITEBYTECODE=1
 [[ " $* " != *" --smoke "* ]] || python3 "$here/performance/test_performance.py"

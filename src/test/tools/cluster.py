@@ -50,6 +50,11 @@ class Setup:
     scratch: Path
     timing: Timing
 
+    @property
+    def java(self) -> Path:
+        """The one that the launcher takes."""
+        return Path(os.environ["JAVA_HOME"], "bin/java") if os.environ.get("JAVA_HOME") else Path("java")
+
 
 def output(command: Sequence[object], seconds: float = COMMAND_SECONDS_MAX) -> str:
     words = [str(word) for word in command]
@@ -141,16 +146,18 @@ class Cluster:
             member.await_ready()
         return time.monotonic() - begun
 
+    def connect(self, member: Member, seconds: float) -> http.client.HTTPConnection:
+        if not (files := self.certificates):
+            return http.client.HTTPConnection(member.client, timeout=seconds)
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        context.load_verify_locations(files / "ca.crt")
+        context.load_cert_chain(files / "client.crt", files / "client.key")
+        return http.client.HTTPSConnection(member.client, timeout=seconds, context=context)
+
     def await_readyz(self, member: Member, seconds: float) -> None:
         """Asks on one connection, because a handshake for each attempt would slow the member down."""
-        connection = http.client.HTTPConnection(member.client, timeout=seconds)
-        if files := self.certificates:
-            context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-            context.load_verify_locations(files / "ca.crt")
-            context.load_cert_chain(files / "client.crt", files / "client.key")
-            connection = http.client.HTTPSConnection(member.client, timeout=seconds, context=context)
         deadline, answer = time.monotonic() + seconds, ""
-        with contextlib.closing(connection):
+        with contextlib.closing(self.connect(member, seconds)) as connection:
             while time.monotonic() < deadline:
                 member.pid()
                 try:
@@ -236,10 +243,13 @@ class Cluster:
     def mean_memory_bytes(self, field: str) -> float:
         return statistics.mean(member.memory_bytes(field) for member in self.members)
 
-    def etcdctl_command(self, *arguments: object, at: str = "") -> list[object]:
+    def access(self) -> list[object]:
+        """The flags with a client's certificates."""
         files = self.certificates
-        access = ["--cacert", files / "ca.crt", "--cert", files / "client.crt", "--key", files / "client.key"] if files else []
-        return [self.setup.etcd / "etcdctl", "--endpoints", f"{self.scheme}://{at or self.members[0].client}", *access,
+        return ["--cacert", files / "ca.crt", "--cert", files / "client.crt", "--key", files / "client.key"] if files else []
+
+    def etcdctl_command(self, *arguments: object, at: str = "") -> list[object]:
+        return [self.setup.etcd / "etcdctl", "--endpoints", f"{self.scheme}://{at or self.members[0].client}", *self.access(),
                 "--dial-timeout", "30s", "--command-timeout", f"{COMMAND_SECONDS_MAX}s", *arguments]
 
     def etcdctl(self, *arguments: object, at: str = "") -> str:

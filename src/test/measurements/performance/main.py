@@ -3,6 +3,8 @@
 By default: three members with TLS and real pods, under the load of a Kubernetes API server and others. A round takes about 35 minutes.
 With --history: how many versions of pods fit into the quota, and the memory for ten minutes of them; by default without RocksDB.
 With --small: three members without TLS, with objects of 2 KiB and other requests. A round takes up to an hour.
+With --tool: three members under etcd's own load tool, without TLS and with it. It takes a quarter of an hour.
+With --features: each feature through each interface, with a small input and a large one, and a restore. It takes a quarter of an hour.
 With --ordinary: few writes from the start on, also through a real API server. A round takes half an hour.
 With --size: one member with that much data, by default on RocksDB, in turn with an empty one.
 With --tenants: many tenants on one member, beside as many etcd processes, and beside each other. It takes 20 minutes.
@@ -28,9 +30,11 @@ from pathlib import Path
 from types import ModuleType
 
 import disks
+import features
 import growth
 import history
 import indexes
+import loadtool
 import ordinary
 import pools
 import production
@@ -55,6 +59,7 @@ def parser() -> argparse.ArgumentParser:
         for title, described in [("parts", production.PARTS), ("only if named", production.MORE), ("only if named alone", disks.PARTS),
                                  ("parts with --history", history.PARTS),
                                  ("parts with --small", speed.PARTS), ("with --small and --more", speed.MORE),
+                                 ("parts with --tool", loadtool.PARTS), ("parts with --features", features.PARTS),
                                  ("parts with --ordinary", ordinary.PARTS),
                                  ("parts with --size", size.PARTS), ("with --size and --more", size.MORE),
                                  ("parts with --tenants", tenants.PARTS), ("parts with --pools", pools.PARTS),
@@ -66,8 +71,10 @@ def parser() -> argparse.ArgumentParser:
     add("--only", default="", metavar="LIST", help="products (etcd,memory,rocksdb) and parts, separated by commas")
     add("--more", action="store_true", help="also the parts that are listed below under --more")
     add("--rounds", type=positive, metavar="N", help="measurements of which the median counts (1 by default and with --history, else 3)")
-    add("--turns", type=positive, default=Timing.repeats, metavar="N", help="with --small, --growth and beyond-cache: turns in each part (3)")
+    add("--turns", type=positive, default=Timing.repeats, metavar="N", help="with --small, --tool, --features, --growth and beyond-cache: turns in each part (3)")
     add("--small", action="store_true", dest="speed", help="measure objects of 2 KiB, and other requests")
+    add("--tool", action="store_true", dest="loadtool", help="measure with etcd's load tool")
+    add("--features", action="store_true", help="time each feature through each interface")
     add("--warm-up", type=positive, metavar="SECONDS",
         help="load before the warm figures (until the compilers are done, at most 300; with --small, 110); with --size, each store gets half of it (60)")
     add("--server", type=Path, default=REPOSITORY / "metastore", metavar="LAUNCHER", help="another build of MetaStore")
@@ -114,7 +121,8 @@ def byte_count(text: str) -> int:
 def choose(options: argparse.Namespace) -> tuple[ModuleType, list[str], set[str]]:
     """The table, the products and the parts to measure."""
     words = set(options.only.split(",")) - {""}
-    chosen = [table for table in (size, ordinary, tenants, pools, recovery, history, growth, undo, indexes, speed) if getattr(options, table.__name__)]
+    tables = size, ordinary, tenants, pools, recovery, history, growth, undo, indexes, speed, loadtool, features
+    chosen = [table for table in tables if getattr(options, table.__name__)]
     if len(chosen) > 1:
         parser().error("each run measures one table; give only one of --size, --history, --small and the like")
     table = chosen[0] if chosen else speed if options.more else disks if words & set(disks.PARTS) else production
@@ -133,7 +141,6 @@ def production_scale(options: argparse.Namespace) -> production.Scale:
 
 
 def describe(setup: Setup) -> dict[str, str]:
-    java = Path(os.environ["JAVA_HOME"], "bin/java") if os.environ.get("JAVA_HOME") else "java"
     memory = os.sysconf("SC_PAGE_SIZE") * os.sysconf("SC_PHYS_PAGES") / 2**30
     model = re.search(r"^model name\s*: (.+)", Path("/proc/cpuinfo").read_text(), re.MULTILINE)
     try:
@@ -145,7 +152,7 @@ def describe(setup: Setup) -> dict[str, str]:
         "Machine": f"{os.cpu_count()} × {model[1] if model else platform.machine()}, {memory:.0f} GiB",
         # This builds the program if it is outdated.
         "MetaStore": f"{output([setup.server, 'version']).splitlines()[0].split()[-1]}, commit {commit}",
-        "Java": f"{output([java, '--version']).splitlines()[0]} {os.environ.get('METASTORE_JAVA_OPTS', '')}".strip(),
+        "Java": f"{output([setup.java, '--version']).splitlines()[0]} {os.environ.get('METASTORE_JAVA_OPTS', '')}".strip(),
         "etcd": output([setup.etcd / "etcd", "--version"]).splitlines()[0].split()[-1],
     }
 
@@ -156,6 +163,8 @@ def smoke(setup: Setup, report: Report) -> None:
     history.measure(setup, report, ["etcd", "memory"], set(history.PARTS), history.SMOKE)
     for product, parts in ("etcd", {"warm", "repeated"}), ("memory", {*speed.PARTS, *speed.MORE}):
         speed.measure(setup, report, [product], parts)
+    loadtool.measure(setup, report, ["memory"], set(loadtool.PARTS), loadtool.SMOKE)
+    features.measure(setup, report, ["etcd", "memory"], set(features.PARTS), features.SMOKE)
     disks.measure(setup, report, objects=2000)
     ordinary.measure(setup, report, ["etcd", "memory"], set(ordinary.PARTS), ordinary.Day(60, 1, first_turns=3, later_turns=5))
     tenants.measure(setup, report, ["etcd", "memory"], set(tenants.PARTS), tenants.Scale(3, 20, 200, 1000, 1, 4, 2, 2))
@@ -192,6 +201,12 @@ def measure(setup: Setup, report: Report, options: argparse.Namespace) -> None:
         for product in products:
             size.measure(setup, report, product, parts, store)
         return
+    if options.loadtool:
+        loadtool.measure(setup, report, products, parts, loadtool.Scale(options.warm_up or loadtool.Scale.warm_up))
+        return
+    if options.features:
+        features.measure(setup, report, products, parts, features.Scale())
+        return
     if options.ordinary:
         ordinary.measure(setup, report, products, parts, ordinary.Day(options.ordinary), options.rounds)
         return
@@ -227,7 +242,7 @@ def measure(setup: Setup, report: Report, options: argparse.Namespace) -> None:
 def main() -> None:
     options = parser().parse_args()
     table, _, _ = choose(options)
-    for_manual = table in (production, history)
+    for_manual = table in (production, history, loadtool)
     options.rounds = options.rounds or (1 if for_manual else 3)
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     timing = Timing(1, 1, 0.5, 1, 0.5, 0, repeats=1) if options.smoke else size.TIMING if options.size else Timing(repeats=options.turns)
@@ -235,7 +250,8 @@ def main() -> None:
         timing = dataclasses.replace(timing, warm_up=options.warm_up)
     name = "smoke" if options.smoke else f"size-{options.size / 1e9:g}GB" if options.size else table.__name__
     rows = [*production.rows(production_scale(options)), *history.ROWS, *disks.ROWS, *speed.ROWS, *ordinary.ROWS, *size.ROWS,
-            *tenants.ROWS, *pools.ROWS, *recovery.ROWS, *growth.ROWS, *undo.ROWS, *indexes.rows(options.indexes or indexes.SMOKE.pods)]
+            *loadtool.ROWS, *features.ROWS, *tenants.ROWS, *pools.ROWS, *recovery.ROWS, *growth.ROWS, *undo.ROWS,
+            *indexes.rows(options.indexes or indexes.SMOKE.pods)]
     report = Report(options.out / f"{name}-{time.strftime('%Y%m%d-%H%M%S')}", rows)
     with tempfile.TemporaryDirectory(prefix="metastore-performance.") as scratch:
         setup = Setup(options.server.resolve(), options.etcd, options.load, Path(scratch), timing)

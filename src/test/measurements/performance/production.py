@@ -186,14 +186,14 @@ def add_writes(cluster: Cluster, part: str, window: load.Window) -> None:
     cluster.add(f"{part}-rate", window.per_second)
     cluster.add(f"{part}-cpu", window.cpu_micros / 1000)
     cluster.add(f"{part}-events", window.event_p99_millis)
-    note_threads(cluster, part, window)
+    note_threads(cluster, part, window.thread_micros)
 
 
-def note_threads(cluster: Cluster, part: str, window: load.Window) -> None:
+def note_threads(cluster: Cluster, part: str, thread_micros: dict[str, float]) -> None:
     """Names the threads that have a hundredth of the CPU time or more. Those of etcd all have one name."""
     if cluster.product != "etcd":
-        busiest = sorted(window.thread_micros.items(), key=lambda thread: -thread[1])
-        shares = [f"{name} {micros:.0f}" for name, micros in busiest if micros >= window.cpu_micros / 100]
+        busiest = sorted(thread_micros.items(), key=lambda thread: -thread[1])
+        shares = [f"{name} {micros:.0f}" for name, micros in busiest if micros >= sum(thread_micros.values()) / 100]
         cluster.note(f"{part}, µs for a request: {', '.join(shares)}")
 
 
@@ -233,7 +233,7 @@ def paced_random(cluster: Cluster, scale: Scale) -> None:
     window = between(cluster, scale.paced, "-size", RANDOM_BYTES, "-objects", scale.pods, *COMPACT, "-rate", PACED_RATE)
     cluster.add("paced-random-cpu", window.cpu_micros / 1000)
     cluster.add("paced-random-disk", window.written_bytes / 1000)
-    note_threads(cluster, "paced-random", window)
+    note_threads(cluster, "paced-random", window.thread_micros)
 
 
 def unchanged(cluster: Cluster, scale: Scale) -> None:
@@ -259,13 +259,13 @@ def lists(cluster: Cluster, scale: Scale) -> None:
     window = between(cluster, scale.others, "-listers", 6, "-objects", scale.listed_pods, attempts=scale.attempts)
     cluster.add("page-cpu", window.cpu_micros / 1000)
     cluster.add("page-rate", window.per_second)
-    note_threads(cluster, "lists", window)
+    note_threads(cluster, "lists", window.thread_micros)
 
 
 def counts(cluster: Cluster, scale: Scale) -> None:
     window = between(cluster, scale.others, "-listers", 6, "-count-only", "-objects", scale.listed_pods, attempts=scale.attempts)
     cluster.add("count-cpu", window.cpu_micros)
-    note_threads(cluster, "counts", window)
+    note_threads(cluster, "counts", window.thread_micros)
 
 
 def fanout(cluster: Cluster, scale: Scale) -> None:

@@ -73,10 +73,10 @@ def measure(setup: Setup, report: Report, products: Sequence[str], parts: set[st
             in_turn(setup, report, products, [("start", partial(start, parts=new)), *writes(setup, new)])
 
 
-def in_turn(setup: Setup, report: Report, products: Sequence[str], steps: list[Step]) -> None:
+def in_turn(setup: Setup, report: Report, products: Sequence[str], steps: list[Step], tls: bool = False) -> None:
     """A machine's speed changes within minutes, so all products take a step before any takes the next."""
     with contextlib.ExitStack() as stack:
-        clusters = [stack.enter_context(Cluster(setup, report, product, FLAGS)) for product in products]
+        clusters = [stack.enter_context(Cluster(setup, report, product, FLAGS, tls)) for product in products]
         for name, step in steps:
             for cluster in clusters:
                 with cluster.part(name), cluster.turn() if len(clusters) > 1 else contextlib.nullcontext():
