@@ -140,9 +140,15 @@ public final class EtcdDirectory implements StateSource {
                 });
         return snapshots.stream()
                 .filter(one -> one.getIndex() <= commit[0])
-                .filter(one -> Files.exists(files.snapshot(one.getTerm(), one.getIndex())))
+                .filter(this::hasFile)
                 .mapToLong(WalSnapshot::getIndex)
                 .max()
                 .orElse(0);
+    }
+
+    /** From 3.8 on, etcd keeps no file for a snapshot but the database that came with it. */
+    private boolean hasFile(WalSnapshot snapshot) {
+        return Files.exists(files.snapshot(snapshot.getTerm(), snapshot.getIndex()))
+                || Files.exists(files.received(snapshot.getIndex()));
     }
 }

@@ -139,7 +139,8 @@ class EtcdDirectoryTest {
         assertThat(loaded(directory).count(Keyspace.LATEST, new byte[0], null)).isPositive();
 
         Path snapshots = directory.resolve("member/snap");
-        Files.createFile(snapshots.resolve("0000000000000002-00000000000003e8.snap"));
+        Path described =
+                Files.createFile(snapshots.resolve("0000000000000002-00000000000003e8.snap"));
         assertThatThrownBy(() -> loaded(directory)).hasMessageContaining("another member");
 
         Path sent = snapshots.resolve("00000000000003e8.snap.db");
@@ -147,6 +148,11 @@ class EtcdDirectoryTest {
         try (var expected = BackupReader.open(sent)) {
             Engine engine = new MemoryEngine();
             expected.load(engine, RestoreOptions.DEFAULT);
+            assertThat(rows(loaded(directory), Keyspace.HISTORY))
+                    .isEqualTo(rows(engine, Keyspace.HISTORY));
+
+            // etcd 3.8 does not write that file.
+            Files.delete(described);
             assertThat(rows(loaded(directory), Keyspace.HISTORY))
                     .isEqualTo(rows(engine, Keyspace.HISTORY));
         }
