@@ -58,19 +58,18 @@ final class BackupLoader {
     }
 
     private void loadHistory(BoltReader database, CompactionState compaction) {
-        try (HistoryLoader history = new HistoryLoader(engine)) {
-            BoltBucket bucket = database.bucket(Buckets.KEY);
-            if (bucket != null) {
-                BoltCursor rows = bucket.rows();
-                long bytes = 0;
-                while (rows.next()) {
-                    history.row(rows.key(), rows.value());
-                    bytes += rows.key().length + rows.value().length;
-                    progress.at("keys loaded:", bytes, 0);
-                }
+        var history = new HistoryLoader(engine);
+        BoltBucket bucket = database.bucket(Buckets.KEY);
+        if (bucket != null) {
+            BoltCursor rows = bucket.rows();
+            long bytes = 0;
+            while (rows.next()) {
+                history.row(rows.key(), rows.value());
+                bytes += rows.key().length + rows.value().length;
+                progress.at("keys loaded:", bytes, 0);
             }
-            history.end(compaction);
         }
+        history.end(compaction);
     }
 
     private void loadLeases(BoltReader database) {
