@@ -51,8 +51,8 @@ SHARED = {"put": "put value", "get": "get value", "list": f"get --prefix {PREFIX
           "endpoint": "endpoint status", "hash": "endpoint hashkv", "save": "snapshot save saved.db", "defrag": "defrag"}
 OWN = {"ls": f"ls {PREFIX}", "du": f"du {PREFIX}", "find": f"find --prefix {PREFIX} --where number=7", "export": f"export {PREFIX}",
        "history": "history value", "actions": "undo /gone/", "undo": "undo /gone/ --before {deleted} --dry-run", "status": "status",
-       "backup-history": "history value --backup backup", "backup-actions": "undo /gone/ --backup backup",
-       "verify": "backup verify backup"}
+       "backup-history": "history value --backup backups", "backup-actions": "undo /gone/ --backup backups",
+       "verify": "backup verify backups"}
 JAVA = ("put", "get", "list", "txn", "lock", "cache")
 # The method, the path and the body.
 Request = tuple[str, str, object]
@@ -170,10 +170,10 @@ class Features:
 
     def back_up(self) -> None:
         agent = Member("agent", self.cluster.directory, set())
-        agent.start(self.ours("backup run backup --allow-unencrypted"), self.cluster.environment)
+        agent.start(self.ours("backup run backups --allow-unencrypted"), self.cluster.environment)
         try:
             deadline = time.monotonic() + SECONDS_MAX
-            while subprocess.run([self.cluster.setup.server, "backup", "verify", "backup"], capture_output=True, check=False).returncode:
+            while subprocess.run([self.cluster.setup.server, "backup", "verify", "backups"], capture_output=True, check=False).returncode:
                 agent.pid()
                 if time.monotonic() > deadline:
                     raise Failure(f"the agent has stored no backup within {SECONDS_MAX} s")
@@ -207,7 +207,7 @@ class Features:
 def restore(cluster: Cluster, keys: int) -> None:
     cluster.start(1)
     member, saved = cluster.members[0], cluster.directory / "saved.db"
-    load.once(cluster, "-fill", keys, "-size", 16, seconds=SECONDS_MAX)
+    load.once(cluster, "-fill", keys, "-size", 20, seconds=SECONDS_MAX)
     cluster.etcdctl("snapshot", "save", saved)
     member.kill()
     member.data.rename(member.home / "old")
