@@ -56,9 +56,14 @@ final class TrainingRequests {
                         + "\"success\":[{\"requestPut\":{\"key\":\"YQ==\"}}],"
                         + "\"failure\":[{\"requestRange\":{\"key\":\"YQ==\"}}]}");
         expectOk("/v3/kv/compaction", "{\"revision\":5,\"physical\":true}");
-        TrainingLoad.run(member, partner, writes);
+        load(writes);
         changeLeader();
+        load(writes);
+    }
+
+    private void load(int writes) throws IOException {
         TrainingLoad.run(member, partner, writes);
+        SmallRequests.run(member, writes);
     }
 
     private void changeLeader() throws IOException {
