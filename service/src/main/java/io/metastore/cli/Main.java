@@ -84,7 +84,7 @@ public final class Main {
         // A short command mostly loads classes, and a pool of buffers needs some forty more.
         System.getProperties().putIfAbsent("io.grpc.netty.useCustomAllocator", "false");
         System.getProperties().putIfAbsent("io.netty.allocator.type", "unpooled");
-        // Only then has the launcher chosen all libraries.
+        // Only then has the launcher chosen the options and the libraries for that.
         if (Dispatch.readsBackup(command, environment)) {
             return new Etcdctl(
                             program,

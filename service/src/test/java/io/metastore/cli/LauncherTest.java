@@ -199,6 +199,21 @@ class LauncherTest {
         assertThat(calls("get", "a")).singleElement().asString().endsWith("quarkus-run.jar get a");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "history a --backup backups, tools.jar",
+        "undo /a/ --backup=backups, tools.jar",
+        "history a --backup s3://bucket, quarkus-run.jar",
+        "export /a/ --backup backups, quarkus-run.jar"
+    })
+    void looking_into_a_backup_needs_all_libraries_only_for_s3(String arguments, String jar)
+            throws Exception {
+        assertThat(calls(arguments.split(" ", -1)))
+                .singleElement()
+                .asString()
+                .endsWith("/" + jar + " " + arguments);
+    }
+
     @Test
     void a_bench_has_its_options_after_flags_too() throws Exception {
         assertThat(calls("--endpoints=a:1", "bench", "put"))

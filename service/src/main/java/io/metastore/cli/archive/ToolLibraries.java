@@ -36,6 +36,13 @@ final class ToolLibraries {
                     "io.metastore.metastore-consensus",
                     "io.metastore.metastore-recovery");
 
+    /** What {@code history} and {@code undo} need to read a continuous backup in a directory. */
+    private static final Set<String> FOR_BACKUPS =
+            Set.of(
+                    "com.google.crypto.tink.tink",
+                    "org.jboss.logging.jboss-logging",
+                    "org.rocksdb.rocksdbjni");
+
     private ToolLibraries() {}
 
     /**
@@ -52,6 +59,7 @@ final class ToolLibraries {
     /** The modules and the libraries of {@code cli}, each as {@code GROUP.ARTIFACT}. */
     static Set<String> declared() throws IOException {
         Set<String> declared = new HashSet<>(MODULES);
+        declared.addAll(FOR_BACKUPS);
         try (InputStream list =
                 Objects.requireNonNull(ToolLibraries.class.getResourceAsStream(DECLARED))) {
             for (String line :

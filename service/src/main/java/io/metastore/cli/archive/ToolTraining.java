@@ -12,7 +12,16 @@ import java.util.stream.Stream;
  */
 final class ToolTraining {
     private static final List<String> COMMANDS =
-            List.of("put foo bar", "get foo", "get foo -w json", "endpoint status", "del foo");
+            List.of(
+                    "put foo bar",
+                    "get foo",
+                    "get foo -w json",
+                    "endpoint status",
+                    "member list",
+                    "ls",
+                    "del foo",
+                    "history foo",
+                    "undo foo");
 
     private ToolTraining() {}
 

@@ -19,7 +19,7 @@ class ToolLibrariesTest {
                         program,
                         commands,
                         tools,
-                        "lib/main/org.rocksdb.rocksdbjni-11.1.2.jar",
+                        "lib/main/software.amazon.awssdk.s3-2.40.1.jar",
                         "lib/main/io.netty.netty-codec-dns-4.1.133.Final.jar",
                         indirect);
 
