@@ -115,6 +115,7 @@ final class UndoControllersTest {
         for (String command : List.of("import", "import --overwrite")) {
             ok(command);
             assertThat(script.err().lines()).last().asString().contains("patch lease");
+            assertThat(script.err()).containsOnlyOnce("patch lease");
         }
     }
 

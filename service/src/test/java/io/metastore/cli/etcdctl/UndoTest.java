@@ -673,8 +673,7 @@ final class UndoTest {
         assertThat(ok("get /config/a --user root:r")).isEqualTo("/config/a\n1\n");
     }
 
-    @Test
-    void the_command_for_a_user_with_one_prefix_has_that_prefix() {
+    private void addUserOfTeam(String permission) {
         for (String command :
                 List.of(
                         "user add root:r",
@@ -682,12 +681,34 @@ final class UndoTest {
                         "user grant-role root root",
                         "user add ann:a",
                         "role add team",
-                        "role grant-permission team --prefix readwrite /config/team/",
+                        "role grant-permission team --prefix %s /config/team/".formatted(permission),
                         "user grant-role ann team",
                         "put /config/team/a 1",
                         "auth enable")) {
             ok(command);
         }
+    }
+
+    @Test
+    void a_user_is_told_of_what_the_permissions_hide_or_forbid() {
+        addUserOfTeam("read");
+
+        assertThat(run("undo /config/team/ --action 4 -y --user ann:a")).isOne();
+
+        assertThat(script.err())
+                .contains("only what happened below", "Get the permission to write")
+                .doesNotContain("alarm disarm");
+    }
+
+    @Test
+    void the_history_of_a_folder_points_to_undo() {
+        assertThat(ok("history /config/")).isEmpty();
+        assertThat(script.err()).contains("run: undo /config/");
+    }
+
+    @Test
+    void the_command_for_a_user_with_one_prefix_has_that_prefix() {
+        addUserOfTeam("readwrite");
 
         ok("undo /config/team/ --user ann:a");
 

@@ -71,6 +71,7 @@ public final class ActionSearch {
     private final Workspace.Part ofLastPass;
     private final @Nullable String apiPrefix;
     private final ByteString folder;
+    private final boolean narrowed;
     private final Range range;
 
     /**
@@ -99,6 +100,7 @@ public final class ActionSearch {
                         : KeyRuns.topFolder(prefix);
         folder = isReadable(wide) ? wide : prefix;
         range = Range.ofPrefix(folder);
+        narrowed = !folder.equals(wide);
     }
 
     /** The folder that has the changes of a revision, for a user who has named none. */
@@ -139,6 +141,11 @@ public final class ActionSearch {
     /** The prefix of all keys that it reads. */
     public ByteString folder() {
         return folder;
+    }
+
+    /** Whether its actions may have further keys, which the user may not read. */
+    public boolean isNarrowed() {
+        return narrowed;
     }
 
     public Optional<String> apiPrefix() {

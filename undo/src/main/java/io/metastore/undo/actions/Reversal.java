@@ -427,7 +427,7 @@ public final class Reversal {
                 && !track.object.ownersMissingIn(after).isEmpty();
     }
 
-    private static void judgeDeleted(
+    private void judgeDeleted(
             Track track, KeyValue wanted, Difference pair, Planner planner) {
         KeyValue later = pair.after().orElse(track.successor);
         if (later == null || Planner.isBeingDeleted(pair)) {
@@ -442,7 +442,8 @@ public final class Reversal {
                                 && object != null
                                 && track.object.isMergeableWith(object));
         if (pair.after().isEmpty()) {
-            if (own) {
+            // Kubernetes may have collected what that undo had brought back. Others meant it.
+            if (own && isOfKubernetes(later, null)) {
                 planner.want(pair);
             } else {
                 planner.wantDespite(pair, DELETED);

@@ -57,6 +57,19 @@ final class KeyActionsTest {
     }
 
     @Test
+    void a_second_run_leaves_a_key_that_was_deleted_again() {
+        store.put("/a/key", "old");
+        scene.later();
+        long deletion = store.delete("/a/key");
+        scene.later();
+        assertThat(scene.undo(deletion)).containsExactly("+ /a/key");
+        scene.later();
+        store.delete("/a/key");
+
+        assertThat(scene.undo(deletion)).containsExactly("! /a/key changed");
+    }
+
+    @Test
     void what_others_have_done_since_stays() {
         Stream.of("changed", "deleted", "again", "gone", "same")
                 .forEach(key -> store.put("/a/" + key, "old"));

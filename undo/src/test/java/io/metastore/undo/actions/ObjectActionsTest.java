@@ -357,6 +357,21 @@ final class ObjectActionsTest {
     }
 
     @Test
+    void a_second_run_brings_back_what_kubernetes_has_collected_and_not_what_people_deleted() {
+        String role = "rolebindings/a/admin";
+        addSet(APPLY, labels("app=db"));
+        scene.create(role, APPLY, labels("app=db"));
+        scene.later();
+        long name = scene.delete(SET, role, POD);
+        scene.later();
+        assertThat(scene.undo(name)).hasSize(3);
+        scene.later();
+        scene.delete(POD, role);
+
+        assertThat(scene.undo(name)).containsExactly("+ " + POD, "! " + role + " changed");
+    }
+
+    @Test
     void what_a_controller_has_adopted_goes_with_its_owner() {
         scene.later();
         var created = new Revisions();

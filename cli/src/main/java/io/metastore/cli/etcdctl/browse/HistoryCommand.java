@@ -21,6 +21,8 @@ import io.metastore.cli.flags.ExitCode;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Numbers;
 import io.metastore.cli.output.GoQuote;
+import io.metastore.text.ControlCharacters;
+import io.metastore.text.ShellWord;
 import io.metastore.cli.output.LineAnswer;
 import io.metastore.cli.output.RevisionColumn;
 import io.metastore.cli.tool.BackupFlags;
@@ -97,13 +99,23 @@ public final class HistoryCommand {
     private static int listKey(Invocation call, Versions versions) {
         List<String> words = call.words(count -> count == 1, "history needs one key");
         HistoryCommand history = new HistoryCommand(call, Numbers.bytes(words.get(0)));
-        if (versions.backup() != null || call.arguments().isGiven(Versions.UNTIL.name())) {
-            return Stretch.allOf(versions).stream().mapToInt(history::list).max().orElseThrow();
+        int exitCode = history.list(versions);
+        if (!history.hasShown && words.get(0).endsWith("/")) {
+            call.note(
+                    "found no version of a key with exactly this name; to list the changes below a prefix, run: undo "
+                            + ControlCharacters.escaped(ShellWord.quote(words.get(0))));
         }
-        long from = history.beforeFirst() + 1;
+        return exitCode;
+    }
+
+    private int list(Versions versions) {
+        if (versions.backup() != null || call.arguments().isGiven(Versions.UNTIL.name())) {
+            return Stretch.allOf(versions).stream().mapToInt(this::list).max().orElseThrow();
+        }
+        long from = beforeFirst() + 1;
         long to = TimeFlags.revision(call, false);
-        long now = history.read(0).revision();
-        history.list(from, to > 0 ? Math.min(to, now) : now);
+        long now = read(0).revision();
+        list(from, to > 0 ? Math.min(to, now) : now);
         return ExitCode.OK;
     }
 

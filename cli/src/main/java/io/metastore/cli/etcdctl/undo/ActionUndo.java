@@ -13,6 +13,7 @@ import io.metastore.cli.etcdctl.versions.Versions;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Numbers;
+import io.metastore.cli.output.GoQuote;
 import io.metastore.text.ControlCharacters;
 import io.metastore.undo.actions.Action;
 import io.metastore.undo.actions.ActionRefusedException;
@@ -125,6 +126,12 @@ final class ActionUndo {
             if (search.mayBeCut(action, found.coverage())) {
                 requireForce(new History(call, prefix, backups).backupAdvice());
             }
+        }
+        if (search.isNarrowed()) {
+            call.terminal()
+                    .alert(
+                            "You may not read the whole folder, so this is only what happened below %s. Other keys of the action stay as they are."
+                                    .formatted(GoQuote.of(search.folder())));
         }
         noteBeside(found.beside());
         return takeBack(search, Choice.of(found.wanted()), names.first());

@@ -197,7 +197,10 @@ public record PlanPrinter(Invocation call, Plan plan) {
                 call.print(
                         new LineAnswer("", ByteString.EMPTY, new LinkedHashMap<>(advice.fields())));
             }
-            call.note(advice.text());
+            call.note(
+                    advice.isRestart()
+                            ? "Afterwards, Kubernetes' controller manager must start anew. The last line says how."
+                            : advice.text());
         }
     }
 

@@ -27,6 +27,7 @@ import io.metastore.undo.plan.RestoreCount;
 import io.metastore.undo.plan.Scope;
 import io.metastore.undo.plan.UndoException;
 import io.metastore.undo.store.Difference;
+import io.metastore.undo.store.Fault;
 import io.metastore.undo.store.Past;
 import io.metastore.undo.store.Revisions;
 import io.metastore.undo.store.Workspace;
@@ -36,6 +37,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The one plan of a command: where it is kept, the user's consent, and what is said about its
@@ -67,7 +69,7 @@ public final class PlanRun implements Progress.Listener {
 """
 %s
 Some keys are not back yet. Do not compact: the history may have their only copy.
-If the quota is full, raise it and run metastore alarm disarm.""";
+%s""";
 
     /**
      * What is said around a plan.
@@ -129,14 +131,11 @@ If the quota is full, raise it and run metastore alarm disarm.""";
 
     private static String explain(UndoException e) {
         String what = e.getMessage();
-        String cause =
-                e.getCause() instanceof StatusRuntimeException refusal
-                        ? RpcErrors.message(refusal)
-                        : "";
+        String cause = messageOf(e.getCause());
         return switch (e.kind()) {
             case PLAN_FILE -> what + "; give --work-dir or set TMPDIR";
             case NEW_CONFLICT -> what + ". Run this command again";
-            case UNWRITTEN -> UNFINISHED.formatted(cause) + " Then run this command again.";
+            case UNWRITTEN -> unfinished(e.getCause()) + " Then run this command again.";
             case RESTLESS_SERVICES ->
                     what
                             + ". Stop the program that writes them, or add --override address, and run this command again";
@@ -144,6 +143,19 @@ If the quota is full, raise it and run metastore alarm disarm.""";
                     "%s: %s. Do not compact, and run this command again".formatted(what, cause);
             case UNVERIFIED -> "%s: %s. Check that they have stayed".formatted(what, cause);
         };
+    }
+
+    private static String messageOf(@Nullable Throwable cause) {
+        return cause instanceof StatusRuntimeException refusal ? RpcErrors.message(refusal) : "";
+    }
+
+    private static String unfinished(@Nullable Throwable cause) {
+        boolean denied = cause instanceof RuntimeException refusal && Fault.of(refusal) == Fault.DENIED;
+        return UNFINISHED.formatted(
+                messageOf(cause),
+                denied
+                        ? "Get the permission to write all keys of the plan; metastore user can USER write KEY tests it."
+                        : "If the quota is full, raise it and run metastore alarm disarm.");
     }
 
     public Planner.Setting setting() {
@@ -296,7 +308,7 @@ If the quota is full, raise it and run metastore alarm disarm.""";
                 && refusal instanceof StatusRuntimeException status
                 && call.terminal()
                         .confirm(
-                                UNFINISHED.formatted(RpcErrors.message(status))
+                                unfinished(status)
                                         + " The plan is kept while this command waits. Try again?");
     }
 }
