@@ -727,7 +727,7 @@ paths:
       parameters:
         - name: wait
           in: query
-          description: How long to wait before the answer is LOCK_HELD; 0 only tries. At most 10m, and without it there is no limit.
+          description: How long to wait before the answer is LOCK_HELD; 0 only tries. With a lease, it is at most 10m, and by default there is no limit. Without one, the default and the most is 30s.
           schema: { type: string, pattern: "^[0-9]{1,6}[sm]?$" }
       requestBody:
         required: true

@@ -45,7 +45,7 @@ record DataRules(ClusterFacts facts) {
         String title = isTenant() ? "No space is left" : "The database is full";
         String advice = makeRoom() + (isTenant() ? "" : " Then run \"metastore alarm disarm\".");
         return Finding.of(FindingKind.FULL, CRITICAL, title, Advice.of(advice))
-                .explained(List.of("The alarm NOSPACE allows only deletions.", history));
+                .explained(List.of("The alarm NOSPACE refuses writes. Reads, deletions and compactions work.", history));
     }
 
     private Finding almostFull(int percent, String history) {
@@ -60,7 +60,7 @@ record DataRules(ClusterFacts facts) {
         }
         return facts.getEtcd()
                 ? "Compact the history (docs/running/production.md). Defragment one member at a time, because etcd serves nothing meanwhile: \"metastore defrag --endpoints URL --command-timeout 10m\". If that frees too little, raise quota-backend-bytes."
-                : "Compact and defragment, or raise quota-backend-bytes. The setting auto-compaction-retention limits the history.";
+                : "Delete keys that are not needed, compact and defragment (docs/running/production.md), or raise quota-backend-bytes. The setting auto-compaction-retention limits the history.";
     }
 
     private Optional<Finding> tenants() {

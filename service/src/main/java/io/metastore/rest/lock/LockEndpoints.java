@@ -18,6 +18,7 @@ import io.metastore.rest.json.JsonContent;
 import io.metastore.rest.problem.ProblemCode;
 import io.metastore.rest.problem.ProblemException;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -53,20 +54,29 @@ public final class LockEndpoints {
      * before gives up its place.
      */
     public CompletionStage<Reply> lock(Call call) {
-        long millis =
-                call.parameters().has("wait") ? call.parameters().waitMillis() : Long.MAX_VALUE;
+        OptionalLong wait =
+                call.parameters().has("wait")
+                        ? OptionalLong.of(call.parameters().waitMillis())
+                        : OptionalLong.empty();
         return call.json()
-                .thenCompose(input -> lock(call, request(input), millis))
+                .thenApply(LockEndpoints::request)
+                .thenCompose(request -> lock(call, request, waitMillis(request, wait)))
                 .thenApply(owned -> locked(owned.orElseThrow(LockEndpoints::held)));
     }
 
-    private CompletionStage<Optional<LockService.Owned>> lock(
-            Call call, LockRequest request, long millis) {
-        if (request.getLease() == 0 && call.parameters().waitMillis() > UNLEASED_MILLIS_MAX) {
+    /** The lease that a request gets runs while it waits, and must leave time to use the lock. */
+    static long waitMillis(LockRequest request, OptionalLong asked) {
+        long millisMax = request.getLease() == 0 ? UNLEASED_MILLIS_MAX : Long.MAX_VALUE;
+        if (asked.orElse(0) > millisMax) {
             throw Parameters.invalid(
                     "wait",
                     "must be at most 30s without a lease, because the lock ends 60s after the request");
         }
+        return asked.orElse(millisMax);
+    }
+
+    private CompletionStage<Optional<LockService.Owned>> lock(
+            Call call, LockRequest request, long millis) {
         var timeIsUp = new CompletableFuture<Void>();
         var owned = locks.lockUntil(request, call.caller(), timeIsUp);
         Runnable end = () -> timeIsUp.complete(null);

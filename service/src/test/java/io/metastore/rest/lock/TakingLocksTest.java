@@ -7,6 +7,8 @@ import io.metastore.rest.RestFixture;
 import java.net.http.HttpResponse;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import io.metastore.api.v3lockpb.LockRequest;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,6 +47,15 @@ final class TakingLocksTest {
         assertThat(refused.body()).contains("LOCK_HELD");
         assertThat(queue(wait).findValuesAsText("lease")).containsExactly("a1");
         assertThat(lock(wait, "a1", "?wait=0").statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void without_a_lease_a_request_waits_no_longer_than_half_of_the_one_that_it_gets() {
+        var leased = LockRequest.newBuilder().setLease(1).build();
+
+        assertThat(LockEndpoints.waitMillis(LockRequest.getDefaultInstance(), OptionalLong.empty()))
+                .isEqualTo(30_000);
+        assertThat(LockEndpoints.waitMillis(leased, OptionalLong.empty())).isEqualTo(Long.MAX_VALUE);
     }
 
     @Test

@@ -106,10 +106,13 @@ public record ClusterState(ClusterFacts facts, List<Finding> findings) {
     }
 
     private static Finding noAnswer(List<Reply> replies) {
+        boolean runs = failed(replies).anyMatch(Failed::runs);
         Advice advice =
                 Advice.of(
-                        "Check --endpoints and how you sign in. If the members are stopped, start a majority with their data, and none with an empty directory.");
-        return Finding.of(FindingKind.NO_ANSWER, Severity.CRITICAL, "No member answers", advice)
+                        (runs ? "Do what the running members say." : "Check --endpoints and how you sign in.")
+                                + " If members are stopped, start a majority with their data, and none with an empty directory.");
+        String title = runs ? "No member serves, although one runs" : "No member answers";
+        return Finding.of(FindingKind.NO_ANSWER, Severity.CRITICAL, title, advice)
                 .explained(failed(replies).map(ClusterState::sentence).toList());
     }
 
@@ -127,9 +130,16 @@ public record ClusterState(ClusterFacts facts, List<Finding> findings) {
                         .filter(member -> !member.getResponds() || hasAnswered(member, replies))
                         .flatMap(member -> member.getClientUrlsList().stream())
                         .toList();
+        List<String> known =
+                facts.getMembersList().stream()
+                        .flatMap(member -> member.getClientUrlsList().stream())
+                        .toList();
+        // A member that has never started has no URL yet, so any unknown one may be its own.
+        boolean awaited = facts.getMembersList().stream().anyMatch(member -> member.getClientUrlsCount() == 0);
         List<String> reasons =
                 failed(replies)
                         .filter(failure -> !explained.contains(failure.url()))
+                        .filter(failure -> !awaited || known.contains(failure.url()))
                         .map(ClusterState::sentence)
                         .toList();
         if (reasons.isEmpty()) {

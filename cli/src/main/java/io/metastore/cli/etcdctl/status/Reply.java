@@ -17,6 +17,7 @@ import io.metastore.cli.command.Client;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.command.Remedy;
 import io.metastore.cli.command.RpcErrors;
+import io.metastore.cli.tool.connection.Connection;
 import io.metastore.text.ExplainedFailure;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -32,7 +33,16 @@ sealed interface Reply {
      */
     record Told(String url, ClusterFacts facts, boolean ofAllMembers) implements Reply {}
 
-    record Failed(String url, String reason) implements Reply {}
+    /**
+     * An endpoint without facts.
+     *
+     * @param runs whether it is a member that has said why it does not serve
+     */
+    record Failed(String url, String reason, boolean runs) implements Reply {
+        Failed(String url, String reason) {
+            this(url, reason, false);
+        }
+    }
 
     /** It does not wait for a member that refuses connections. Blocks. Any thread. */
     static Reply ask(Invocation call, String url) {
@@ -40,6 +50,11 @@ sealed interface Reply {
             var patient = client.stub(AdminGrpc::newBlockingStub);
             return ask(call, url, patient.getChannel(), patient.getCallOptions().getDeadline());
         } catch (StatusRuntimeException e) {
+            String said = String.valueOf(e.getStatus().getDescription());
+            if (e.getStatus().getCode() == Status.Code.UNAVAILABLE
+                    && said.startsWith(Connection.NOT_SERVING)) {
+                return new Failed(url, said.substring(Connection.NOT_SERVING.length()), true);
+            }
             // Remedy would take the cause for the failed request.
             var request = e.getStatus().withCause(null).asRuntimeException();
             return failed(call, url, RpcErrors.message(e), request);

@@ -90,6 +90,25 @@ final class ClusterStateTest {
     }
 
     @Test
+    void the_endpoint_of_a_member_that_has_never_started_is_no_second_finding() {
+        ClusterFacts.Builder facts = ((Reply.Told) metaStore(1, 1, 2)).facts().toBuilder();
+        facts.getMembersBuilder(2).clearName().clearClientUrls();
+
+        assertThat(kinds(new Reply.Told(url(1), facts.build(), true), refused(3)))
+                .containsExactly(FindingKind.MEMBER_NOT_STARTED);
+    }
+
+    @Test
+    void a_member_that_waits_for_a_majority_is_not_said_to_be_silent() {
+        var waiting = new Reply.Failed(url(3), "this member waits for a majority", true);
+
+        assertThat(ClusterState.of(List.of(refused(1), waiting)).findings())
+                .singleElement()
+                .matches(finding -> finding.title().contains("one runs"))
+                .matches(finding -> !finding.advice().text().contains("--endpoints"));
+    }
+
+    @Test
     void a_learner_of_etcd_alone_does_not_show_that_the_cluster_is_healthy() {
         var status = StatusResponse.newBuilder().setLeader(1).setIsLearner(true);
         status.getHeaderBuilder().setMemberId(3);
