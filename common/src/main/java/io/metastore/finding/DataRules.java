@@ -45,7 +45,10 @@ record DataRules(ClusterFacts facts) {
         String title = isTenant() ? "No space is left" : "The database is full";
         String advice = makeRoom() + (isTenant() ? "" : " Then run \"metastore alarm disarm\".");
         return Finding.of(FindingKind.FULL, CRITICAL, title, Advice.of(advice))
-                .explained(List.of("The alarm NOSPACE refuses writes. Reads, deletions and compactions work.", history));
+                .explained(
+                        List.of(
+                                "The alarm NOSPACE refuses writes. Reads, deletions and compactions work.",
+                                history));
     }
 
     private Finding almostFull(int percent, String history) {

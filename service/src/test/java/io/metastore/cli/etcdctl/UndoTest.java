@@ -681,7 +681,8 @@ final class UndoTest {
                         "user grant-role root root",
                         "user add ann:a",
                         "role add team",
-                        "role grant-permission team --prefix %s /config/team/".formatted(permission),
+                        "role grant-permission team --prefix %s /config/team/"
+                                .formatted(permission),
                         "user grant-role ann team",
                         "put /config/team/a 1",
                         "auth enable")) {

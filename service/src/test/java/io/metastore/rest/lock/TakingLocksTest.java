@@ -3,12 +3,12 @@ package io.metastore.rest.lock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.metastore.api.v3lockpb.LockRequest;
 import io.metastore.rest.RestFixture;
 import java.net.http.HttpResponse;
+import java.util.OptionalLong;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import io.metastore.api.v3lockpb.LockRequest;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,7 +55,8 @@ final class TakingLocksTest {
 
         assertThat(LockEndpoints.waitMillis(LockRequest.getDefaultInstance(), OptionalLong.empty()))
                 .isEqualTo(30_000);
-        assertThat(LockEndpoints.waitMillis(leased, OptionalLong.empty())).isEqualTo(Long.MAX_VALUE);
+        assertThat(LockEndpoints.waitMillis(leased, OptionalLong.empty()))
+                .isEqualTo(Long.MAX_VALUE);
     }
 
     @Test

@@ -427,8 +427,7 @@ public final class Reversal {
                 && !track.object.ownersMissingIn(after).isEmpty();
     }
 
-    private void judgeDeleted(
-            Track track, KeyValue wanted, Difference pair, Planner planner) {
+    private void judgeDeleted(Track track, KeyValue wanted, Difference pair, Planner planner) {
         KeyValue later = pair.after().orElse(track.successor);
         if (later == null || Planner.isBeingDeleted(pair)) {
             planner.want(pair);

@@ -109,7 +109,9 @@ public record ClusterState(ClusterFacts facts, List<Finding> findings) {
         boolean runs = failed(replies).anyMatch(Failed::runs);
         Advice advice =
                 Advice.of(
-                        (runs ? "Do what the running members say." : "Check --endpoints and how you sign in.")
+                        (runs
+                                        ? "Do what the running members say."
+                                        : "Check --endpoints and how you sign in.")
                                 + " If members are stopped, start a majority with their data, and none with an empty directory.");
         String title = runs ? "No member serves, although one runs" : "No member answers";
         return Finding.of(FindingKind.NO_ANSWER, Severity.CRITICAL, title, advice)
@@ -135,7 +137,9 @@ public record ClusterState(ClusterFacts facts, List<Finding> findings) {
                         .flatMap(member -> member.getClientUrlsList().stream())
                         .toList();
         // A member that has never started has no URL yet, so any unknown one may be its own.
-        boolean awaited = facts.getMembersList().stream().anyMatch(member -> member.getClientUrlsCount() == 0);
+        boolean awaited =
+                facts.getMembersList().stream()
+                        .anyMatch(member -> member.getClientUrlsCount() == 0);
         List<String> reasons =
                 failed(replies)
                         .filter(failure -> !explained.contains(failure.url()))

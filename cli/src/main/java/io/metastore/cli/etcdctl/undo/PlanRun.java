@@ -150,7 +150,8 @@ Some keys are not back yet. Do not compact: the history may have their only copy
     }
 
     private static String unfinished(@Nullable Throwable cause) {
-        boolean denied = cause instanceof RuntimeException refusal && Fault.of(refusal) == Fault.DENIED;
+        boolean denied =
+                cause instanceof RuntimeException refusal && Fault.of(refusal) == Fault.DENIED;
         return UNFINISHED.formatted(
                 messageOf(cause),
                 denied
