@@ -20,16 +20,16 @@ def at_desk(script: str, codes: Sequence[int] = (0,)) -> str:
     return machines.run(DESK, f". prod/admin/env\n{script}", codes)
 
 
-def await_finding(subject: str) -> None:
-    """Waits until diagnose fails, and each of its lines begins with the subject."""
+def await_finding(*subjects: str) -> None:
+    """Waits until diagnose fails, and its lines begin with just these subjects."""
     deadline = time.monotonic() + NOTICE_SECONDS_MAX
     while True:
         *lines, code = at_desk("metastore diagnose --production && echo 0 || echo $?").splitlines()
-        if code == "1" and {line.partition(":")[0] for line in lines} == {subject}:
+        if code == "1" and {line.partition(":")[0] for line in lines} == set(subjects):
             print(f"  {lines[0]}")
             return
         if time.monotonic() > deadline:
-            raise Failure(f'expected only "{subject}", but got the exit code {code} and {lines}')
+            raise Failure(f'expected only {subjects}, but got the exit code {code} and {lines}')
         time.sleep(10)
 
 
@@ -114,7 +114,7 @@ def take_safeguards_away(cluster: Example) -> None:
     machines.run("m1", install.text)
 
     machines.run("m3", "systemctl stop metastore")
-    await_finding("unchecked (m3)")
+    await_finding("members", "unchecked (m3)")
     with_setting(["m3"], "listen-client-urls: https://0.0.0.0:2379,http://0.0.0.0:2389", "tls (m3)", "restart")
 
     cluster.stop_agent()
