@@ -56,14 +56,9 @@ final class TrainingRequests {
                         + "\"success\":[{\"requestPut\":{\"key\":\"YQ==\"}}],"
                         + "\"failure\":[{\"requestRange\":{\"key\":\"YQ==\"}}]}");
         expectOk("/v3/kv/compaction", "{\"revision\":5,\"physical\":true}");
-        load(writes);
-        changeLeader();
-        load(writes);
-    }
-
-    private void load(int writes) throws IOException {
         TrainingLoad.run(member, partner, writes);
-        SmallRequests.run(member, writes);
+        changeLeader();
+        TrainingLoad.run(member, partner, writes);
     }
 
     private void changeLeader() throws IOException {
