@@ -58,18 +58,19 @@ final class BackupLoader {
     }
 
     private void loadHistory(BoltReader database, CompactionState compaction) {
-        var history = new HistoryLoader(engine);
-        BoltBucket bucket = database.bucket(Buckets.KEY);
-        if (bucket != null) {
-            BoltCursor rows = bucket.rows();
-            long bytes = 0;
-            while (rows.next()) {
-                history.row(rows.key(), rows.value());
-                bytes += rows.key().length + rows.value().length;
-                progress.at("keys loaded:", bytes, 0);
+        try (HistoryLoader history = new HistoryLoader(engine)) {
+            BoltBucket bucket = database.bucket(Buckets.KEY);
+            if (bucket != null) {
+                BoltCursor rows = bucket.rows();
+                long bytes = 0;
+                while (rows.next()) {
+                    history.row(rows.key(), rows.value());
+                    bytes += rows.key().length + rows.value().length;
+                    progress.at("keys loaded:", bytes, 0);
+                }
             }
+            history.end(compaction);
         }
-        history.end(compaction);
     }
 
     private void loadLeases(BoltReader database) {

@@ -22,10 +22,11 @@ public final class RevisionBump {
         if (distance == 0) {
             return;
         }
-        var history = new HistoryLoader(engine);
-        history.mark(Math.addExact(new MvccStore(engine).revision(), distance));
-        long finished = CompactionState.of(engine).finished();
-        history.end(new CompactionState(history.lastRevision(), finished));
+        try (HistoryLoader history = new HistoryLoader(engine)) {
+            history.mark(Math.addExact(new MvccStore(engine).revision(), distance));
+            long finished = CompactionState.of(engine).finished();
+            history.end(new CompactionState(history.lastRevision(), finished));
+        }
         if (options.raisedAtStart()) {
             PendingRaise.mark(engine);
         }

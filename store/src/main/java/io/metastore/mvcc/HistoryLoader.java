@@ -1,17 +1,14 @@
 package io.metastore.mvcc;
 
-import com.google.common.collect.Lists;
 import io.metastore.engine.Engine;
 import io.metastore.engine.EngineException;
 import io.metastore.engine.WriteBatch;
 import io.metastore.mvcc.row.ChangeKind;
 import io.metastore.mvcc.row.HistoryKey;
+import io.metastore.mvcc.row.IndexKey;
 import io.metastore.mvcc.row.MetaRows;
 import io.metastore.mvcc.row.Records;
 import io.metastore.mvcc.row.Revision;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,16 +17,14 @@ import org.jspecify.annotations.Nullable;
  * before {@link #end}. The engine may share values at any level, so its files need a program that
  * can read such rows. Used by one thread.
  */
-public final class HistoryLoader {
+public final class HistoryLoader implements AutoCloseable {
     private static final int BATCH_ROWS_MAX = 1_000;
-    private static final int WAITING_BYTES_MAX = 8 << 20;
-
-    /** What a row takes on the heap besides its key and its record. */
-    private static final int ROW_OVERHEAD_BYTES = 100;
+    private static final int BATCH_BYTES_MAX = 1024 * 1024;
 
     private final Engine engine;
-    private final List<Row> waiting = new ArrayList<>();
-    private long waitingBytes;
+    private @Nullable WriteBatch batch;
+    private int batchRows;
+    private long batchBytes;
     private @Nullable Revision last;
 
     /** A loader into {@code engine}, which has no history yet. */
@@ -49,7 +44,7 @@ public final class HistoryLoader {
             throw new IllegalArgumentException("revision " + revision + " after " + last);
         }
         last = revision;
-        add(new Row(historyKey, userKey(record), record));
+        write(historyKey, revision, userKey(record), record);
     }
 
     /**
@@ -67,44 +62,49 @@ public final class HistoryLoader {
 
     /** Completes the state. A compaction that was not finished continues from here. */
     public void end(CompactionState compaction) {
-        writeWaiting();
-        try (WriteBatch batch = engine.begin()) {
-            long newest = Math.max(lastRevision(), compaction.scheduled());
-            MetaRows.put(batch, MetaRows.REVISION, Math.max(newest, MetaRows.FIRST_REVISION));
-            if (compaction.scheduled() != MetaRows.NEVER_COMPACTED) {
-                MetaRows.put(batch, MetaRows.COMPACT, compaction.scheduled());
-            }
-            if (compaction.finished() != MetaRows.NEVER_COMPACTED) {
-                MetaRows.put(batch, MetaRows.COMPACTED, compaction.finished());
-            }
-            batch.commit();
+        WriteBatch open = open();
+        long newest = Math.max(lastRevision(), compaction.scheduled());
+        MetaRows.put(open, MetaRows.REVISION, Math.max(newest, MetaRows.FIRST_REVISION));
+        if (compaction.scheduled() != MetaRows.NEVER_COMPACTED) {
+            MetaRows.put(open, MetaRows.COMPACT, compaction.scheduled());
+        }
+        if (compaction.finished() != MetaRows.NEVER_COMPACTED) {
+            MetaRows.put(open, MetaRows.COMPACTED, compaction.finished());
+        }
+        commit();
+    }
+
+    /** Releases the engine and discards uncommitted rows. */
+    @Override
+    public void close() {
+        if (batch != null) {
+            batch.close();
+            batch = null;
         }
     }
 
-    private void add(Row row) {
-        waiting.add(row);
-        waitingBytes += ROW_OVERHEAD_BYTES + row.userKey.length + row.record.length;
-        if (waitingBytes >= WAITING_BYTES_MAX) {
-            writeWaiting();
+    private void write(byte[] historyKey, Revision revision, byte[] userKey, byte[] record) {
+        byte[] indexKey = IndexKey.of(userKey, revision.main(), revision.sub());
+        HistoryRows.put(open(), historyKey, indexKey, userKey, record);
+        batchRows++;
+        batchBytes += historyKey.length + record.length + indexKey.length;
+        if (batchRows >= BATCH_ROWS_MAX || batchBytes >= BATCH_BYTES_MAX) {
+            commit();
         }
     }
 
-    /**
-     * Most of the derived rows are ordered by the user's key. In that order, an engine finds the
-     * place of each near the last one, in the processor's cache.
-     */
-    private void writeWaiting() {
-        // The sort is stable, so the versions of a key keep their order.
-        waiting.sort((one, other) -> Arrays.compareUnsigned(one.userKey, other.userKey));
-        for (List<Row> rows : Lists.partition(waiting, BATCH_ROWS_MAX)) {
-            try (WriteBatch batch = engine.begin()) {
-                rows.forEach(
-                        row -> HistoryRows.put(batch, row.historyKey, row.userKey, row.record));
-                batch.commit();
-            }
+    private WriteBatch open() {
+        if (batch == null) {
+            batch = engine.begin();
         }
-        waiting.clear();
-        waitingBytes = 0;
+        return batch;
+    }
+
+    private void commit() {
+        open().commit();
+        close();
+        batchRows = 0;
+        batchBytes = 0;
     }
 
     private static byte[] userKey(byte[] record) {
@@ -112,18 +112,6 @@ public final class HistoryLoader {
             return Records.parse(record).getKey().toByteArray();
         } catch (EngineException e) {
             throw new IllegalArgumentException(String.valueOf(e.getMessage()), e);
-        }
-    }
-
-    private static final class Row {
-        final byte[] historyKey;
-        final byte[] userKey;
-        final byte[] record;
-
-        Row(byte[] historyKey, byte[] userKey, byte[] record) {
-            this.historyKey = historyKey;
-            this.userKey = userKey;
-            this.record = record;
         }
     }
 }

@@ -16,9 +16,14 @@ public final class HistoryRows {
 
     /** Adds a row behind all others. The level must allow shared values. */
     public static void put(WriteBatch batch, byte[] historyKey, byte[] userKey, byte[] record) {
+        put(batch, historyKey, indexKey(historyKey, userKey), userKey, record);
+    }
+
+    static void put(
+            WriteBatch batch, byte[] historyKey, byte[] indexKey, byte[] userKey, byte[] record) {
         ChangeKind kind = HistoryKey.kind(historyKey);
         batch.put(Keyspace.HISTORY, historyKey, record);
-        batch.put(Keyspace.INDEX, indexKey(historyKey, userKey), kind.row());
+        batch.put(Keyspace.INDEX, indexKey, kind.row());
         if (kind == ChangeKind.TOMBSTONE) {
             batch.delete(Keyspace.LATEST, userKey);
         } else if (userKey.length > 0) {

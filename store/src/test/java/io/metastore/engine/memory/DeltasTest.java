@@ -224,10 +224,11 @@ final class DeltasTest {
     /** Writes the rows as a standby does. */
     private static Engine firstCopy(Engine source) {
         Engine copy = new MemoryEngine();
-        var loader = new HistoryLoader(copy);
-        source.list(Keyspace.HISTORY, FIRST, null, row -> Map.entry(row.key(), row.value()))
-                .forEach(row -> loader.row(row.getKey(), row.getValue()));
-        loader.end(CompactionState.of(source));
+        try (var loader = new HistoryLoader(copy)) {
+            source.list(Keyspace.HISTORY, FIRST, null, row -> Map.entry(row.key(), row.value()))
+                    .forEach(row -> loader.row(row.getKey(), row.getValue()));
+            loader.end(CompactionState.of(source));
+        }
         return copy;
     }
 
