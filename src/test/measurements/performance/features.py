@@ -26,6 +26,7 @@ PARTS = {"grpc": "etcdctl as a client of each store", "gateway": "etcd's JSON ga
 MORE: dict[str, str] = {}
 PREFIX = "/app/"
 SECONDS_MAX = 300
+CLIENT_TIMES = Path(__file__).resolve().parents[4] / "service/src/jmh/java/io/metastore/benchmarks/ClientTimes.java"
 
 
 @dataclasses.dataclass(frozen=True)
@@ -198,7 +199,7 @@ class Features:
     def java(self) -> None:
         cluster = self.cluster
         libraries = cluster.setup.server.parent / "service/target/quarkus-app/lib"
-        said = output([cluster.setup.java, "-cp", f"{libraries}/main/*:{libraries}/boot/*", Path(__file__).with_name("ClientTimes.java"),
+        said = output([cluster.setup.java, "-cp", f"{libraries}/main/*:{libraries}/boot/*", CLIENT_TIMES,
                        f"https://{cluster.members[0].client}", cluster.certificates, PREFIX, self.given.value_bytes, cluster.setup.timing.repeats])
         for name, millis in (line.split("\t") for line in said.splitlines()):
             self.add("java", name, float(millis) / 1000)

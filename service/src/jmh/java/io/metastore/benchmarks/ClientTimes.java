@@ -1,3 +1,5 @@
+package io.metastore.benchmarks;
+
 import io.metastore.client.Codec;
 import io.metastore.client.KeyCache;
 import io.metastore.client.MetaStore;
@@ -9,9 +11,9 @@ import java.time.Duration;
 import java.util.Arrays;
 
 /**
- * Prints a line for each feature of the Java client: its name, a tab, and its median time in ms.
- * The arguments are an endpoint, the directory with the certificates, the prefix to read, the bytes
- * of a value, and the number of turns.
+ * For performance.sh --features. Prints a line for each feature of the Java client: its name, a
+ * tab, and its median time in ms. The arguments are an endpoint, the directory with the
+ * certificates, the prefix to read, the bytes of a value, and the number of turns.
  */
 final class ClientTimes {
     private final int turns;
@@ -43,8 +45,8 @@ final class ClientTimes {
             throws Exception {
         String value = "v".repeat(valueBytes);
         time("put", () -> store.put("value", value));
-        time("get", () -> store.get("value").orElseThrow());
-        time("list", () -> store.list(prefix).getFirst());
+        time("get", () -> store.get("value"));
+        time("list", () -> store.list(prefix));
         time("txn", () -> store.compareAndSet("value", 0, value));
         time("lock", () -> new Mutex(session, "lock").lock().close());
         time(
