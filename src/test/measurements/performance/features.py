@@ -149,7 +149,12 @@ class Features:
         self.cluster.add(f"{part}-{name}-{self.size}{suffix}", 1000 * seconds)
 
     def time_command(self, command: Sequence[object]) -> tuple[float, float]:
-        walls, cpus = zip(*(run(command, "value") for _ in range(self.cluster.setup.timing.repeats)), strict=True)
+        times = []
+        for _ in range(self.cluster.setup.timing.repeats):
+            # Our command does not overwrite a snapshot.
+            Path("saved.db").unlink(missing_ok=True)
+            times.append(run(command, "value"))
+        walls, cpus = zip(*times, strict=True)
         return statistics.median(walls), statistics.median(cpus)
 
     def grpc(self) -> None:

@@ -3,8 +3,8 @@
 By default: three members with TLS and real pods, under the load of a Kubernetes API server and others. A round takes about 35 minutes.
 With --history: how many versions of pods fit into the quota, and the memory for ten minutes of them; by default without RocksDB.
 With --small: three members without TLS, with objects of 2 KiB and other requests. A round takes up to an hour.
-With --tool: three members under etcd's own load tool, without TLS and with it. It takes a quarter of an hour.
-With --features: each feature through each interface, with a small input and a large one, and a restore. It takes a quarter of an hour.
+With --tool: three members under etcd's own load tool, without TLS and with it.
+With --features: each feature through each interface, with a small input and a large one, and a restore.
 With --ordinary: few writes from the start on, also through a real API server. A round takes half an hour.
 With --size: one member with that much data, by default on RocksDB, in turn with an empty one.
 With --tenants: many tenants on one member, beside as many etcd processes, and beside each other. It takes 20 minutes.
