@@ -82,6 +82,8 @@
   </dependencies>
 
   <properties>
+    <!-- On two cores, the common pool has one thread. A scenario's background loop would take it, and Process.onExit would wait for ever. -->
+    <e2e.pool>-Djava.util.concurrent.ForkJoinPool.common.parallelism=32</e2e.pool>
     <!-- Which servers the scenarios run against: metastore, etcd or both. -->
     <e2e.products>metastore</e2e.products>
     <!-- How many scenarios with clusters of their own run side by side. -->
@@ -133,6 +135,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
+          <argLine>${argLine} ${e2e.pool}</argLine>
           <systemPropertyVariables>
             <e2e.products>${e2e.products}</e2e.products>
             <e2e.storage>${e2e.storage}</e2e.storage>
@@ -217,7 +220,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
-              <argLine>${argLine} "-Djdk.net.hosts.file=${project.basedir}/resources/hosts"</argLine>
+              <argLine>${argLine} ${e2e.pool} "-Djdk.net.hosts.file=${project.basedir}/resources/hosts"</argLine>
             </configuration>
           </plugin>
         </plugins>
