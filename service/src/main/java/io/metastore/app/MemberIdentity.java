@@ -4,14 +4,19 @@ import io.metastore.app.config.InitialMember;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.command.DataOwner;
 import io.metastore.datadir.ClusterFile;
+import io.metastore.level.Level;
 import io.metastore.member.Identity;
 import io.metastore.node.membership.ClusterJoin;
 import io.metastore.node.membership.MemberRemovedException;
+import io.metastore.raft.CorruptLogException;
 import io.metastore.raft.Peer;
 import io.metastore.raft.jraft.BootstrapClient;
+import io.metastore.raft.jraft.RestoredLog;
 import io.metastore.raft.jraft.network.StoredPeers;
+import io.metastore.raft.jraft.storage.DirectoryInspection;
 import io.metastore.tls.member.Certificates;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -49,6 +54,10 @@ final class MemberIdentity {
             throw new MemberRemovedException(owner.getMemberId());
         }
         checkScheme(config, owner, peers);
+        if (isUnusedRestore(owner, config.member().walDirectory())) {
+            owner = owner.toBuilder().setInitialLevel(Level.HIGHEST.number()).build();
+            file.write(owner);
+        }
         if (!owner.getJoined()
                 && config.cluster().srv().isEmpty()
                 && !isDescribedBy(config, owner)) {
@@ -62,6 +71,19 @@ final class MemberIdentity {
         List<String> clientUrls =
                 config.urls().advertiseClient().stream().map(URI::toString).toList();
         return Identity.of(owner, config.member().name(), clientUrls);
+    }
+
+    /** Whether a restore of this release has written the directory, and no program has run it. */
+    private static boolean isUnusedRestore(DataOwner owner, Path directory) {
+        try {
+            return !owner.getJoined()
+                    && owner.getInitialLevel() == 0
+                    && owner.getLayout() >= Level.OLDEST.number()
+                    && new DirectoryInspection(directory).term() == RestoredLog.TERM;
+        } catch (CorruptLogException e) {
+            // The start meets the damage again when it opens the log, and deals with it there.
+            return false;
+        }
     }
 
     private static void checkScheme(

@@ -26,9 +26,11 @@ import io.metastore.engine.StateStorage;
 import io.metastore.engine.memory.MemoryEngine;
 import io.metastore.engine.rocksdb.CacheLimits;
 import io.metastore.engine.rocksdb.RocksDbEngine;
+import io.metastore.engine.rocksdb.ValueFileOptions;
 import io.metastore.grpc.interceptor.CallRules;
 import io.metastore.jdk.Background;
 import io.metastore.level.Level;
+import io.metastore.level.LevelStore;
 import io.metastore.log.AuditLog;
 import io.metastore.metrics.Meters;
 import io.metastore.node.Node;
@@ -225,7 +227,9 @@ final class NodeProducer {
                                 config.member().stateDirectory(),
                                 memoryBytes,
                                 MemberFiles.METADATA,
-                                CacheLimits.of(memoryBytes, HeapMarking.allowsSlabs()));
+                                CacheLimits.of(memoryBytes, HeapMarking.allowsSlabs()),
+                                ValueFileOptions.when(
+                                        state -> LevelStore.isAtLeast(state, Level.VALUE_FILES)));
                 KeyCache cache = engine.keyCache();
                 HeapMarking.regularly(HeapMarking.PERIOD, () -> cache.use().heapBytes());
                 HeapMarking.whenGrown(() -> cache.use().slabBytes());

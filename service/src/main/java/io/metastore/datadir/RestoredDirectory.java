@@ -315,7 +315,8 @@ public final class RestoredDirectory {
             restored = RestoredState.of(engine, encoder::savedBytes);
         }
 
-        new ClusterFile(member).write(identity.owner());
+        // The program that first runs the member founds the cluster, and may be an earlier one.
+        new ClusterFile(member).write(identity.owner().toBuilder().clearInitialLevel().build());
         DirectoryTree.delete(work);
         Files.createDirectory(work);
         return restored;

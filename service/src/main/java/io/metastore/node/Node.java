@@ -102,6 +102,8 @@ public final class Node implements AutoCloseable {
         ready =
                 shared.lineages
                         .passed()
+                        .thenCompose(
+                                done -> services.upgrades().raiseNewCluster(environment.timer()))
                         .thenRun(services.revisionTimes()::sample)
                         .whenComplete(Background::reportError);
         listen();

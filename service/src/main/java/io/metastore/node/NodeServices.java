@@ -37,6 +37,7 @@ public record NodeServices(
         var peers = new PeerRequestSender(shared.consensus);
         var upgrades =
                 new UpgradeService(
+                        shared.settings.identity(),
                         shared.cluster,
                         stores.level(),
                         shared.consensus,

@@ -252,7 +252,7 @@ final class SimulatedMember {
                         ? new Identity(
                                 cluster.id(), id, name(), List.of("http://" + name()), members)
                         : new Identity(
-                                CLUSTER, id, name(), List.of("http://" + name()), joined, true),
+                                CLUSTER, id, name(), List.of("http://" + name()), joined, true, 0),
                 new ConsensusConfig(
                         "simulated",
                         self,

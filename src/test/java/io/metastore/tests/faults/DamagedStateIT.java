@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 @Tag("real-time")
 final class DamagedStateIT {
     private static final String TABLE = "[0-9]+\\.sst";
+    private static final String VALUE_FILE = "[0-9]+\\.values";
     private static final int TXNS = 30;
     private static final Duration EXIT_MAX = Duration.ofSeconds(60);
 
@@ -74,15 +75,27 @@ final class DamagedStateIT {
 
     /** The start only reads some of the data. A later read finds the damage. */
     @Test
+    void a_flipped_bit_in_a_value_file() {
+        Member member = written();
+        Path file = new EngineFiles(member).largest(VALUE_FILE);
+        EngineFiles.flip(file);
+        assertIsFoundByReading(member, file);
+    }
+
+    @Test
     void a_flipped_bit_in_a_table() {
         Member member = written();
         Path table = new EngineFiles(member).largest(TABLE);
         EngineFiles.flip(table);
+        assertIsFoundByReading(member, table);
+    }
+
+    private static void assertIsFoundByReading(Member member, Path file) {
         member.start();
         if (member.awaitReadyOrEnd()) {
             Await.until("a read ends it", EXIT_MAX, () -> isEndedByReading(member));
         }
-        assertEndsAndNames(member, table);
+        assertEndsAndNames(member, file);
     }
 
     /** Whether reading everything has ended the member. It must never succeed. */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.IntFunction;
 
 /**
  * Clients that put values continuously. Each uses one member until a request fails, and then the
@@ -34,6 +35,7 @@ public final class Load implements AutoCloseable {
 
     private final List<Member> members;
     private final History history;
+    private final IntFunction<String> padding;
     private final ExecutorService threads;
     private final List<CompletableFuture<Void>> writers = new ArrayList<>();
     private volatile boolean stopped;
@@ -44,6 +46,12 @@ public final class Load implements AutoCloseable {
 
     /** Uses only some of the members. */
     Load(List<Member> members, History history, int writerCount) {
+        this(members, history, writerCount, number -> PADDING);
+    }
+
+    /** The same with another padding for the value of each number. */
+    Load(List<Member> members, History history, int writerCount, IntFunction<String> padding) {
+        this.padding = padding;
         this.members = members;
         this.history = history;
         this.threads = Executors.newFixedThreadPool(writerCount);
@@ -59,7 +67,7 @@ public final class Load implements AutoCloseable {
             Client client = members.get(at % members.size()).client();
             int number = history.nextNumber();
             String key = PREFIX + writer + "/" + number % KEYS_PER_WRITER;
-            Write write = new Write(key, "value " + number + PADDING);
+            Write write = new Write(key, "value " + number + padding.apply(number));
             try {
                 long revision =
                         client.withDeadline(DEADLINE)

@@ -1,6 +1,7 @@
 package io.metastore.tests.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.api.mvccpb.Event;
 import io.metastore.tests.client.Await;
@@ -13,8 +14,10 @@ import io.metastore.tests.cluster.Product;
 import io.metastore.tests.cluster.Setup;
 import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.cluster.Tool;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +29,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * All members lose their power at once, under load and with frequent snapshots. Each has a disk of
@@ -38,6 +42,8 @@ final class PowerLossIT {
     private static final long SEED = Long.getLong("e2e.seed", System.nanoTime());
     private static final int DISK_MEGABYTES = 1024;
     private static final int WRITERS = 8;
+    private static final int NOISE_BYTES = 1500;
+    private static final String VALUE_FILE = "[0-9]+\\.values";
     private static final int WRITES_MIN = 200;
     private static final int ALIVE_MILLIS_MAX = 600;
     private static final long FIRST_REVISION = 2;
@@ -69,7 +75,7 @@ final class PowerLossIT {
         start(storage, members, "PowerLossIT");
         var check = new HistoryCheck(cluster, history, FIRST_REVISION);
         try (var observer = new Observer(cluster, Load.PREFIX, FIRST_REVISION)) {
-            try (var load = new Load(cluster, history, WRITERS)) {
+            try (var load = new Load(cluster.members(), history, WRITERS, PowerLossIT::noise)) {
                 for (int cut = 0; cut < CUTS; cut++) {
                     cutPowerUnder(load);
                     cluster.members().parallelStream().forEach(PowerLossIT::assertGood);
@@ -79,6 +85,9 @@ final class PowerLossIT {
             }
             assertThat(lost()).as("acknowledged, but lost; seed " + SEED).isEmpty();
             check.verify(observer);
+            if (storage == Storage.ROCKSDB) {
+                assertThat(new EngineFiles(cluster.member(0)).largest(VALUE_FILE)).isNotEmptyFile();
+            }
         }
         System.out.println("seed " + SEED + ", " + CUTS + " cuts: " + check.summary());
     }
@@ -98,6 +107,37 @@ final class PowerLossIT {
         cluster.start();
 
         assertThat(lost()).isNotEmpty();
+    }
+
+    /** The control for value files: what a missing sync or an early deletion would leave. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_value_file_that_has_lost_bytes_or_its_name_is_found(boolean deleted) {
+        start(Storage.ROCKSDB, 1, "PowerLossIT-values");
+        Member member = cluster.member(0);
+        try (var load = new Load(cluster.members(), history, WRITERS, PowerLossIT::noise)) {
+            load.awaitProgress(WRITES_MIN, PROGRESS_MAX);
+        }
+        member.stop();
+        Path file = new EngineFiles(member).largest(VALUE_FILE);
+        if (deleted) {
+            EngineFiles.delete(file);
+        } else {
+            EngineFiles.cut(file);
+        }
+
+        assertThatThrownBy(() -> assertGood(member))
+                .hasMessageContaining(file.getFileName().toString());
+        member.start();
+        assertThat(member.awaitExit()).isNotZero();
+        assertThat(member.log().sinceMark()).contains(file.getFileName().toString(), "damaged");
+    }
+
+    /** RocksDB keeps values that are this large and do not compress in value files. */
+    private static String noise(int number) {
+        byte[] bytes = new byte[NOISE_BYTES];
+        new Random(number).nextBytes(bytes);
+        return " " + Base64.getEncoder().encodeToString(bytes);
     }
 
     private void cutPowerUnder(Load load) {

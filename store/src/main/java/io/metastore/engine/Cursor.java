@@ -39,7 +39,10 @@ public interface Cursor extends AutoCloseable {
     /** The size of the value of the current row. Some engines know it without reading the value. */
     int valueBytes();
 
-    /** Null unless the value of the current row would have to be rebuilt from deltas. */
+    /**
+     * Null unless the value of the current row would have to be rebuilt from deltas, or read from
+     * another file.
+     */
     @Nullable Outline outline();
 
     /** Whether the current row would take less space after {@link WriteBatch#putShared}. */

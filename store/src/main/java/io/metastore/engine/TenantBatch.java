@@ -12,11 +12,7 @@ public final class TenantBatch extends TenantView implements WriteBatch {
     /** The same for a lease, a user or a role. */
     private static final int ROW_BYTES = 50;
 
-    /** In place of the length of a value, if there is no row. */
-    private static final int ABSENT = -1;
-
     private final WriteBatch batch;
-    private final boolean hasDeltas;
     private final TenantUsage before;
     private long bytes;
     private long keys;
@@ -32,12 +28,7 @@ public final class TenantBatch extends TenantView implements WriteBatch {
      * @throws io.metastore.api.EtcdException if the tenant does not exist
      */
     public TenantBatch(WriteBatch batch, int number) {
-        this(batch, number, false);
-    }
-
-    TenantBatch(WriteBatch batch, int number, boolean hasDeltas) {
         super(batch, number);
-        this.hasDeltas = hasDeltas;
         this.batch = batch;
         before = TenantUsage.require(batch, number);
         bytes = before.bytes();
@@ -75,6 +66,11 @@ public final class TenantBatch extends TenantView implements WriteBatch {
     }
 
     @Override
+    public int recordBytes(Keyspace history, byte[] key) {
+        return batch.recordBytes(history.twin(), stored(key));
+    }
+
+    @Override
     public void delete(Keyspace keyspace, byte[] key) {
         account(keyspace, key, null);
         batch.delete(keyspace.twin(), stored(key));
@@ -105,31 +101,26 @@ public final class TenantBatch extends TenantView implements WriteBatch {
                     replace(
                             keyspace,
                             key,
-                            value == null ? storedLength(keyspace, key) : ABSENT,
+                            value == null ? storedLength(keyspace, key) : NO_ROW,
                             length(value));
             default -> replace(keyspace, key, storedLength(keyspace, key), length(value));
         }
     }
 
-    /** A cursor knows the length without rebuilding a delta. In RocksDB, a get is cheaper. */
     private int storedLength(Keyspace keyspace, byte[] key) {
-        if (!hasDeltas || keyspace != Keyspace.HISTORY) {
-            return length(get(keyspace, key));
-        }
-        try (Cursor row =
-                scan(keyspace, key, Arrays.copyOf(key, key.length + 1), Direction.FORWARD)) {
-            return row.next() ? row.valueBytes() : ABSENT;
-        }
+        return keyspace == Keyspace.HISTORY
+                ? recordBytes(keyspace, key)
+                : length(get(keyspace, key));
     }
 
     private static int length(byte @Nullable [] value) {
-        return value == null ? ABSENT : value.length;
+        return value == null ? NO_ROW : value.length;
     }
 
     private void replace(Keyspace keyspace, byte[] key, int oldLength, int newLength) {
         storedBytes +=
-                (newLength == ABSENT ? 0 : TenantUsage.rowBytes(keyspace, key, newLength))
-                        - (oldLength == ABSENT
+                (newLength == NO_ROW ? 0 : TenantUsage.rowBytes(keyspace, key, newLength))
+                        - (oldLength == NO_ROW
                                 ? 0
                                 : TenantUsage.rowBytes(keyspace, key, oldLength));
         if (keyspace != Keyspace.INDEX && keyspace != Keyspace.META) {
@@ -139,7 +130,7 @@ public final class TenantBatch extends TenantView implements WriteBatch {
     }
 
     private static long size(int length, int overhead) {
-        return length == ABSENT ? 0 : (long) length + overhead;
+        return length == NO_ROW ? 0 : (long) length + overhead;
     }
 
     /**

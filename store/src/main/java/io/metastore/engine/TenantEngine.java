@@ -41,7 +41,7 @@ public final class TenantEngine extends TenantView implements Engine {
     public WriteBatch begin() {
         WriteBatch batch = cluster.begin();
         try {
-            return new TenantBatch(batch, number, cluster.deltas() != Deltas.NONE);
+            return new TenantBatch(batch, number);
         } catch (RuntimeException e) {
             batch.close();
             throw e;

@@ -9,6 +9,16 @@ package io.metastore.engine;
  * {@link #close()} is allowed.
  */
 public interface WriteBatch extends View, AutoCloseable {
+    /** What {@link #recordBytes} returns if there is no row. */
+    int NO_ROW = -1;
+
+    /**
+     * The size of a record, which some engines know without reading or rebuilding it.
+     *
+     * @param history HISTORY or its twin
+     */
+    int recordBytes(Keyspace history, byte[] key);
+
     /** Writes a row. The caller must not modify the arrays afterwards. */
     void put(Keyspace keyspace, byte[] key, byte[] value);
 

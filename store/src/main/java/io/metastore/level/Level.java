@@ -152,7 +152,10 @@ public enum Level {
     LINEAGES(9, "0.6.0", "metastore.Command.space_version"),
 
     /** The deltas of the memory engine count for quotas, and its Raft snapshots contain them. */
-    DELTAS(10, "0.6.0");
+    DELTAS(10, "0.6.0"),
+
+    /** RocksDB keeps large records in value files, and its Raft snapshots contain them. */
+    VALUE_FILES(11, "0.8.0");
 
     /** The lowest level at which this program serves: the highest one of the release before. */
     public static final Level OLDEST = DELTAS;

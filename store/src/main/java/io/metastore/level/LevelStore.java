@@ -2,6 +2,7 @@ package io.metastore.level;
 
 import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
+import io.metastore.engine.View;
 import io.metastore.engine.WriteBatch;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -58,8 +59,17 @@ public final class LevelStore {
      * @throws IllegalStateException if this program cannot run at that level
      */
     public void reload() {
-        byte[] row = engine.get(Keyspace.META, KEY);
-        meet(row == null ? 0 : ByteBuffer.wrap(row).getInt());
+        meet(levelOf(engine));
+    }
+
+    /** Whether a state has reached a level. It reads only META. */
+    public static boolean isAtLeast(View state, Level wanted) {
+        return levelOf(state) >= wanted.number();
+    }
+
+    private static int levelOf(View state) {
+        byte[] row = state.get(Keyspace.META, KEY);
+        return row == null ? 0 : ByteBuffer.wrap(row).getInt();
     }
 
     private boolean meet(int met) {

@@ -17,6 +17,8 @@ import java.util.Map;
  * @param bootstrapMembers the initial members of the cluster, including this one. If this member
  *     joined a running cluster: the members at that time
  * @param joined whether this member joined a running cluster
+ * @param initialLevel the highest level of the program with which this member founded its cluster;
+ *     0 if it joined
  */
 public record Identity(
         long clusterId,
@@ -24,7 +26,8 @@ public record Identity(
         String name,
         List<String> clientUrls,
         List<Member> bootstrapMembers,
-        boolean joined) {
+        boolean joined,
+        int initialLevel) {
     public Identity {
         clientUrls = List.copyOf(clientUrls);
         bootstrapMembers = List.copyOf(bootstrapMembers);
@@ -37,7 +40,14 @@ public record Identity(
             String name,
             List<String> clientUrls,
             List<Member> bootstrapMembers) {
-        this(clusterId, memberId, name, clientUrls, bootstrapMembers, false);
+        this(
+                clusterId,
+                memberId,
+                name,
+                clientUrls,
+                bootstrapMembers,
+                false,
+                Level.HIGHEST.number());
     }
 
     /**
@@ -81,7 +91,8 @@ public record Identity(
                 name,
                 clientUrls,
                 owner.getCluster().getMembersList(),
-                owner.getJoined());
+                owner.getJoined(),
+                owner.getInitialLevel());
     }
 
     /** What a new data directory stores of this identity. */
@@ -89,6 +100,7 @@ public record Identity(
         return DataOwner.newBuilder()
                 .setMemberId(memberId)
                 .setJoined(joined)
+                .setInitialLevel(initialLevel)
                 .setLayout(Level.OLDEST.number())
                 .setCluster(
                         ClusterBootstrap.newBuilder()

@@ -332,7 +332,8 @@ public final class ClusterJoin {
                 name,
                 clientUrls,
                 cluster.getMembersList(),
-                true);
+                true,
+                0);
     }
 
     private static DataMissingException bootstrapped(long memberId) {

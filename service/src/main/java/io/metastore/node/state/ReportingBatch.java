@@ -72,6 +72,12 @@ final class ReportingBatch implements WriteBatch {
     }
 
     @Override
+    public int recordBytes(Keyspace history, byte[] key) {
+        countRow();
+        return batch.recordBytes(history, key);
+    }
+
+    @Override
     public void delete(Keyspace keyspace, byte[] key) {
         countWrite();
         batch.delete(keyspace, key);

@@ -8,7 +8,9 @@ import io.metastore.peer.ProgressResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,25 @@ record Survey(List<Report> reports) {
     /** The level of the newest program. */
     int targetLevel() {
         return highest(Survey::highestLevel);
+    }
+
+    /**
+     * The highest level that all founders of the cluster could run at when they founded it. No
+     * program below it has ever had the data, so nobody can want to go back to one.
+     *
+     * @return 0 if a founder has left the cluster. One that does not respond is left out
+     */
+    int initialLevel(List<Member> founders) {
+        Set<Long> present =
+                reports.stream().map(one -> one.member().getID()).collect(Collectors.toSet());
+        if (!founders.stream().allMatch(founder -> present.contains(founder.getID()))) {
+            return 0;
+        }
+        return responses()
+                .filter(ProgressResponse::hasInitialLevel)
+                .mapToInt(ProgressResponse::getInitialLevel)
+                .min()
+                .orElse(0);
     }
 
     /** Why the cluster cannot be raised to a level. */

@@ -12,9 +12,11 @@ import io.metastore.api.admin.VersionResponse;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.command.Command;
 import io.metastore.command.LevelRaise;
+import io.metastore.jdk.Background;
 import io.metastore.level.LevelStore;
 import io.metastore.level.ThisProgram;
 import io.metastore.log.LogLine;
+import io.metastore.member.Identity;
 import io.metastore.metrics.Meters;
 import io.metastore.node.access.Caller;
 import io.metastore.node.membership.ClusterView;
@@ -22,6 +24,7 @@ import io.metastore.node.membership.PeerRequestSender;
 import io.metastore.node.replication.Proposals;
 import io.metastore.node.runtime.RejectedException;
 import io.metastore.node.runtime.Stages;
+import io.metastore.node.runtime.TaskScheduler;
 import io.metastore.peer.ProgressResponse;
 import io.metastore.raft.Consensus;
 import io.metastore.raft.SnapshotTransfer;
@@ -32,14 +35,17 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * Raises the level of the cluster when an operator finishes an upgrade. Any member can do so after
- * all members, learners included, have said that they can follow. The command names them, and has
- * no effect if another one was added meanwhile. Any thread.
+ * Raises the level of the cluster: when an operator finishes an upgrade, and by itself in a new
+ * cluster. Any member can do so after all members, learners included, have said that they can
+ * follow. The command names them, and has no effect if another one was added meanwhile. Any thread.
  */
 public final class UpgradeService {
+    /** How often a new cluster asks again while a founder is missing. */
+    static final long RETRY_MILLIS = 1000;
 
     private static final String REJECTED = "cannot finish the upgrade: ";
 
+    private final Identity identity;
     private final ClusterView cluster;
     private final LevelStore level;
     private final Consensus consensus;
@@ -51,12 +57,14 @@ public final class UpgradeService {
      * @param repairObstacle why a damaged member cannot be replaced; empty if it can
      */
     public UpgradeService(
+            Identity identity,
             ClusterView cluster,
             LevelStore level,
             Consensus consensus,
             Proposals proposals,
             Supplier<String> repairObstacle) {
         this.repairObstacle = repairObstacle;
+        this.identity = identity;
         this.cluster = cluster;
         this.level = level;
         this.consensus = consensus;
@@ -111,10 +119,12 @@ public final class UpgradeService {
 
     /** What this member tells the others about its program. */
     public ProgressResponse.Builder report() {
-        return ProgressResponse.newBuilder()
-                .setOwnVersion(version())
-                .setAppliesRaises(true)
-                .setRaisesOldLevel(true);
+        var report =
+                ProgressResponse.newBuilder()
+                        .setOwnVersion(version())
+                        .setAppliesRaises(true)
+                        .setRaisesOldLevel(true);
+        return identity.joined() ? report : report.setInitialLevel(identity.initialLevel());
     }
 
     public CompletionStage<VersionResponse> version(VersionRequest request, Caller caller) {
@@ -160,6 +170,31 @@ public final class UpgradeService {
         return all.targetLevel() > all.level()
                 ? raise(all, all.targetLevel(), caller.executor()).thenApply(raised -> response)
                 : CompletableFuture.completedFuture(response);
+    }
+
+    /**
+     * Brings a new cluster to the highest level that its founders share, and tries again until all
+     * of them run.
+     *
+     * @return completes after the first attempt, whatever its result
+     */
+    public CompletionStage<Void> raiseNewCluster(TaskScheduler timer) {
+        if (level.current() >= identity.initialLevel() || proposals.isStopped()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return survey().thenCompose(
+                        all -> {
+                            int to = all.initialLevel(identity.bootstrapMembers());
+                            return to > all.level()
+                                    ? raise(all, to, timer)
+                                    : CompletableFuture.completedFuture(null);
+                        })
+                .exceptionally(
+                        failure -> {
+                            Background.reportError(failure);
+                            timer.after(RETRY_MILLIS, () -> raiseNewCluster(timer));
+                            return null;
+                        });
     }
 
     private CompletionStage<Void> raise(Survey all, int to, Executor executor) {

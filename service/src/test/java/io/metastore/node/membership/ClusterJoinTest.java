@@ -23,7 +23,7 @@ final class ClusterJoinTest {
     private static final Member ONE = member(1, "one", "http://one:2380");
     private static final Member TWO_UNSTARTED = member(2, "", "http://two:2380");
     private static final Identity FOUNDER =
-            new Identity(9, 2, "two", List.of(), List.of(ONE, TWO_UNSTARTED), false);
+            new Identity(9, 2, "two", List.of(), List.of(ONE, TWO_UNSTARTED));
 
     private final List<ClusterResponse> answers = new ArrayList<>();
     private int rounds;

@@ -65,6 +65,7 @@ final class UpgradeServiceTest {
                                 : CompletableFuture.failedFuture(new IllegalStateException("down"));
         var identity = new Identity(9, 1, "one", List.of(), MEMBERS);
         return new UpgradeService(
+                identity,
                 new ClusterView(identity, member.members, Placement.DEFAULT),
                 member.stores.level(),
                 member.consensus,
@@ -147,6 +148,47 @@ final class UpgradeServiceTest {
                 .extracting(one -> one.getVersion().getProgram().getVersion())
                 .containsExactly(ThisProgram.version(), "", "");
         assertThat(status.getObstaclesList()).hasSize(2);
+    }
+
+    @Test
+    void a_new_cluster_rises_by_itself_when_its_last_founder_has_started() {
+        ProgressResponse founder = UPGRADED.toBuilder().setInitialLevel(HIGHEST).build();
+        UpgradeService service = service(founder, founder);
+        others.remove(3L);
+
+        assertThat(service.raiseNewCluster(member.environment.environment().timer())).isCompleted();
+        applyAll();
+        assertThat(member.stores.level().current()).isZero();
+        others.put(3L, founder);
+        member.timer.passMillis(UpgradeService.RETRY_MILLIS);
+        applyAll();
+
+        assertThat(member.stores.level().current()).isEqualTo(HIGHEST);
+    }
+
+    @Test
+    void a_cluster_keeps_the_way_back_to_the_release_of_any_founder() {
+        int oldest = Level.OLDEST.number();
+        UpgradeService service =
+                service(UPGRADED.toBuilder().setInitialLevel(oldest).build(), UPGRADED);
+
+        service.raiseNewCluster(member.environment.environment().timer());
+        applyAll();
+
+        assertThat(member.stores.level().current()).isEqualTo(oldest);
+    }
+
+    @Test
+    void a_cluster_that_has_lost_a_founder_does_not_rise_by_itself() {
+        var survey =
+                new Survey(
+                        List.of(
+                                new Survey.Report(
+                                        MEMBERS.getFirst(),
+                                        UPGRADED.toBuilder().setInitialLevel(HIGHEST).build())));
+
+        assertThat(survey.initialLevel(MEMBERS.subList(0, 1))).isEqualTo(HIGHEST);
+        assertThat(survey.initialLevel(MEMBERS)).isZero();
     }
 
     private void applyAll() {

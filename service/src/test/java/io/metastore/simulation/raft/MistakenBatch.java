@@ -67,6 +67,11 @@ public class MistakenBatch implements WriteBatch {
     }
 
     @Override
+    public int recordBytes(Keyspace history, byte[] key) {
+        return batch.recordBytes(history, key);
+    }
+
+    @Override
     public void delete(Keyspace keyspace, byte[] key) {
         batch.delete(keyspace, key);
     }

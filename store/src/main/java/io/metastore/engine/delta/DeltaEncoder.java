@@ -29,6 +29,7 @@ final class DeltaEncoder {
 
     private static final int STEP_BYTES_MAX = 31;
 
+    private final int firstStepBytes;
     private final Scratch outputs = new Scratch();
 
     /** For each hash, an offset in the source. */
@@ -44,6 +45,17 @@ final class DeltaEncoder {
 
     /** The instructions so far build the value up to here. */
     private int covered;
+
+    DeltaEncoder() {
+        this(1);
+    }
+
+    /**
+     * @param firstStepBytes with a larger one, it compresses faster, and less
+     */
+    DeltaEncoder(int firstStepBytes) {
+        this.firstStepBytes = firstStepBytes;
+    }
 
     /**
      * Returns the delta, which is valid until the next call, or null if it would be too large.
@@ -83,7 +95,7 @@ final class DeltaEncoder {
             int offset = table[slot];
             table[slot] = at;
             int length = matchBytes(at, offset);
-            at = length == 0 ? afterMiss(at) : copy(at, offset, length);
+            at = length == 0 ? afterMiss(at) + firstStepBytes - 1 : copy(at, offset, length);
         }
     }
 

@@ -3,7 +3,6 @@ package io.metastore.engine.delta;
 import com.google.protobuf.ByteString;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,11 +31,8 @@ public final class VersionEncoder {
     /** An encoded version. The buffer fills its array. */
     public record Encoded(ByteString key, ByteBuffer delta) {}
 
-    private final DeltaEncoder encoder = new DeltaEncoder();
+    private final CheckedEncoder encoder = new CheckedEncoder(new DeltaEncoder());
     private final ValueSample sample = new ValueSample();
-    private final Scratch versions = new Scratch();
-    private final Scratch bases = new Scratch();
-    private final Scratch results = new Scratch();
     private long attempts;
 
     /** By how much less than its record an encoded version counts for a quota. */
@@ -62,31 +58,12 @@ public final class VersionEncoder {
             return null;
         }
         attempts++;
-        ByteBuffer whole = onHeap(version, versions);
-        ByteBuffer base = successor == null ? null : onHeap(successor, bases);
-        ByteBuffer delta = encoder.encode(whole, base, bytesMax);
-        if (delta == null || !builds(delta, base, whole)) {
+        ByteBuffer delta = encoder.encode(version, successor, bytesMax);
+        if (delta == null) {
             return null;
         }
         return new Encoded(
                 head.key(), ByteBuffer.wrap(Arrays.copyOf(delta.array(), delta.limit())));
-    }
-
-    /**
-     * The caller is about to drop the only other copy. A fault of the encoder must not stop the
-     * member either, because it would stop all of them, at each start.
-     */
-    private boolean builds(ByteBuffer delta, @Nullable ByteBuffer base, ByteBuffer whole) {
-        try {
-            Delta.verifyValue(delta, Delta.apply(delta, base, results.atLeast(whole.limit())));
-            return true;
-        } catch (DamagedDeltaException e) {
-            Logger.getLogger(VersionEncoder.class)
-                    .error(
-                            "a version stays whole, because it was encoded wrongly; please report this",
-                            e);
-            return false;
-        }
     }
 
     /** How many versions it has read in full. */
@@ -110,14 +87,5 @@ public final class VersionEncoder {
 
     private static boolean hasSize(ByteBuffer record, int bytesMin) {
         return record.limit() >= bytesMin && record.limit() <= Delta.VALUE_BYTES_MAX;
-    }
-
-    private static ByteBuffer onHeap(ByteBuffer record, Scratch scratch) {
-        if (record.hasArray()) {
-            return record;
-        }
-        byte[] copy = scratch.atLeast(record.limit());
-        record.get(0, copy, 0, record.limit());
-        return ByteBuffer.wrap(copy, 0, record.limit());
     }
 }

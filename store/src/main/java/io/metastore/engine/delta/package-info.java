@@ -1,6 +1,7 @@
 /**
- * Encodes a version of a key as its difference from the next one (ADR 0086). {@link VersionEncoder}
- * decides which versions are encoded, and {@link Delta} has the format. It knows no engine.
+ * Encodes a version of a key as its difference from another one (ADR 0086). {@link VersionEncoder}
+ * decides which versions are encoded in memory, and {@link Delta} has the format. It knows no
+ * engine.
  */
 @NullMarked
 package io.metastore.engine.delta;

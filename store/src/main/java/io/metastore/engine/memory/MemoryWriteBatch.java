@@ -67,6 +67,13 @@ final class MemoryWriteBatch implements WriteBatch {
     }
 
     @Override
+    public int recordBytes(Keyspace history, byte[] key) {
+        requireOpen();
+        Object stored = editor.root(history).stored(key);
+        return stored == null ? NO_ROW : Version.length(stored);
+    }
+
+    @Override
     public void delete(Keyspace keyspace, byte[] key) {
         requireOpen();
         writes++;

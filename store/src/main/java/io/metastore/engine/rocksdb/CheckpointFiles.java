@@ -2,6 +2,7 @@ package io.metastore.engine.rocksdb;
 
 import io.metastore.disk.DurableFiles;
 import io.metastore.engine.EngineException;
+import io.metastore.engine.values.ValueFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -28,26 +29,31 @@ final class CheckpointFiles {
     /** Flushes the database and writes a checkpoint of it. Does not block commits. */
     static void write(Database database, Path directory, DatabaseOptions options) {
         Path files = directory.resolve(CheckpointFormat.FILES);
+        Readers.Group reader = database.filed().readers.enterForAllFiles();
         try (var checkpoint = org.rocksdb.Checkpoint.create(database.rocks())) {
             checkpoint.createCheckpoint(files.toString());
-            list(files, options).write(directory);
+            list(files, database.filed(), options).write(directory);
         } catch (RocksDBException e) {
             throw database.failed("copy", e);
         } catch (IOException e) {
             throw new EngineException("cannot write the snapshot " + directory + ": " + e, e);
+        } finally {
+            reader.leave();
         }
     }
 
     /**
-     * Opens the checkpoint, which also proves that it is readable, and gets the checksums of its
-     * files.
+     * Opens the checkpoint, which also proves that it is readable. Adds its value files, and gets
+     * the checksums of all files.
      */
-    private static CheckpointList list(Path files, DatabaseOptions options) throws IOException {
-        Database written = Database.openReadOnly(files, options);
+    private static CheckpointList list(Path files, FiledRecords filed, DatabaseOptions options)
+            throws IOException {
+        Database written = Database.openRows(files, options);
         CommitMetadata own;
         Map<String, Integer> checksums = new HashMap<>();
         try {
             own = CommitMetadata.read(written);
+            checksums.putAll(linkValueFiles(filed, written.filed().catalog.files(), files));
             for (LiveFileMetaData file : written.rocks().getLiveFilesMetaData()) {
                 byte[] checksum = file.fileChecksum();
                 if (checksum.length == Integer.BYTES) {
@@ -73,15 +79,39 @@ final class CheckpointFiles {
         return new CheckpointList(own.appliedIndex(), own.appliedTerm(), parts);
     }
 
+    /** Returns the checksums that are known, by the names of the files. */
+    private static Map<String, Integer> linkValueFiles(
+            FiledRecords filed, List<ValueCatalog.FileUse> needed, Path target) throws IOException {
+        Map<String, Integer> checksums = new HashMap<>();
+        if (needed.isEmpty()) {
+            return checksums;
+        }
+        filed.files.end();
+        filed.sync();
+        for (ValueCatalog.FileUse use : needed) {
+            ValueFile file = filed.files.get(use.file());
+            Path link = target.resolve(file.path().getFileName());
+            linkOrCopy(file.path(), link);
+            if (Files.size(link) == file.content().bytes()) {
+                checksums.put(link.getFileName().toString(), file.content().checksum());
+            } else {
+                // A crash has left more bytes. The checksum will cover them, so they must stay.
+                DurableFiles.sync(link);
+            }
+        }
+        filed.options.disk().syncNames(target);
+        return checksums;
+    }
+
     private static List<Path> children(Path directory) throws IOException {
         try (var children = Files.list(directory)) {
             return children.sorted().toList();
         }
     }
 
-    /** Links table files, which never change, and copies everything else. */
+    /** Links table files and value files, which never change, and copies everything else. */
     static void linkOrCopy(Path from, Path to) throws IOException {
-        if (from.toString().endsWith(TABLE_SUFFIX)) {
+        if (from.toString().endsWith(TABLE_SUFFIX) || from.toString().endsWith(ValueFile.SUFFIX)) {
             try {
                 Files.createLink(to, from);
                 return;

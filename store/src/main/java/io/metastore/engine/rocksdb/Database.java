@@ -49,7 +49,7 @@ final class Database {
     private static final int METADATA_FAMILY = OWN_FAMILY + 1;
     private static final byte[] METADATA_NAME = "summaries".getBytes(US_ASCII);
     private static final String DAMAGED =
-            ". It is damaged. If the others have a majority, remove this member from its cluster, move its data directory aside and add"
+            ". The state is damaged. If the others have a majority, remove this member from its cluster, move its data directory aside and add"
                     + " it again; otherwise, see docs/running/lost.md. \"metastore check\" says what is wrong."
                     + " With --auto-repair, a cluster of three or more replaces it by itself.";
 
@@ -68,7 +68,8 @@ final class Database {
     private final MemoryEngine meta = new MemoryEngine();
     private final LeaseCache leases = new LeaseCache();
     private final HistoryRelease historyRelease = new HistoryRelease();
-    final DiskWaits diskWaits = new DiskWaits();
+    private final FiledRecords filed;
+    final DiskWaits diskWaits;
 
     /** Null if the database is only read. */
     private @Nullable MergeRoom mergeRoom;
@@ -89,13 +90,15 @@ final class Database {
     record Published(long sequence, Snapshot meta, long latestRows, KeyTrees trees) {}
 
     private Database(
-            Path directory,
             RocksDB rocks,
             DatabaseOptions options,
             List<ColumnFamilyHandle> handles,
+            FiledRecords filed,
             Runnable closed) {
+        this.filed = filed;
+        this.diskWaits = filed.diskWaits;
         this.settings = options;
-        this.directory = directory;
+        this.directory = filed.directory;
         this.rocks = rocks;
         this.handles = List.copyOf(handles);
         this.uses =
@@ -114,8 +117,19 @@ final class Database {
      * @throws EngineException if a file is missing or damaged. The message names it
      */
     static Database open(Path directory, DatabaseOptions options, boolean create, Runnable closed) {
+        var filed = new FiledRecords(directory, options.valueFiles());
+        var barrier = new FlushBarrier(filed);
+        Runnable released =
+                () -> {
+                    barrier.close();
+                    closed.run();
+                };
         try (DBOptions database = new DBOptions(options.database())) {
             database.setCreateIfMissing(create).setCreateMissingColumnFamilies(true);
+            if (FlushBarrier.IS_POSSIBLE) {
+                database.setListeners(
+                        Stream.concat(database.listeners().stream(), Stream.of(barrier)).toList());
+            }
             List<ColumnFamilyHandle> handles = new ArrayList<>();
             List<ColumnFamilyDescriptor> families = families(options);
             if (!create && !twinsAmong(names(directory), options).isEmpty()) {
@@ -123,35 +137,49 @@ final class Database {
             }
             var mergeRoom = new MergeRoom(directory, families);
             RocksDB rocks = RocksDB.open(database, directory.toString(), families, handles);
-            var writable = new Database(directory, rocks, options, handles, closed);
+            var writable = new Database(rocks, options, handles, filed, released);
             writable.mergeRoom = mergeRoom;
-            return opened(writable);
+            return writable.orClose(
+                    () -> {
+                        writable.load();
+                        filed.open();
+                        filed.deleteOthers();
+                        writable.fitMergesToDisk();
+                    });
         } catch (RocksDBException e) {
-            closed.run();
+            released.run();
             throw cannotOpen(directory, e);
         }
     }
 
     /** Opens the database in a directory for reading only. */
     static Database openReadOnly(Path directory, DatabaseOptions options) {
+        Database database = openRows(directory, options);
+        return database.orClose(database.filed::open);
+    }
+
+    /** The same without its value files, so that no pointer can be followed. */
+    static Database openRows(Path directory, DatabaseOptions options) {
         try (DBOptions database = new DBOptions(options.database())) {
             List<ColumnFamilyHandle> handles = new ArrayList<>();
             RocksDB rocks =
                     RocksDB.openReadOnly(
                             database, directory.toString(), present(directory, options), handles);
-            return opened(new Database(directory, rocks, options, handles, () -> {}));
+            var filed = new FiledRecords(directory, ValueFileOptions.NONE);
+            var rows = new Database(rocks, options, handles, filed, () -> {});
+            return rows.orClose(rows::load);
         } catch (RocksDBException e) {
             throw cannotOpen(directory, e);
         }
     }
 
-    private static Database opened(Database database) {
+    /** Takes a step of opening, and closes the database if that fails. */
+    private Database orClose(Runnable step) {
         try {
-            database.load();
-            database.fitMergesToDisk();
-            return database;
+            step.run();
+            return this;
         } catch (RuntimeException e) {
-            database.close();
+            close();
             throw e;
         }
     }
@@ -231,6 +259,7 @@ final class Database {
             batch.applied(own.appliedIndex(), own.appliedTerm());
             batch.commit();
         }
+        filed.catalog.load(this);
         publish(own.latestRows(), KeyTrees.NONE);
     }
 
@@ -250,6 +279,15 @@ final class Database {
         if (mergeRoom != null) {
             mergeRoom.adjust(this);
         }
+    }
+
+    /** On a disk with little room, only RocksDB writes: {@link MergeRoom} knows what it needs. */
+    boolean takesValueFiles() {
+        return FlushBarrier.IS_POSSIBLE && mergeRoom != null && mergeRoom.isAmple();
+    }
+
+    FiledRecords filed() {
+        return filed;
     }
 
     Published published() {
@@ -372,12 +410,17 @@ final class Database {
         return get(keyspace, readOptions, key);
     }
 
-    /** Returns the value of a row, also if it is a {@link SharedValue}. */
+    /** Returns the value of a row, also if it is a {@link SharedValue} or a pointer. */
     byte @Nullable [] get(Keyspace keyspace, ReadOptions options, byte[] key) {
         byte[] row = has(keyspace) ? get(family(keyspace), options, key) : null;
-        return row == null || keyspace.role() != Keyspace.LATEST
-                ? row
-                : SharedValue.value(row, at -> get(historyOf(keyspace), options, at));
+        if (row == null) {
+            return null;
+        }
+        return switch (keyspace.role()) {
+            case LATEST -> SharedValue.value(row, at -> get(historyOf(keyspace), options, at));
+            case HISTORY -> filed.record(row, options);
+            default -> row;
+        };
     }
 
     /** Returns the value of a large row of LATEST that a state is known to have. */
@@ -399,11 +442,17 @@ final class Database {
         return readOptions;
     }
 
-    /** Makes a cursor over the family of a keyspace return {@link SharedValue}s too. */
-    Cursor withValues(Keyspace keyspace, ReadOptions options, Cursor rows) {
-        return keyspace.role() == Keyspace.LATEST
-                ? SharedValue.over(rows, at -> get(historyOf(keyspace), options, at))
-                : rows;
+    /**
+     * Makes a cursor over the family of a keyspace follow {@link SharedValue}s and pointers.
+     *
+     * @param outlines see {@link PointerCursor}
+     */
+    Cursor withValues(Keyspace keyspace, ReadOptions options, Cursor rows, boolean outlines) {
+        return switch (keyspace.role()) {
+            case LATEST -> SharedValue.over(rows, at -> get(historyOf(keyspace), options, at));
+            case HISTORY -> filed.over(rows, options, outlines);
+            default -> rows;
+        };
     }
 
     byte @Nullable [] get(ColumnFamilyHandle family, ReadOptions options, byte[] key) {
@@ -424,10 +473,14 @@ final class Database {
         }
         Bounds bounds = new Bounds(from, to, direction);
         Cursor rows = DatabaseCursor.open(this, family(keyspace), null, bounds, () -> {});
-        return withValues(keyspace, readOptions, rows);
+        return withValues(keyspace, readOptions, rows, false);
     }
 
     RuntimeException failed(String what, RocksDBException e) {
+        if (!what.equals("read")) {
+            // If the value files have stopped RocksDB, that only says that it is shutting down.
+            filed.requireIntact();
+        }
         boolean gaveUp =
                 what.equals("read")
                         && e.getStatus() != null
@@ -438,6 +491,10 @@ final class Database {
     private static EngineException failed(String what, Path directory, RocksDBException e) {
         Status status = e.getStatus();
         boolean damaged = status != null && status.getCode() == Status.Code.Corruption;
+        return failed(what, directory, e, damaged);
+    }
+
+    static EngineException failed(String what, Path directory, Throwable e, boolean damaged) {
         return new EngineException(
                 "cannot %s the state in %s: %s%s"
                         .formatted(what, directory, e.getMessage(), damaged ? DAMAGED : ""),
@@ -460,6 +517,7 @@ final class Database {
         readOptions.close();
         handles.forEach(ColumnFamilyHandle::close);
         rocks.close();
+        filed.close();
         if (replaced) {
             Generations.removeReplaced(directory);
         }

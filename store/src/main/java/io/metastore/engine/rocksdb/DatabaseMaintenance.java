@@ -131,6 +131,7 @@ final class DatabaseMaintenance {
                         .setExclusiveManualCompaction(false)) {
             database.rocks().compactRange(family, from, to, options);
         } catch (RocksDBException e) {
+            database.filed().requireIntact();
             if (e.getStatus() != null
                     && e.getStatus().getCode() == Status.Code.ShutdownInProgress) {
                 throw new IllegalStateException("the engine is closed", e);
@@ -184,17 +185,23 @@ final class DatabaseMaintenance {
     }
 
     static long sizeBytes(Database database) {
-        return sum(database, List.of(FILE_BYTES, BUFFER_BYTES));
+        return sum(database, List.of(FILE_BYTES, BUFFER_BYTES)) + database.filed().sizeBytes();
     }
 
     /** The size without the share of rows that pending deletions will remove. */
     static long sizeInUseBytes(Database database) {
-        return fileUse(database).liveBytes() + bufferedBytes(database);
+        long bufferedBytes = bufferedBytes(database);
+        return fileUse(database).liveBytes()
+                + bufferedBytes
+                + database.filed().sizeInUseBytes(bufferedBytes);
     }
 
     /** Each entry of any tenant replaces rows of META, so those are counted in their mirror. */
     static long defaultBytes(Database database) {
-        long bytes = fileUse(database).liveBytesOfDefault() + database.meta().defaultBytes();
+        long bytes =
+                fileUse(database).liveBytesOfDefault()
+                        + database.meta().defaultBytes()
+                        + database.filed().catalog.countedBytesOfDefault();
         try {
             for (ColumnFamilyHandle family : ofDefault(database)) {
                 bytes += database.rocks().getLongProperty(family, BUFFER_BYTES);

@@ -19,8 +19,14 @@ final class DatabaseOptions implements AutoCloseable {
             new RateLimiter(WritePace.FULL_BYTES_PER_SECOND, WritePace.REFILL_MICROS);
     private final DBOptions database;
     private final FamilyOptions families;
+    private final ValueFileOptions valueFiles;
 
     DatabaseOptions(MemoryBudget budget) {
+        this(budget, ValueFileOptions.NONE);
+    }
+
+    DatabaseOptions(MemoryBudget budget, ValueFileOptions valueFiles) {
+        this.valueFiles = valueFiles;
         this.database = database(budget).setRateLimiter(limiter);
         this.families = new FamilyOptions(budget);
     }
@@ -32,6 +38,10 @@ final class DatabaseOptions implements AutoCloseable {
     /** Limits what flushes and merges write. */
     void setBytesPerSecond(long bytes) {
         limiter.setBytesPerSecond(bytes);
+    }
+
+    ValueFileOptions valueFiles() {
+        return valueFiles;
     }
 
     FamilyOptions families() {

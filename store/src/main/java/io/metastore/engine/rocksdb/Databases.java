@@ -27,9 +27,14 @@ final class Databases {
      * @param slabBytes the part of it that they must not use
      * @param metadata extracts the metadata of rows in LATEST
      */
-    Databases(Path directory, long memoryBytes, long slabBytes, RowMetadata metadata) {
+    Databases(
+            Path directory,
+            long memoryBytes,
+            long slabBytes,
+            RowMetadata metadata,
+            ValueFileOptions valueFiles) {
         this.budget = new MemoryBudget(memoryBytes, slabBytes);
-        this.options = new DatabaseOptions(budget);
+        this.options = new DatabaseOptions(budget, valueFiles);
         this.pace =
                 new WritePace(
                         options::setBytesPerSecond,

@@ -41,9 +41,14 @@ final class DiskWaits {
         return areCommon() ? ReadTier.BLOCK_CACHE_TIER : ReadTier.READ_ALL_TIER;
     }
 
+    /** Whether to time this read. */
+    static boolean isSampled() {
+        return ThreadLocalRandom.current().nextInt(ONE_IN) == 0;
+    }
+
     byte @Nullable [] get(RocksDB rocks, ColumnFamilyHandle family, ReadOptions options, byte[] key)
             throws RocksDBException {
-        if (ThreadLocalRandom.current().nextInt(ONE_IN) != 0) {
+        if (!isSampled()) {
             return rocks.get(family, options, key);
         }
         var cached = new Holder<byte[]>();

@@ -1,11 +1,9 @@
 package io.metastore.engine.rocksdb;
 
 import io.metastore.engine.EngineException;
-import io.metastore.jdk.Background;
 import io.metastore.jdk.Threads;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiPredicate;
@@ -14,17 +12,14 @@ import org.rocksdb.ColumnFamilyHandle;
 
 /**
  * Runs {@link DatabaseMaintenance#releaseHistory} on a thread of its own, so that nobody waits for
- * the merge. One runs at a time, and at most one more waits. Any thread.
+ * the merge. Any thread.
  */
 final class HistoryRelease {
     private static final Logger LOG = Logger.getLogger(HistoryRelease.class);
 
-    private final Executor threads;
+    private final SerialTask task;
     private final BiPredicate<Database, ColumnFamilyHandle> fits;
-    private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
     private final Set<Integer> removedTenants = ConcurrentHashMap.newKeySet();
-    private boolean waiting;
-    private boolean stopped;
 
     HistoryRelease() {
         this(HistoryRelease::startThread, MergeRoom::allows);
@@ -34,7 +29,7 @@ final class HistoryRelease {
      * @param fits whether the disk has room to merge a family for a removed tenant
      */
     HistoryRelease(Executor threads, BiPredicate<Database, ColumnFamilyHandle> fits) {
-        this.threads = threads;
+        this.task = new SerialTask(threads);
         this.fits = fits;
     }
 
@@ -47,24 +42,16 @@ final class HistoryRelease {
         request(database);
     }
 
-    synchronized void request(Database database) {
-        if (!waiting && !stopped) {
-            waiting = true;
-            last = last.thenRunAsync(Background.vital(() -> run(database)), threads);
-        }
+    void request(Database database) {
+        task.request(() -> run(database));
     }
 
     private static void startThread(Runnable task) {
         Threads.start("history-release", task);
     }
 
-    private synchronized boolean begin() {
-        waiting = false;
-        return !stopped;
-    }
-
     private void run(Database database) {
-        if (!begin() || !database.enter()) {
+        if (!database.enter()) {
             return;
         }
         try {
@@ -88,11 +75,7 @@ final class HistoryRelease {
 
     /** Waits until the thread has left the database. Cancel its merge first. */
     void stop() {
-        CompletableFuture<Void> running;
-        synchronized (this) {
-            stopped = true;
-            running = last;
-        }
-        running.join();
+        task.stop();
+        task.await();
     }
 }

@@ -31,6 +31,8 @@ final class MergeRoom {
     /** The families that are not as they were opened, by id. */
     private final Set<Integer> switched = new HashSet<>();
 
+    private volatile boolean ample;
+
     /** Prepares families that are about to be opened, because RocksDB begins to merge at once. */
     MergeRoom(Path directory, List<ColumnFamilyDescriptor> families) {
         heldAtFirst = Files.exists(directory) && freeBytes(directory) < BYTES_MAX;
@@ -40,13 +42,18 @@ final class MergeRoom {
     /** Lets RocksDB merge as many families as fit on the disk together. */
     synchronized void adjust(Database database) {
         long leftBytes = freeBytes(database.directory());
-        boolean ample = leftBytes >= BYTES_MAX;
+        ample = leftBytes >= BYTES_MAX;
         for (ColumnFamilyHandle family : database.families()) {
             long bytes = ample ? 0 : neededBytes(database, family);
             boolean fits = bytes <= leftBytes;
             leftBytes -= fits ? bytes : 0;
             hold(database, family, !fits);
         }
+    }
+
+    /** Whether the disk had room for any merge at the last {@link #adjust}. */
+    boolean isAmple() {
+        return ample;
     }
 
     private void hold(Database database, ColumnFamilyHandle family, boolean held) {
@@ -104,7 +111,7 @@ final class MergeRoom {
                 DatabaseMaintenance.liveBytes(database.rocks().getColumnFamilyMetaData(family)));
     }
 
-    private static long freeBytes(Path directory) {
+    static long freeBytes(Path directory) {
         return directory.toFile().getUsableSpace();
     }
 }

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -45,20 +46,25 @@ public final class RocksDbEngine implements Engine {
     private final KeyLoader loader;
     private volatile @Nullable Database current;
 
+    /** That of the current database, or of the last one. */
+    private volatile ValueCleaner cleaner;
+
     /** The metadata of the newest commit. Guarded by the writer lock. */
     private CommitMetadata commitMetadata;
 
     private RocksDbEngine(
-            Path directory,
-            long memoryBytes,
-            RowMetadata metadata,
-            CacheLimits limits,
-            Executor loading) {
+            Databases databases, RowMetadata metadata, CacheLimits limits, Executor loading) {
         this.metadata = metadata;
-        this.databases = new Databases(directory, memoryBytes, limits.slabBytes(), metadata);
+        this.databases = databases;
         this.cache = new LiveKeyCache(limits);
         this.loader = new KeyLoader(cache, metadata, writer, loading);
-        this.commitMetadata = CommitMetadata.NONE;
+        try {
+            use(databases.openNewest());
+        } catch (RuntimeException e) {
+            databases.close();
+            writeOptions.close();
+            throw e;
+        }
     }
 
     /**
@@ -78,11 +84,22 @@ public final class RocksDbEngine implements Engine {
     /** The same with other limits for the live keys in memory. */
     public static RocksDbEngine open(
             Path directory, long memoryBytes, RowMetadata metadata, CacheLimits limits) {
+        return open(directory, memoryBytes, metadata, limits, ValueFileOptions.NONE);
+    }
+
+    /** The same for an engine that also writes value files. */
+    public static RocksDbEngine open(
+            Path directory,
+            long memoryBytes,
+            RowMetadata metadata,
+            CacheLimits limits,
+            ValueFileOptions valueFiles) {
         return open(
                 directory,
                 memoryBytes,
                 metadata,
                 limits,
+                valueFiles,
                 task -> Threads.start("key-loader", task));
     }
 
@@ -91,17 +108,16 @@ public final class RocksDbEngine implements Engine {
             long memoryBytes,
             RowMetadata metadata,
             CacheLimits limits,
+            ValueFileOptions valueFiles,
             Executor loading) {
-        var engine =
-                new RocksDbEngine(
-                        directory, MemoryBudget.resolve(memoryBytes), metadata, limits, loading);
-        try {
-            engine.use(engine.databases.openNewest());
-        } catch (RuntimeException e) {
-            engine.databases.close();
-            engine.writeOptions.close();
-            throw e;
-        }
+        var databases =
+                new Databases(
+                        directory,
+                        MemoryBudget.resolve(memoryBytes),
+                        limits.slabBytes(),
+                        metadata,
+                        valueFiles);
+        var engine = new RocksDbEngine(databases, metadata, limits, loading);
         engine.loader.start();
         return engine;
     }
@@ -117,13 +133,15 @@ public final class RocksDbEngine implements Engine {
     private void use(Database database) {
         commitMetadata = CommitMetadata.read(database);
         loader.switchTo(database);
+        cleaner =
+                new ValueCleaner(
+                        database, this::beginBatch, task -> Threads.start("value-cleaner", task));
         current = database;
     }
 
     @Override
     public byte @Nullable [] get(Keyspace keyspace, byte[] key) {
-        if (keyspace.role() == Keyspace.LATEST) {
-            // The value may be in another row, which a compaction could remove in between.
+        if (mayRefer(keyspace)) {
             try (Snapshot snapshot = snapshot()) {
                 return snapshot.get(keyspace, key);
             }
@@ -136,6 +154,11 @@ public final class RocksDbEngine implements Engine {
         } finally {
             database.leave();
         }
+    }
+
+    /** Such a row needs a snapshot, or a compaction could remove what it refers to in between. */
+    private static boolean mayRefer(Keyspace keyspace) {
+        return keyspace.role() == Keyspace.LATEST || keyspace.role() == Keyspace.HISTORY;
     }
 
     @Override
@@ -151,7 +174,7 @@ public final class RocksDbEngine implements Engine {
 
     @Override
     public Cursor scan(Keyspace keyspace, byte[] from, byte @Nullable [] to, Direction direction) {
-        if (keyspace.role() == Keyspace.LATEST) {
+        if (mayRefer(keyspace)) {
             try (Snapshot snapshot = snapshot()) {
                 return snapshot.scan(keyspace, from, to, direction);
             }
@@ -187,6 +210,10 @@ public final class RocksDbEngine implements Engine {
 
     @Override
     public WriteBatch begin() {
+        return beginBatch();
+    }
+
+    private RocksDbWriteBatch beginBatch() {
         beginWrite();
         try {
             Database database = enter();
@@ -329,10 +356,12 @@ public final class RocksDbEngine implements Engine {
     @Override
     public void restore(SnapshotSource source) {
         beginWrite();
+        ValueCleaner ofOld = cleaner;
         try {
             Database old = enter();
             try {
                 use(databases.restore(source));
+                ofOld.stop();
                 cache.drop(old);
                 DatabaseMaintenance.stop(old);
                 old.closeReplaced();
@@ -342,6 +371,7 @@ public final class RocksDbEngine implements Engine {
         } finally {
             writer.unlock();
         }
+        ofOld.await();
         loader.wake();
     }
 
@@ -354,6 +384,7 @@ public final class RocksDbEngine implements Engine {
         Database database = enter();
         try {
             databases.writeCheckpoint(database, directory);
+            cleaner.request();
         } finally {
             database.leave();
         }
@@ -361,13 +392,31 @@ public final class RocksDbEngine implements Engine {
 
     @Override
     public void flush() {
-        Database database = enter();
-        try {
-            databases.flush(database);
-            database.historyRelease().request(database);
-        } finally {
-            database.leave();
+        clean(
+                (database, values) -> {
+                    values.flush(() -> databases.flush(database));
+                    database.historyRelease().request(database);
+                });
+    }
+
+    /** Runs some work on the current database and its cleaner. */
+    private void clean(BiConsumer<Database, ValueCleaner> work) {
+        while (true) {
+            ValueCleaner values = cleaner;
+            Database database = enter();
+            try {
+                if (values.database() == database) {
+                    work.accept(database, values);
+                    return;
+                }
+            } finally {
+                database.leave();
+            }
         }
+    }
+
+    ValueCleaner cleaner() {
+        return cleaner;
     }
 
     @Override
@@ -398,7 +447,10 @@ public final class RocksDbEngine implements Engine {
     /** A checkpoint links to the files that exist, so only the write buffers are written. */
     @Override
     public long snapshotBytes() {
-        return ask(DatabaseMaintenance::bufferedBytes);
+        return ask(
+                database ->
+                        DatabaseMaintenance.bufferedBytes(database)
+                                + database.filed().files.unwrittenBytes());
     }
 
     @Override
@@ -435,6 +487,7 @@ public final class RocksDbEngine implements Engine {
         Database database = enter();
         try {
             database.historyRelease().request(database, tenant);
+            cleaner.request();
         } finally {
             database.leave();
         }
@@ -442,13 +495,12 @@ public final class RocksDbEngine implements Engine {
 
     @Override
     public void defragment() {
-        Database database = enter();
-        try {
-            databases.pace().hurry();
-            DatabaseMaintenance.compact(database);
-        } finally {
-            database.leave();
-        }
+        clean(
+                (database, values) -> {
+                    databases.pace().hurry();
+                    values.defragment();
+                    DatabaseMaintenance.compact(database);
+                });
     }
 
     /** Memory for blocks, indexes, filters, write buffers and slabs. */
@@ -473,6 +525,7 @@ public final class RocksDbEngine implements Engine {
             if (database == null) {
                 return;
             }
+            cleaner.stop();
             current = null;
             loader.switchTo(null);
             cache.drop(database);
@@ -488,6 +541,7 @@ public final class RocksDbEngine implements Engine {
         } finally {
             writer.unlock();
             loader.awaitStep();
+            cleaner.await();
         }
     }
 

@@ -8,9 +8,13 @@ import io.metastore.engine.EngineException;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.RowMetadata;
 import io.metastore.engine.View;
+import io.metastore.engine.values.Pointer;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
@@ -70,15 +74,40 @@ public final class RocksDbInspection implements View, AutoCloseable {
     }
 
     /**
-     * Verifies the checksums of all blocks.
+     * Verifies the checksums of all blocks and value files, and that the catalog knows each
+     * pointer.
      *
-     * @throws EngineException if a block is damaged. The message names the file
+     * @throws EngineException if a file is damaged. The message names the file
      */
     public void verifyChecksums() {
         try {
             database.rocks().verifyChecksum();
+            database.filed().files.verify();
         } catch (RocksDBException e) {
             throw database.failed("read", e);
+        } catch (IOException e) {
+            throw database.filed().failed("read", e);
+        }
+        List.of(Keyspace.HISTORY, Keyspace.TENANT_HISTORY).forEach(this::verifyRuns);
+    }
+
+    /** A pointer outside the runs of its file would not keep that file. */
+    private void verifyRuns(Keyspace history) {
+        if (!database.has(history) || database.filed().files.isEmpty()) {
+            return;
+        }
+        var all = new Bounds(new byte[0], null, Direction.FORWARD);
+        try (Cursor rows =
+                DatabaseCursor.open(database, database.family(history), null, all, () -> {})) {
+            while (rows.next()) {
+                Pointer pointer = Pointer.of(rows.borrowValue());
+                Run run = database.filed().catalog.runAt(history.tenantOf(rows.key()), rows.key());
+                if (pointer != null && (run == null || run.file != pointer.file())) {
+                    throw new EngineException(
+                            "the catalog of value files lacks the row "
+                                    + HexFormat.of().formatHex(rows.key()));
+                }
+            }
         }
     }
 

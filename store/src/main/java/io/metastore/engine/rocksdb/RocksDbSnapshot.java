@@ -17,6 +17,7 @@ import org.rocksdb.ReadTier;
 final class RocksDbSnapshot implements Snapshot {
     private final Database database;
     private final org.rocksdb.Snapshot snapshot;
+    private final Readers.Group filedRecords;
     private final ReadOptions options;
     private final long skipsMax;
     private final ReferenceCount uses = new ReferenceCount(this::release);
@@ -27,6 +28,7 @@ final class RocksDbSnapshot implements Snapshot {
     private final HeldTrees held;
     private final HeldTrees.Hold hold;
     private final TreeReader reader;
+    private volatile boolean readsFiles;
 
     /** What is published, without the trees: only the hold may keep those alive. */
     private record Mirror(Snapshot meta, long latestRows) {}
@@ -38,7 +40,16 @@ final class RocksDbSnapshot implements Snapshot {
     RocksDbSnapshot(Database database, LiveKeyCache cache, long skipsMax) {
         this.skipsMax = skipsMax;
         this.database = database;
-        this.snapshot = database.rocks().getSnapshot();
+        Readers.Group group = database.filed().readers.enter();
+        org.rocksdb.Snapshot state = database.rocks().getSnapshot();
+        while (!group.isNewest()) {
+            database.rocks().releaseSnapshot(state);
+            group.leave();
+            group = database.filed().readers.enter();
+            state = database.rocks().getSnapshot();
+        }
+        this.filedRecords = group;
+        this.snapshot = state;
         this.options = new ReadOptions().setSnapshot(snapshot);
 
         Database.Published newest = database.published();
@@ -92,7 +103,7 @@ final class RocksDbSnapshot implements Snapshot {
             return EmptyCursor.INSTANCE;
         }
         Cursor rows = open(database.family(keyspace), new Bounds(from, to, direction, skipsMax));
-        return database.withValues(keyspace, options, rows);
+        return database.withValues(keyspace, options, rows, !readsFiles);
     }
 
     @Override
@@ -133,6 +144,7 @@ final class RocksDbSnapshot implements Snapshot {
 
     @Override
     public void skipKeyCache() {
+        readsFiles = true;
         held.release(hold);
     }
 
@@ -217,6 +229,7 @@ final class RocksDbSnapshot implements Snapshot {
         }
         options.close();
         database.rocks().releaseSnapshot(snapshot);
+        filedRecords.leave();
         database.leave();
     }
 }

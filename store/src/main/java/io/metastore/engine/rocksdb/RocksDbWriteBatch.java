@@ -4,6 +4,8 @@ import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.WriteBatch;
+import io.metastore.engine.values.Pointer;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -20,6 +22,19 @@ import org.rocksdb.WriteOptions;
  * of LATEST are read from the {@link KeyTrees}, as far as those cover them.
  */
 final class RocksDbWriteBatch implements WriteBatch {
+    /** A record that was read through the pointer in a row of HISTORY. */
+    static final class Move {
+        private final byte[] key;
+        private final Pointer pointer;
+        private final byte[] record;
+
+        Move(byte[] key, Pointer pointer, byte[] record) {
+            this.key = key;
+            this.pointer = pointer;
+            this.record = record;
+        }
+    }
+
     private final RocksDbEngine engine;
     private final Database database;
     private final WriteBatch meta;
@@ -32,6 +47,7 @@ final class RocksDbWriteBatch implements WriteBatch {
     private final KeyTrees trees;
 
     private final TreeReader reader;
+    private final HistoryWrites history;
     private CommitMetadata commitMetadata;
 
     /**
@@ -54,6 +70,7 @@ final class RocksDbWriteBatch implements WriteBatch {
         this.database = database;
         this.trees = database.published().trees();
         this.reader = cache.batchReader(database);
+        this.history = new HistoryWrites(database, trees);
         this.meta = database.meta().begin();
         this.commitMetadata = engine.commitMetadata(database);
     }
@@ -77,7 +94,10 @@ final class RocksDbWriteBatch implements WriteBatch {
                     keyspace.role() == Keyspace.LATEST
                             ? RowChange.put(keyspace, key, value, stored, engine.metadata())
                             : null;
-            writes.put(database.familyForWrites(keyspace), key, stored);
+            ColumnFamilyHandle family = database.familyForWrites(keyspace);
+            if (!history.takes(keyspace, key, stored)) {
+                writes.put(family, key, stored);
+            }
             if (change != null) {
                 latestChanges.add(change);
             }
@@ -105,6 +125,7 @@ final class RocksDbWriteBatch implements WriteBatch {
         beginWrite();
         try {
             writes.delete(database.familyForWrites(keyspace), key);
+            history.removing(keyspace, key);
             if (keyspace.role() == Keyspace.LATEST) {
                 latestChanges.add(RowChange.of(keyspace, key, null));
             }
@@ -130,6 +151,39 @@ final class RocksDbWriteBatch implements WriteBatch {
     public void deleteExisting(Keyspace latest, byte[] key) {
         remember(latest, key, true);
         delete(latest, key);
+    }
+
+    /** Replaces a pointer with its record, unless the row has changed since it was read. */
+    void moveIntoRow(Keyspace keyspace, Move move) {
+        beginWrite();
+        if (move.pointer.equals(pointerIn(committedRow(keyspace, move.key)))) {
+            try {
+                writes.put(database.family(keyspace), move.key, move.record);
+            } catch (RocksDBException e) {
+                throw database.failed("write", e);
+            }
+            history.moving(keyspace, move.key, move.pointer);
+        }
+    }
+
+    @Override
+    public int recordBytes(Keyspace history, byte[] key) {
+        checkOpen();
+        byte[] row =
+                written(history, key) == null ? committedRow(history, key) : find(history, key);
+        Pointer pointer = pointerIn(row);
+        if (pointer != null) {
+            return pointer.recordBytes();
+        }
+        return row == null ? NO_ROW : row.length;
+    }
+
+    private byte @Nullable [] committedRow(Keyspace keyspace, byte[] key) {
+        return database.has(keyspace) ? database.get(database.family(keyspace), key) : null;
+    }
+
+    private static @Nullable Pointer pointerIn(byte @Nullable [] row) {
+        return row == null ? null : Pointer.of(ByteBuffer.wrap(row));
     }
 
     @Override
@@ -268,6 +322,7 @@ final class RocksDbWriteBatch implements WriteBatch {
     /** Returns the size of what it has written. */
     private long write(WriteOptions options) {
         try {
+            history.addTo(writes, meta, this::written);
             writes.put(database.ownFamily(), CommitMetadata.KEY, commitMetadata.encode());
             if (database.has(Keyspace.TENANT_LATEST)) {
                 writes.put(database.ownFamily(), TwinMetadata.STAMP_KEY, commitMetadata.encode());

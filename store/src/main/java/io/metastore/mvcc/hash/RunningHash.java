@@ -57,6 +57,11 @@ public final class RunningHash implements WriteBatch {
     }
 
     @Override
+    public int recordBytes(Keyspace history, byte[] key) {
+        return batch.recordBytes(history, key);
+    }
+
+    @Override
     public void delete(Keyspace keyspace, byte[] key) {
         add(keyspace, key, null);
         batch.delete(keyspace, key);

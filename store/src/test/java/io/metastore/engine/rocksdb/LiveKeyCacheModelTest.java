@@ -73,7 +73,12 @@ final class LiveKeyCacheModelTest {
 
     private RocksDbEngine open(String name, CacheLimits cache, Executor loading) {
         return RocksDbEngine.open(
-                files.resolve(name), MemoryBudget.BYTES_MIN, Rows::metadata, cache, loading);
+                files.resolve(name),
+                MemoryBudget.BYTES_MIN,
+                Rows::metadata,
+                cache,
+                ValueFileOptions.NONE,
+                loading);
     }
 
     private long oneOf(long[] choices) {

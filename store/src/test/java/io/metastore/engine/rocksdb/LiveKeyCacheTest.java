@@ -237,7 +237,12 @@ final class LiveKeyCacheTest {
         close();
         engine =
                 RocksDbEngine.open(
-                        files, 128 * MIB, Rows::metadata, new CacheLimits(MIB, 0), never -> {});
+                        files,
+                        128 * MIB,
+                        Rows::metadata,
+                        new CacheLimits(MIB, 0),
+                        ValueFileOptions.NONE,
+                        never -> {});
     }
 
     /** The database gets a longer value for the first key, and then the commit fails. */
