@@ -1,5 +1,7 @@
 package io.metastore.engine.rocksdb;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import io.metastore.engine.Cursor;
 import io.metastore.engine.EngineException;
 import io.metastore.engine.LongScanException;
@@ -23,6 +25,8 @@ import org.rocksdb.ReadTier;
 final class FiledRecords {
     private static final Logger LOG = Logger.getLogger(FiledRecords.class);
 
+    private static final long RECENT_BYTES_MAX = 8 << 20;
+
     final ValueFileOptions options;
     final ValueFiles files;
     final ValueCatalog catalog = new ValueCatalog();
@@ -36,6 +40,17 @@ final class FiledRecords {
     final Path directory;
     final DiskWaits diskWaits = new DiskWaits();
     private volatile @Nullable Throwable failure;
+
+    /**
+     * What was looked up last, while reads wait for the disk. A record that was read ahead of its
+     * log entry is then at hand for the apply thread.
+     */
+    private final Cache<Pointer, byte[]> recent =
+            CacheBuilder.newBuilder()
+                    .concurrencyLevel(1)
+                    .maximumWeight(RECENT_BYTES_MAX)
+                    .weigher((Pointer pointer, byte[] record) -> record.length)
+                    .build();
 
     FiledRecords(Path directory, ValueFileOptions options) {
         this.directory = directory;
@@ -73,6 +88,18 @@ final class FiledRecords {
         if (pointer == null) {
             return row;
         }
+        if (!diskWaits.areCommon()) {
+            return sampled(pointer, read);
+        }
+        byte[] record = recent.getIfPresent(pointer);
+        if (record == null) {
+            record = sampled(pointer, read);
+            recent.put(pointer, record);
+        }
+        return record;
+    }
+
+    private byte[] sampled(Pointer pointer, ReadOptions read) {
         if (files.hasInMemory(pointer) || !DiskWaits.isSampled()) {
             return record(pointer, read);
         }

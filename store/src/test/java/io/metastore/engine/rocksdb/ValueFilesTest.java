@@ -339,6 +339,8 @@ final class ValueFilesTest {
         try (Snapshot brief = engine.briefSnapshot()) {
             assertThatThrownBy(() -> brief.get(Keyspace.HISTORY, second))
                     .isInstanceOf(LongScanException.class);
+            byte[] readAhead = engine.get(Keyspace.HISTORY, second);
+            assertThat(brief.get(Keyspace.HISTORY, second)).isEqualTo(readAhead);
         }
     }
 
