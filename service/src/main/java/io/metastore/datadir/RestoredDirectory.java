@@ -1,5 +1,6 @@
 package io.metastore.datadir;
 
+import com.google.common.io.Closer;
 import io.metastore.api.admin.HistoryInfo;
 import io.metastore.backup.RestoreOptions;
 import io.metastore.backup.StateSource;
@@ -13,6 +14,7 @@ import io.metastore.engine.Snapshot;
 import io.metastore.engine.SnapshotFile;
 import io.metastore.engine.SnapshotFileFormat;
 import io.metastore.engine.TenantEngine;
+import io.metastore.engine.memory.MemoryEngine;
 import io.metastore.engine.rocksdb.RocksDbEngine;
 import io.metastore.member.Identity;
 import io.metastore.mvcc.HistoryEncoder;
@@ -47,6 +49,12 @@ public final class RestoredDirectory {
     private static final String ROOM = "backup";
 
     private static final int DELETE_TRIES_MAX = 100;
+
+    /** With its garbage, a backup of small keys takes about half of this many times its size. */
+    private static final int HEAP_FACTOR = 16;
+
+    /** The limit of the heap does not tell how much memory is free. */
+    private static final long IN_MEMORY_BYTES_MAX = 256 << 20;
 
     private final Path directory;
     private final Path wal;
@@ -296,9 +304,11 @@ public final class RestoredDirectory {
         Path work = Files.createDirectory(PrivateFiles.createDirectory(fresh).resolve(WORK));
         UnpackedLibrary.loadRocksDb(work);
         RestoredState restored;
-        // Use an engine on disk to sort the rows, because the backup may be larger than memory.
-        try (RocksDbEngine engine = RocksDbEngine.openTemporary(work, MemberFiles.METADATA)) {
+        try (var engines = Closer.create()) {
+            Engine engine;
             try (StateSource backup = source.open(fresh.resolve(ROOM))) {
+                engine = engineToSort(backup, work);
+                engines.register(engine::close);
                 backup.load(engine, options);
             }
             DirectoryTree.delete(fresh.resolve(ROOM));
@@ -312,7 +322,12 @@ public final class RestoredDirectory {
                     member,
                     lineage.toBuilder().setSource(lineage.getSource() + origin).build(),
                     RestoredLineage.figures(engine));
-            restored = RestoredState.of(engine, encoder::savedBytes);
+            restored =
+                    RestoredState.of(
+                            engine,
+                            tenant ->
+                                    encoder.savedBytes(tenant)
+                                            - engine.deltas().ofTenant(tenant).savedBytes());
         }
 
         // The program that first runs the member founds the cluster, and may be an earlier one.
@@ -320,6 +335,15 @@ public final class RestoredDirectory {
         DirectoryTree.delete(work);
         Files.createDirectory(work);
         return restored;
+    }
+
+    /** Small keys take half the time in memory. But a backup may be larger than that. */
+    private Engine engineToSort(StateSource backup, Path work) {
+        long bytesMax =
+                Math.min(IN_MEMORY_BYTES_MAX, Runtime.getRuntime().maxMemory() / HEAP_FACTOR);
+        return !checkpoint && backup.sizeBytes() <= bytesMax
+                ? new MemoryEngine(false)
+                : RocksDbEngine.openTemporary(work, MemberFiles.METADATA);
     }
 
     /**
@@ -334,9 +358,9 @@ public final class RestoredDirectory {
         }
     }
 
-    private void write(RocksDbEngine engine, @Nullable HistoryEncoder history, Path state) {
-        if (checkpoint) {
-            engine.snapshots().begin(state).run();
+    private void write(Engine engine, @Nullable HistoryEncoder history, Path state) {
+        if (checkpoint && engine instanceof RocksDbEngine database) {
+            database.snapshots().begin(state).run();
             return;
         }
         try (Snapshot snapshot = engine.snapshot()) {

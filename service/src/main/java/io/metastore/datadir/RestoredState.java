@@ -48,7 +48,7 @@ public record RestoredState(
     }
 
     /**
-     * @param savedBytes what deltas will save in each tenant
+     * @param savedBytes what deltas will save in each tenant, beyond what they save in this engine
      */
     static RestoredState of(Engine engine, IntToLongFunction savedBytes) {
         var store = new MvccStore(engine);

@@ -10,6 +10,9 @@ import io.metastore.auth.AuthStore;
 import io.metastore.backup.BackupReader;
 import io.metastore.backup.BackupWriter;
 import io.metastore.backup.RestoreOptions;
+import io.metastore.backup.StateSource;
+import io.metastore.backup.TenantLoader;
+import io.metastore.command.TenantRecord;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Snapshot;
 import io.metastore.engine.SnapshotFile;
@@ -95,6 +98,72 @@ class RestoredDirectoryTest {
         assertThat(a.getMemberId()).isNotEqualTo(b.getMemberId());
     }
 
+    /** The machines of one cluster may have different memory. */
+    @Test
+    void a_small_backup_is_sorted_in_memory_and_gives_the_same_bytes_as_on_disk()
+            throws IOException {
+        backUpTenantWithSimilarVersions();
+        List<Class<?>> engines = new ArrayList<>();
+
+        RestoredState inMemory = restoreAs("a", Files.size(backup), engines);
+        RestoredState onDisk = restoreAs("b", Runtime.getRuntime().maxMemory(), engines);
+
+        assertThat(engines).containsExactly(MemoryEngine.class, RocksDbEngine.class);
+        assertThat(inMemory).isEqualTo(onDisk);
+        assertThat(inMemory.full()).hasSize(1);
+        assertThat(snapshot("a").resolve("state/state.snapshot"))
+                .hasSameBinaryContentAs(snapshot("b").resolve("state/state.snapshot"));
+    }
+
+    private RestoredState restoreAs(String name, long sizeBytes, List<Class<?>> engines)
+            throws IOException {
+        var source =
+                new StateSource() {
+                    @Override
+                    public long sizeBytes() {
+                        return sizeBytes;
+                    }
+
+                    @Override
+                    public void load(Engine engine, RestoreOptions options) {
+                        engines.add(engine.getClass());
+                        try (var reader = BackupReader.open(backup)) {
+                            reader.load(engine, options);
+                        }
+                    }
+                };
+        return new RestoredDirectory(
+                        directory.resolve(name), null, new NewMember(name, THREE, "token"), false)
+                .create(room -> source, RestoreOptions.ofRecovery(false), false);
+    }
+
+    private void backUpTenantWithSimilarVersions() throws IOException {
+        var engine = new MemoryEngine();
+        var tenant = TenantRecord.newBuilder().setName("team");
+        tenant.getLimitsBuilder().setQuotaBytes(1);
+        new TenantLoader(engine).add(tenant.build(), RestoredDirectoryTest::putSimilarVersions);
+        putSimilarVersions(engine);
+        backUp(engine);
+    }
+
+    private static void putSimilarVersions(Engine engine) {
+        byte[] value = new byte[4096];
+        new Random(1).nextBytes(value);
+        var store = new MvccStore(engine);
+        for (int version = 0; version < 100; version++) {
+            try (WriteBatch batch = engine.begin()) {
+                value[version]++;
+                WriteTxn txn = store.write(batch);
+                txn.put(
+                        ByteString.copyFromUtf8("key" + version % 5),
+                        ByteString.copyFrom(value),
+                        0);
+                txn.end();
+                batch.commit();
+            }
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"a/member", "wal"})
     void an_abandoned_restore_is_deleted_at_once_and_never_completed(String wal) {
@@ -165,6 +234,10 @@ class RestoredDirectoryTest {
             txn.end();
             batch.commit();
         }
+        backUp(engine);
+    }
+
+    private void backUp(Engine engine) throws IOException {
         try (Snapshot state = engine.snapshot();
                 OutputStream file = Files.newOutputStream(backup)) {
             file.write(BackupWriter.of(state).writeDatabase(Channels.newChannel(file)));

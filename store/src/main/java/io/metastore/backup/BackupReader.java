@@ -330,6 +330,7 @@ public final class BackupReader implements StateSource {
     }
 
     /** The size of its database. */
+    @Override
     public long sizeBytes() {
         return database.sizeBytes();
     }

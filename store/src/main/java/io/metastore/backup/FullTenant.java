@@ -25,7 +25,7 @@ public record FullTenant(String name, long sizeBytes, long quotaBytes) {
     /**
      * Those of a loaded state that have reached their quota, or have the alarm NOSPACE.
      *
-     * @param savedBytes what deltas will save in each tenant
+     * @param savedBytes what deltas will save in each tenant, beyond what they save in this engine
      */
     public static List<FullTenant> in(Engine cluster, IntToLongFunction savedBytes) {
         List<FullTenant> full = new ArrayList<>();

@@ -10,6 +10,11 @@ public interface StateSource extends AutoCloseable {
      */
     void load(Engine engine, RestoreOptions options);
 
+    /** The size of its rows, or more. The largest number if only loading them tells. */
+    default long sizeBytes() {
+        return Long.MAX_VALUE;
+    }
+
     @Override
     default void close() {}
 }
