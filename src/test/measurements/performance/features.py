@@ -7,7 +7,6 @@ import contextlib
 import dataclasses
 import json
 import os
-import resource
 import statistics
 import subprocess
 import time
@@ -106,13 +105,15 @@ def measure(setup: Setup, report: Report, products: Sequence[str], parts: set[st
 def run(command: Sequence[object], given: str = os.devnull) -> tuple[float, float]:
     """Returns the seconds on the clock, and those of CPU time."""
     words = [str(word) for word in command]
-    before, begun = resource.getrusage(resource.RUSAGE_CHILDREN), time.monotonic()
-    with open(given, "rb") as stdin:
-        ended = subprocess.run(words, stdin=stdin, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True, check=False)
-    wall, after = time.monotonic() - begun, resource.getrusage(resource.RUSAGE_CHILDREN)
-    if ended.returncode:
-        raise Failure(f"exit code {ended.returncode} of {' '.join(words)}: {ended.stderr[-500:]}")
-    return wall, after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
+    begun = time.monotonic()
+    with open(given, "rb") as stdin, subprocess.Popen(words, stdin=stdin, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True) as process:
+        said = process.stderr.read() if process.stderr else ""
+        # The sum of all children would include a killed member, which Python may reap at any start of a process.
+        _, status, used = os.wait4(process.pid, 0)
+        process.returncode = os.waitstatus_to_exitcode(status)
+    if process.returncode:
+        raise Failure(f"exit code {process.returncode} of {' '.join(words)}: {said[-500:]}")
+    return time.monotonic() - begun, used.ru_utime + used.ru_stime
 
 
 class Features:
