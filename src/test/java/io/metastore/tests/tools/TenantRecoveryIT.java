@@ -256,7 +256,7 @@ final class TenantRecoveryIT {
                                     .err())
                     .contains(
                             "authentication on, tenants with 2 keys: acme, shop",
-                            "authentication off, no tenants");
+                            "Timeline 2 has no keys and no tenants");
 
             old.member().kill();
             try (Client there = root(standby)) {
