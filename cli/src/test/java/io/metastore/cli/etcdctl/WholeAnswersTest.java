@@ -44,6 +44,7 @@ final class WholeAnswersTest {
             new CopyOnWriteArrayList<>();
 
     private final List<Long> starts = new CopyOnWriteArrayList<>();
+    private final List<Boolean> withFragments = new CopyOnWriteArrayList<>();
     private final CannedServer server =
             new CannedServer(new Watches(), new AdminGrpc.AdminImplBase() {});
     private final EtcdctlRun script = new EtcdctlRun(server.endpoint()).asMetastore();
@@ -99,6 +100,36 @@ final class WholeAnswersTest {
         assertThat(script.run("history", "a")).isOne();
 
         assertThat(script.err()).contains("too slow");
+    }
+
+    /** etcd needs a time for fragments that grows with the square of their events. */
+    @Test
+    void a_large_deletion_is_read_without_fragments() {
+        streams.add(sending(atOnce(7, Event.EventType.DELETE, 0, 30_000, 0).build()));
+
+        assertThat(script.run("undo", "/a/")).isZero();
+
+        assertThat(withFragments).containsExactly(false);
+        assertThat(script.out().replace(",", "")).contains("30000 keys deleted");
+    }
+
+    @Test
+    void fragments_are_asked_for_from_a_response_on_that_is_too_large() {
+        int mib = 1 << 20;
+        streams.add(
+                sending(
+                        atOnce(7, Event.EventType.DELETE, 0, 3, 0).build(),
+                        atOnce(2000, Event.EventType.PUT, 0, 49, mib).build()));
+        streams.add(
+                sending(
+                        atOnce(2000, Event.EventType.PUT, 0, 20, 1).setFragment(true).build(),
+                        atOnce(2000, Event.EventType.PUT, 20, 49, 1).build()));
+
+        assertThat(script.run("undo", "/a/")).isZero();
+
+        assertThat(withFragments).containsExactly(false, true);
+        assertThat(starts).containsExactly(1L, 8L);
+        assertThat(script.out()).contains("3 keys deleted", "49 keys created");
     }
 
     @Test
@@ -217,6 +248,21 @@ final class WholeAnswersTest {
         return batch.build();
     }
 
+    private static WatchResponse.Builder atOnce(
+            long revision, Event.EventType type, int firstKey, int endKey, int valueBytes) {
+        var batch = PROGRESS.toBuilder();
+        var version =
+                version(revision)
+                        .setCreateRevision(revision)
+                        .setVersion(1)
+                        .setValue(ByteString.copyFrom(new byte[valueBytes]));
+        for (int key = firstKey; key < endKey; key++) {
+            version.setKey(ByteString.copyFromUtf8("/a/" + key));
+            batch.addEvents(Event.newBuilder().setType(type).setKv(version));
+        }
+        return batch;
+    }
+
     private static WatchResponse compacted(long revision) {
         return PROGRESS.toBuilder().setCanceled(true).setCompactRevision(revision).build();
     }
@@ -233,6 +279,7 @@ final class WholeAnswersTest {
                 public void onNext(WatchRequest request) {
                     if (request.hasCreateRequest()) {
                         starts.add(request.getCreateRequest().getStartRevision());
+                        withFragments.add(request.getCreateRequest().getFragment());
                         responses.onNext(PROGRESS.toBuilder().setCreated(true).build());
                         streams.remove(0).accept(responses);
                     } else {

@@ -7,6 +7,7 @@ import io.metastore.api.etcdserverpb.AuthUserListRequest;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.api.etcdserverpb.StatusResponse;
+import io.metastore.client.grpc.WatchForm;
 import io.metastore.copy.ClusterClient;
 import io.metastore.copy.Platform;
 import io.metastore.feed.AccessVersion;
@@ -74,7 +75,7 @@ public final class Feed implements AutoCloseable {
 
     private @Nullable FeedReader reader;
     private FeedReader.@Nullable Sight last;
-    private Watch.Form formOfEtcd = Watch.Form.WHOLE;
+    private WatchForm formOfEtcd = WatchForm.WHOLE;
     private boolean sparesLeader = true;
 
     private @Nullable AccessVersion users;
@@ -164,7 +165,7 @@ public final class Feed implements AutoCloseable {
             }
             StatusResponse status =
                     site.ask(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
-            Watch.Form form = etcd ? formOfEtcd : Watch.Form.FRAGMENTS;
+            WatchForm form = etcd ? formOfEtcd : WatchForm.FRAGMENTS;
             var source = new FeedReader.Source(site, form, release(site, status) >= 5016, etcd);
             reader = new FeedReader(source, from, periodMillis, new Steps());
         } catch (StatusRuntimeException e) {
@@ -176,9 +177,9 @@ public final class Feed implements AutoCloseable {
     public void poll() throws FeedBreak, IOException {
         try {
             reader().poll();
-            if (formOfEtcd != Watch.Form.WHOLE && reader().hasCaughtUp()) {
+            if (formOfEtcd != WatchForm.WHOLE && reader().hasCaughtUp()) {
                 // Otherwise, the next large deletion would stall etcd.
-                formOfEtcd = Watch.Form.WHOLE;
+                formOfEtcd = WatchForm.WHOLE;
                 reader().watchAgain(formOfEtcd);
             }
         } catch (StatusRuntimeException e) {
@@ -209,10 +210,10 @@ public final class Feed implements AutoCloseable {
             requireKnown(site, failure);
         }
         String reason = String.valueOf(failure.getStatus().getDescription());
-        if (reason.contains("exceeds maximum size")) {
-            formOfEtcd = Watch.Form.FRAGMENTS;
-        } else if (formOfEtcd == Watch.Form.FRAGMENTS && reason.equals(FeedReader.STALLED)) {
-            formOfEtcd = Watch.Form.UNLIMITED;
+        if (WatchForm.wasExceeded(failure)) {
+            formOfEtcd = WatchForm.FRAGMENTS;
+        } else if (formOfEtcd == WatchForm.FRAGMENTS && reason.equals(FeedReader.STALLED)) {
+            formOfEtcd = WatchForm.UNLIMITED;
         }
         return site.failed(failure);
     }

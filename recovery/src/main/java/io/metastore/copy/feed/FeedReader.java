@@ -14,6 +14,7 @@ import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.ResponseHeader;
 import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.api.mvccpb.Event;
+import io.metastore.client.grpc.WatchForm;
 import io.metastore.copy.ClusterClient;
 import io.metastore.copy.Platform;
 import io.metastore.copy.Responses;
@@ -74,7 +75,7 @@ final class FeedReader implements AutoCloseable {
      *
      * @param keepsDeletions whether the compact revision still has all its events
      */
-    record Source(ClusterClient site, Watch.Form form, boolean keepsDeletions, boolean isEtcd) {}
+    record Source(ClusterClient site, WatchForm form, boolean keepsDeletions, boolean isEtcd) {}
 
     private final ClusterClient site;
     private final Platform platform;
@@ -174,7 +175,7 @@ final class FeedReader implements AutoCloseable {
     }
 
     /** Goes on with another watch, on the same connection. It must have caught up. */
-    void watchAgain(Watch.Form form) {
+    void watchAgain(WatchForm form) {
         watch.close();
         checking = false;
         watch = new Watch(site, ClusterClient.ALL, position.getRevision() + 1, form);
@@ -374,7 +375,7 @@ final class FeedReader implements AutoCloseable {
 
     /** Only the rejection of a watch tells the compact revision cheaply. */
     private long compactRevisionAfter(long compacted) {
-        try (var probe = new Watch(site, ByteString.EMPTY, compacted, Watch.Form.WHOLE)) {
+        try (var probe = new Watch(site, ByteString.EMPTY, compacted, WatchForm.WHOLE)) {
             while (true) {
                 WatchResponse response = probe.next(site.timeoutMillis());
                 if (response == null

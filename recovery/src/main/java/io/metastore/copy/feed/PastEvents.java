@@ -5,9 +5,9 @@ import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.api.mvccpb.Event;
+import io.metastore.client.grpc.WatchForm;
 import io.metastore.copy.ClusterClient;
 import io.metastore.copy.Responses;
-import io.metastore.copy.feed.Watch.Form;
 import io.metastore.feed.Position;
 import io.metastore.text.ExplainedFailure;
 import java.util.function.Consumer;
@@ -23,7 +23,11 @@ public final class PastEvents {
             ClusterClient site, long first, long last, Consumer<Event> receiver) {
         boolean etcd = site.statusUnlessEtcd() == null;
         try (var watch =
-                new Watch(site, ClusterClient.ALL, first, etcd ? Form.UNLIMITED : Form.FRAGMENTS)) {
+                new Watch(
+                        site,
+                        ClusterClient.ALL,
+                        first,
+                        etcd ? WatchForm.UNLIMITED : WatchForm.FRAGMENTS)) {
             long quietMillis = 0;
             for (long reached = first - 1; reached < last; ) {
                 WatchResponse response = watch.next(QUIET_MILLIS);

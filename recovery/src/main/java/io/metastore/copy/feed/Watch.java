@@ -6,6 +6,8 @@ import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.api.etcdserverpb.WatchProgressRequest;
 import io.metastore.api.etcdserverpb.WatchRequest;
 import io.metastore.api.etcdserverpb.WatchResponse;
+import io.metastore.client.grpc.WatchForm;
+import io.metastore.client.grpc.WatchMessage;
 import io.metastore.copy.ClusterClient;
 import io.metastore.copy.Responses;
 import org.jspecify.annotations.Nullable;
@@ -15,43 +17,20 @@ import org.jspecify.annotations.Nullable;
  * Each failure is a {@link StatusRuntimeException}. Used by one thread.
  */
 final class Watch implements AutoCloseable {
-    /** How the member is asked to send large responses. */
-    enum Form {
-        /**
-         * Usual for etcd, which measures a fragment anew for each event. That takes it a minute for
-         * 45,000 deletions.
-         */
-        WHOLE(false, 48 << 20),
-
-        /** Usual for MetaStore, and for etcd if 1,000 revisions are too large for memory. */
-        FRAGMENTS(true, Integer.MAX_VALUE),
-
-        /** For a response of etcd that is too large, and has too many events for fragments. */
-        UNLIMITED(false, Integer.MAX_VALUE);
-
-        private final boolean fragments;
-        private final int bytesMax;
-
-        Form(boolean fragments, int bytesMax) {
-            this.fragments = fragments;
-            this.bytesMax = bytesMax;
-        }
-    }
-
     private final Responses<WatchRequest, WatchMessage> responses;
     private @Nullable WatchMessage message;
 
     /** Watches from the first key up to {@code end}. */
-    Watch(ClusterClient site, ByteString end, long revision, Form form) {
+    Watch(ClusterClient site, ByteString end, long revision, WatchForm form) {
         ClientCall<WatchRequest, WatchMessage> call =
-                site.stream(WatchMessage.METHOD, form.bytesMax);
+                site.stream(WatchMessage.METHOD, form.bytesMax());
         responses = new Responses<>(site.platform(), call, 1, WatchMessage::close);
         var watcher =
                 WatchCreateRequest.newBuilder()
                         .setKey(ClusterClient.ALL)
                         .setRangeEnd(end)
                         .setStartRevision(revision)
-                        .setFragment(form.fragments);
+                        .setFragment(form.hasFragments());
         responses.send(WatchRequest.newBuilder().setCreateRequest(watcher).build());
     }
 

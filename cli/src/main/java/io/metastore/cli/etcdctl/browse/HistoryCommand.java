@@ -7,8 +7,8 @@ import io.metastore.api.mvccpb.Event;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
+import io.metastore.cli.etcdctl.kv.PastChanges;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
-import io.metastore.cli.etcdctl.kv.WatchStream;
 import io.metastore.cli.etcdctl.objects.ObjectHistory;
 import io.metastore.cli.etcdctl.undo.ActionFlags;
 import io.metastore.cli.etcdctl.undo.ActionList;
@@ -24,6 +24,7 @@ import io.metastore.cli.output.GoQuote;
 import io.metastore.cli.output.LineAnswer;
 import io.metastore.cli.output.RevisionColumn;
 import io.metastore.cli.tool.BackupFlags;
+import io.metastore.client.grpc.WatchForm;
 import io.metastore.text.ControlCharacters;
 import io.metastore.text.ShellWord;
 import io.metastore.text.Times;
@@ -199,7 +200,7 @@ public final class HistoryCommand {
             return 0;
         }
         var watcher = WatchCreateRequest.newBuilder().setKey(key).setStartRevision(from).build();
-        return WatchStream.readPast(call.client(), watcher, to, this::show);
+        return new PastChanges(call.client(), watcher, to, this::show).read(WatchForm.UNLIMITED);
     }
 
     private void show(List<Event> events) {

@@ -10,6 +10,7 @@ import io.metastore.api.etcdserverpb.TxnResponse;
 import io.metastore.api.mvccpb.Event;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.command.Invocation;
+import io.metastore.client.grpc.WatchForm;
 import io.metastore.input.Range;
 import io.metastore.undo.store.Store;
 import java.time.Instant;
@@ -46,9 +47,10 @@ public record ClusterStore(Invocation call) implements Store {
                 new KeyRange(range.key(), range.end())
                         .watch()
                         .setStartRevision(from)
-                        .setPrevKv(withPrevious)
-                        .setFragment(true);
-        return WatchStream.readPast(call.client(), watcher.build(), to, events);
+                        .setPrevKv(withPrevious);
+        boolean etcd = secondsOf(List.of(1L)).isEmpty();
+        return new PastChanges(call.client(), watcher.build(), to, events)
+                .read(etcd ? WatchForm.WHOLE : WatchForm.FRAGMENTS);
     }
 
     @Override

@@ -3,16 +3,16 @@ package io.metastore.cli.etcdctl.kv;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCallStreamObserver;
+import io.grpc.stub.ClientCalls;
 import io.grpc.stub.ClientResponseObserver;
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.api.etcdserverpb.WatchGrpc;
 import io.metastore.api.etcdserverpb.WatchProgressRequest;
 import io.metastore.api.etcdserverpb.WatchRequest;
 import io.metastore.api.etcdserverpb.WatchResponse;
-import io.metastore.api.mvccpb.Event;
 import io.metastore.cli.command.Client;
-import io.metastore.cli.flags.CommandFailure;
-import java.util.List;
+import io.metastore.client.grpc.WatchForm;
+import io.metastore.client.grpc.WatchMessage;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -20,11 +20,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** A watch stream with one watcher. One thread reads it. */
 public final class WatchStream implements AutoCloseable {
-    private static final long PROGRESS_MILLIS = 200;
-
     /** So many responses may wait for a slow reader. */
     private static final int RESPONSES_AHEAD = 8;
 
@@ -33,11 +32,32 @@ public final class WatchStream implements AutoCloseable {
 
     private final ClientCallStreamObserver<WatchRequest> requests;
 
+    /** The response that is being decoded. */
+    private @Nullable WatchMessage message;
+
     public WatchStream(Client client, WatchCreateRequest watcher) {
         requests =
                 (ClientCallStreamObserver<WatchRequest>)
-                        client.stubWithLeader(WatchGrpc::newStub).watch(new Receiver());
+                        client.stubWithLeader(WatchGrpc::newStub)
+                                .watch(new Receiver<>(RESPONSES_AHEAD));
         requests.onNext(WatchRequest.newBuilder().setCreateRequest(watcher).build());
+    }
+
+    /** A stream whose responses are small, however the member sends them. */
+    WatchStream(Client client, WatchCreateRequest.Builder watcher, WatchForm form) {
+        var stub =
+                client.stubWithLeader(WatchGrpc::newStub)
+                        .withMaxInboundMessageSize(form.bytesMax());
+        requests =
+                (ClientCallStreamObserver<WatchRequest>)
+                        ClientCalls.asyncBidiStreamingCall(
+                                stub.getChannel()
+                                        .newCall(WatchMessage.METHOD, stub.getCallOptions()),
+                                new Receiver<>(form.hasFragments() ? RESPONSES_AHEAD : 1));
+        requests.onNext(
+                WatchRequest.newBuilder()
+                        .setCreateRequest(watcher.setFragment(form.hasFragments()))
+                        .build());
     }
 
     /**
@@ -54,44 +74,6 @@ public final class WatchStream implements AutoCloseable {
         return response.getCreated() || response.getCanceled()
                 ? 0
                 : response.getHeader().getRevision();
-    }
-
-    /**
-     * Passes on the events of a watcher that starts in the past, up to a revision.
-     *
-     * @return 0, or the compact revision if the next events have been compacted
-     */
-    public static long readPast(
-            Client client, WatchCreateRequest watcher, long to, Consumer<List<Event>> events) {
-        try (WatchStream stream = new WatchStream(client, watcher)) {
-            while (true) {
-                Optional<WatchResponse> next = stream.next(PROGRESS_MILLIS);
-                if (next.isEmpty()) {
-                    // A member ignores this question while a watcher still reads the history.
-                    stream.requestProgress();
-                    continue;
-                }
-                WatchResponse response = next.get();
-                if (response.getCompactRevision() > 0) {
-                    return response.getCompactRevision();
-                }
-                if (response.getCanceled()) {
-                    throw new CommandFailure(
-                            "the server has canceled the reading of the history: "
-                                    + response.getCancelReason());
-                }
-                events.accept(
-                        response.getEventsList().stream()
-                                .filter(event -> event.getKv().getModRevision() <= to)
-                                .toList());
-                if (completeUpTo(response) >= to) {
-                    return 0;
-                }
-                if (response.getEventsCount() > 0) {
-                    stream.requestProgress();
-                }
-            }
-        }
     }
 
     /**
@@ -147,10 +129,22 @@ public final class WatchStream implements AutoCloseable {
 
     /** Waits for the next response, but not longer than this. */
     public Optional<WatchResponse> next(long millis) {
+        if (message != null) {
+            WatchResponse rest = message.nextFragment();
+            if (rest != null) {
+                return Optional.of(rest);
+            }
+            message = null;
+            requests.request(1);
+        }
         try {
             Object next = received.poll(millis, TimeUnit.MILLISECONDS);
             if (next == null) {
                 return Optional.empty();
+            }
+            if (next instanceof WatchMessage undecoded) {
+                message = undecoded;
+                return next(millis);
             }
             if (next instanceof WatchResponse response) {
                 requests.request(1);
@@ -174,16 +168,30 @@ public final class WatchStream implements AutoCloseable {
     @Override
     public void close() {
         requests.onError(Status.CANCELLED.asRuntimeException());
+        if (message != null) {
+            message.close();
+        }
+        for (Object unread : received) {
+            if (unread instanceof WatchMessage undecoded) {
+                undecoded.close();
+            }
+        }
     }
 
-    private final class Receiver implements ClientResponseObserver<WatchRequest, WatchResponse> {
-        @Override
-        public void beforeStart(ClientCallStreamObserver<WatchRequest> call) {
-            call.disableAutoRequestWithInitial(RESPONSES_AHEAD);
+    private final class Receiver<R> implements ClientResponseObserver<WatchRequest, R> {
+        private final int responsesAhead;
+
+        Receiver(int responsesAhead) {
+            this.responsesAhead = responsesAhead;
         }
 
         @Override
-        public void onNext(WatchResponse response) {
+        public void beforeStart(ClientCallStreamObserver<WatchRequest> call) {
+            call.disableAutoRequestWithInitial(responsesAhead);
+        }
+
+        @Override
+        public void onNext(R response) {
             received.add(response);
         }
 

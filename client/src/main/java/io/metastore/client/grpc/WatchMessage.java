@@ -1,4 +1,4 @@
-package io.metastore.copy.feed;
+package io.metastore.client.grpc;
 
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.ExtensionRegistryLite;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * A response of a watch, which is decoded in fragments. The objects of a large deletion would take
  * several times its size. Used by one thread at a time.
  */
-final class WatchMessage implements AutoCloseable {
+public final class WatchMessage implements AutoCloseable {
     private static final int FRAGMENT_BYTES = 256 * 1024;
 
     private static final MethodDescriptor.Marshaller<WatchMessage> MARSHALLER =
@@ -44,7 +44,7 @@ final class WatchMessage implements AutoCloseable {
                 }
             };
 
-    static final MethodDescriptor<WatchRequest, WatchMessage> METHOD =
+    public static final MethodDescriptor<WatchRequest, WatchMessage> METHOD =
             WatchGrpc.getWatchMethod().toBuilder(
                             WatchGrpc.getWatchMethod().getRequestMarshaller(), MARSHALLER)
                     .build();
@@ -60,7 +60,7 @@ final class WatchMessage implements AutoCloseable {
     }
 
     /** Null after the last one, which has all fields but the events of the others. */
-    @Nullable WatchResponse nextFragment() {
+    public @Nullable WatchResponse nextFragment() {
         if (ended) {
             return null;
         }
