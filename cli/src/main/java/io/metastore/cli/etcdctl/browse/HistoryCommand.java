@@ -200,7 +200,7 @@ public final class HistoryCommand {
             return 0;
         }
         var watcher = WatchCreateRequest.newBuilder().setKey(key).setStartRevision(from).build();
-        return new PastChanges(call.client(), watcher, to, this::show).read(WatchForm.UNLIMITED);
+        return new PastChanges(call.client(), watcher, to, this::show).read(WatchForm.WHOLE);
     }
 
     private void show(List<Event> events) {

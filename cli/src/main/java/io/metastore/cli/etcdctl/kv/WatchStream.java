@@ -32,6 +32,8 @@ public final class WatchStream implements AutoCloseable {
 
     private final ClientCallStreamObserver<WatchRequest> requests;
 
+    private volatile boolean closed;
+
     /** The response that is being decoded. */
     private @Nullable WatchMessage message;
 
@@ -171,8 +173,13 @@ public final class WatchStream implements AutoCloseable {
         if (message != null) {
             message.close();
         }
+        closed = true;
+        releaseUnread();
+    }
+
+    private void releaseUnread() {
         for (Object unread : received) {
-            if (unread instanceof WatchMessage undecoded) {
+            if (unread instanceof WatchMessage undecoded && received.remove(undecoded)) {
                 undecoded.close();
             }
         }
@@ -193,6 +200,9 @@ public final class WatchStream implements AutoCloseable {
         @Override
         public void onNext(R response) {
             received.add(response);
+            if (closed) {
+                releaseUnread();
+            }
         }
 
         @Override
