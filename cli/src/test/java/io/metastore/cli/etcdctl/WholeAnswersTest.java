@@ -104,22 +104,28 @@ final class WholeAnswersTest {
 
     /** etcd needs a time for fragments that grows with the square of their events. */
     @Test
-    void a_large_deletion_is_read_without_fragments() {
-        streams.add(sending(atOnce(7, Event.EventType.DELETE, 0, 30_000, 0).build()));
+    void a_large_deletion_is_read_without_fragments_also_beside_large_values() {
+        var largeValues = atOnce(2000, Event.EventType.PUT, 0, 49, 1 << 20);
+        streams.add(
+                sending(
+                        atOnce(7, Event.EventType.DELETE, 0, 30_000, 0)
+                                .addAllEvents(largeValues.getEventsList())
+                                .build()));
 
         assertThat(script.run("undo", "/a/")).isZero();
 
         assertThat(withFragments).containsExactly(false);
-        assertThat(script.out().replace(",", "")).contains("30000 keys deleted");
+        assertThat(script.out().replace(",", "")).contains("30000 keys deleted", "49 keys created");
     }
 
     @Test
     void fragments_are_asked_for_from_a_response_on_that_is_too_large() {
-        int mib = 1 << 20;
         streams.add(
-                sending(
-                        atOnce(7, Event.EventType.DELETE, 0, 3, 0).build(),
-                        atOnce(2000, Event.EventType.PUT, 0, 49, mib).build()));
+                sending(atOnce(7, Event.EventType.DELETE, 0, 3, 0).build())
+                        .andThen(
+                                stream ->
+                                        stream.onError(
+                                                Status.RESOURCE_EXHAUSTED.asRuntimeException())));
         streams.add(
                 sending(
                         atOnce(2000, Event.EventType.PUT, 0, 20, 1).setFragment(true).build(),

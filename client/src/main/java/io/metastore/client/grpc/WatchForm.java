@@ -1,7 +1,5 @@
 package io.metastore.client.grpc;
 
-import io.grpc.StatusRuntimeException;
-
 /** How a member is asked to send the large responses of a watch. See {@link WatchMessage}. */
 public enum WatchForm {
     /**
@@ -28,14 +26,8 @@ public enum WatchForm {
         return fragments;
     }
 
-    /** The largest response that the client takes. */
+    /** The largest response that a client with little memory takes. */
     public int bytesMax() {
         return bytesMax;
-    }
-
-    /** Whether a watch has ended because a response was larger than that. */
-    public static boolean wasExceeded(StatusRuntimeException failure) {
-        return String.valueOf(failure.getStatus().getDescription())
-                .contains("exceeds maximum size");
     }
 }

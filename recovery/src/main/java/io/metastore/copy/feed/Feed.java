@@ -210,7 +210,7 @@ public final class Feed implements AutoCloseable {
             requireKnown(site, failure);
         }
         String reason = String.valueOf(failure.getStatus().getDescription());
-        if (WatchForm.wasExceeded(failure)) {
+        if (reason.contains("exceeds maximum size")) {
             formOfEtcd = WatchForm.FRAGMENTS;
         } else if (formOfEtcd == WatchForm.FRAGMENTS && reason.equals(FeedReader.STALLED)) {
             formOfEtcd = WatchForm.UNLIMITED;

@@ -1,5 +1,6 @@
 package io.metastore.cli.etcdctl.kv;
 
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.api.etcdserverpb.WatchResponse;
@@ -31,7 +32,8 @@ public final class PastChanges {
     }
 
     /**
-     * From a response on that is too large for this form, it asks for fragments.
+     * From a response on that is too large for this process or for the member, it asks for
+     * fragments.
      *
      * @return 0, or the compact revision if the next events have been compacted
      */
@@ -39,7 +41,8 @@ public final class PastChanges {
         try (var stream = new WatchStream(client, watcher, form)) {
             return read(stream);
         } catch (StatusRuntimeException failure) {
-            if (form.hasFragments() || !WatchForm.wasExceeded(failure)) {
+            if (form.hasFragments()
+                    || failure.getStatus().getCode() != Status.Code.RESOURCE_EXHAUSTED) {
                 throw failure;
             }
             return read(WatchForm.FRAGMENTS);

@@ -27,6 +27,11 @@ public final class WatchStream implements AutoCloseable {
     /** So many responses may wait for a slow reader. */
     private static final int RESPONSES_AHEAD = 8;
 
+    /**
+     * An undecoded response may take this part of the direct memory, which is as large as the heap.
+     */
+    private static final int MEMORY_FRACTION = 3;
+
     /** Responses, and the failure at the end. */
     private final BlockingQueue<Object> received = new LinkedBlockingQueue<>();
 
@@ -47,9 +52,12 @@ public final class WatchStream implements AutoCloseable {
 
     /** A stream whose responses are small, however the member sends them. */
     WatchStream(Client client, WatchCreateRequest.Builder watcher, WatchForm form) {
-        var stub =
-                client.stubWithLeader(WatchGrpc::newStub)
-                        .withMaxInboundMessageSize(form.bytesMax());
+        int bytesMax =
+                Math.clamp(
+                        Runtime.getRuntime().maxMemory() / MEMORY_FRACTION,
+                        form.bytesMax(),
+                        Integer.MAX_VALUE);
+        var stub = client.stubWithLeader(WatchGrpc::newStub).withMaxInboundMessageSize(bytesMax);
         requests =
                 (ClientCallStreamObserver<WatchRequest>)
                         ClientCalls.asyncBidiStreamingCall(
