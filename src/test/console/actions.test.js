@@ -56,7 +56,7 @@ test('the steps in which the console deletes many keys are one action', async t 
   await page.getByText('More', {exact: true}).click();
   await page.getByText('Delete all keys here').click();
   await page.getByRole('dialog').getByRole('textbox').fill('/stepwise/');
-  await page.keyboard.press('Enter');
+  await page.getByRole('dialog').getByRole('button', {name: 'Delete', exact: true}).click();
   await page.getByRole('dialog').waitFor({state: 'detached'});
   await openChanges(open, '/stepwise/');
   const dialog = await undoAction(page, '10500 keys deleted');
