@@ -11,7 +11,7 @@ mkdir "$work/bin"
 for tool in cp date dirname find grep gzip head ls mkdir mktemp mv readlink rm sed sort touch uname; do
     ln -s "$(command -v busybox)" "$work/bin/$tool"
 done
-for tool in bash git jar java shasum; do ln -s "$(PATH=${JAVA_HOME:-/usr}/bin:$PATH command -v $tool)" "$work/bin"; done
+for tool in bash git jar java shasum; do ln -s "$(PATH=${JAVA_HOME:+$JAVA_HOME/bin:}$PATH command -v $tool)" "$work/bin"; done
 ln -s "$(command -v bsdtar)" "$work/bin/tar"
 PATH=$work/bin "$root/deploy/package.sh" --plain --output "$work/packages"
 
