@@ -5,7 +5,7 @@ Waits for signs and not for time, so that it passes on busy machines, too. A slo
 Started by abuse.sh --check."""
 
 import argparse
-import multiprocessing
+import multiprocessing.context
 import os
 import re
 import resource
@@ -61,7 +61,8 @@ class Standstill(threading.Thread):
         self.join()
 
 
-class Abuser(multiprocessing.Process):
+# Only a forked process has the abusers that test_check.py plants.
+class Abuser(multiprocessing.context.ForkProcess):
     """One kind of abuse in a process of its own, and what it has met."""
 
     def __init__(self, kind, port, strict):
