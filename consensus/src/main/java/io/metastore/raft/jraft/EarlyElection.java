@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
 /**
  * Calls an election without waiting for the timeout, when the connection to the leader has closed
@@ -45,6 +46,7 @@ final class EarlyElection {
     private final GuardedNode node;
     private final PeerTransport transport;
     private final Executor threads;
+    private final BooleanSupplier hasJustAsked;
     private final long selfId;
     private final AtomicBoolean running = new AtomicBoolean();
     private volatile Leader leader = new Leader(PeerIds.NONE, 0, false);
@@ -57,8 +59,14 @@ final class EarlyElection {
 
     /**
      * @param threads run what may wait for the disk
+     * @param hasJustAsked whether this member has asked for pre-votes a moment ago, for any reason
      */
-    EarlyElection(GuardedNode node, PeerTransport transport, Executor threads) {
+    EarlyElection(
+            GuardedNode node,
+            PeerTransport transport,
+            Executor threads,
+            BooleanSupplier hasJustAsked) {
+        this.hasJustAsked = hasJustAsked;
         this.node = node;
         this.transport = transport;
         this.threads = threads;
@@ -171,10 +179,15 @@ final class EarlyElection {
                 List.of());
     }
 
-    /** Of two members that ask each other with equal logs, only the lower ID gets a pre-vote. */
+    /**
+     * Of two members that ask each other with equal logs, only the lower ID gets a pre-vote. That
+     * also holds in a usual election.
+     */
     Message preVote(RequestVoteRequest request) {
         Message answer = node.handlePreVoteRequest(request);
-        if (asking && answer instanceof RequestVoteResponse vote && vote.getGranted()) {
+        if ((asking || hasJustAsked.getAsBoolean())
+                && answer instanceof RequestVoteResponse vote
+                && vote.getGranted()) {
             var candidate = new LogId(request.getLastLogIndex(), request.getLastLogTerm());
             if (selfId < PeerIds.idOf(request.getServerId())
                     && candidate.equals(node.fields.log().getLastLogId(false))) {

@@ -171,7 +171,9 @@ final class RunningNode implements AutoCloseable {
         this.uncommitted =
                 new UncommittedEntries(
                         HeapUse.UNCOMMITTED.shareBytes(heapBytes), node, log, backlog);
-        this.election = new EarlyElection(node, network.transport(), network.slowThreads());
+        this.election =
+                new EarlyElection(
+                        node, network.transport(), network.slowThreads(), options::hasJustAsked);
         handleRequests(backlog);
     }
 

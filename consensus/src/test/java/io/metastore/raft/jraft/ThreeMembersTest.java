@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.RaftOutter.EntryMeta;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.google.protobuf.ByteString;
 import io.metastore.Eventually;
 import io.metastore.peer.PeerIdentity;
@@ -85,6 +86,35 @@ class ThreeMembersTest {
             assertThat(Duration.ofNanos(System.nanoTime() - start))
                     .isLessThan(Duration.ofMillis(3 * heartbeatMillis));
         }
+    }
+
+    /** Otherwise both would become candidates, split the vote, and wait for another timeout. */
+    @Test
+    void a_member_that_has_just_asked_for_pre_votes_grants_one_only_to_a_lower_id() {
+        try (var group = new TestGroup(directory, 3, HOUR_MILLIS, TestMember.HEARTBEAT_MILLIS)) {
+            TestMember second = group.members().get(1).start();
+            var node = (ElectingNode) second.node().orElseThrow();
+            assertThat(node.endLease(0)).isTrue();
+            assertThat(preVote(second, 3)).contains("granted: true");
+
+            node.fields.checkLeader();
+
+            assertThat(preVote(second, 3)).contains("granted: false");
+            assertThat(preVote(second, 1)).contains("granted: true");
+        }
+    }
+
+    private static String preVote(TestMember voter, long candidate) {
+        var request =
+                RequestVoteRequest.newBuilder()
+                        .setPreVote(true)
+                        .setGroupId(TestMember.GROUP)
+                        .setServerId(PeerIds.peerId(candidate).toString())
+                        .setPeerId(PeerIds.peerId(voter.id()).toString())
+                        .setTerm(1)
+                        .setLastLogIndex(0)
+                        .setLastLogTerm(0);
+        return voter.answerTo(new PeerIdentity(TestMember.GROUP, candidate), request.build());
     }
 
     private static void commitEverywhere(TestMember leader, TestGroup group) {

@@ -99,6 +99,9 @@ final class PeerClient implements RpcClient {
                 && append.getEntriesList().stream().anyMatch(entry -> entry.getTerm() == 0)) {
             throw new RemotingException("the log has just been truncated");
         }
+        if (request instanceof RequestVoteRequest vote && vote.getPreVote()) {
+            ours.asksForPreVote();
+        }
         boolean hasEntries =
                 request instanceof AppendEntriesRequest append && append.getEntriesCount() > 0;
         var message = (Message) request;

@@ -2,6 +2,8 @@ package io.metastore.raft.jraft.network;
 
 import com.alipay.sofa.jraft.option.NodeOptions;
 import io.metastore.peer.PeerTransport;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -9,12 +11,19 @@ import java.util.function.LongSupplier;
  * that the client shares with the node.
  */
 public final class PeerOptions extends NodeOptions {
+    /**
+     * A member that cannot win asks five times in an election timeout, and must leave gaps for
+     * others.
+     */
+    private static final int ASKING_FRACTION = 10;
+
     private final PeerTransport transport;
     private final PeerMetrics metrics;
     private final LongSupplier term;
     private final LineageStamps stamps;
     private final Replicators replicators = new Replicators();
     private volatile boolean aside;
+    private volatile OptionalLong preVoteNanos = OptionalLong.empty();
 
     /**
      * @param term the present term
@@ -54,5 +63,17 @@ public final class PeerOptions extends NodeOptions {
 
     boolean standsAside() {
         return aside;
+    }
+
+    void asksForPreVote() {
+        preVoteNanos = OptionalLong.of(System.nanoTime());
+    }
+
+    /**
+     * Whether this member has sent a request for a pre-vote so recently that it may be on its way.
+     */
+    public boolean hasJustAsked() {
+        long nanosMax = TimeUnit.MILLISECONDS.toNanos(getElectionTimeoutMs()) / ASKING_FRACTION;
+        return preVoteNanos.stream().anyMatch(sent -> System.nanoTime() - sent < nanosMax);
     }
 }
