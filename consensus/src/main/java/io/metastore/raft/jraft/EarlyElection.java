@@ -15,7 +15,10 @@ import io.metastore.raft.jraft.network.ExtraFields;
 import io.metastore.raft.jraft.network.PeerIds;
 import io.metastore.raft.jraft.network.PeerRequests;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -48,6 +51,7 @@ final class EarlyElection {
     private final Executor threads;
     private final BooleanSupplier hasJustAsked;
     private final long selfId;
+    private final Map<Long, Long> crossedInTerm = new ConcurrentHashMap<>();
     private final AtomicBoolean running = new AtomicBoolean();
     private volatile Leader leader = new Leader(PeerIds.NONE, 0, false);
 
@@ -184,17 +188,25 @@ final class EarlyElection {
      * also holds in a usual election.
      */
     Message preVote(RequestVoteRequest request) {
+        boolean crosses = hasJustAsked.getAsBoolean();
+        // It waits for the disk, and this member may ask meanwhile.
         Message answer = node.handlePreVoteRequest(request);
-        if ((asking || hasJustAsked.getAsBoolean())
-                && answer instanceof RequestVoteResponse vote
-                && vote.getGranted()) {
+        crosses |= hasJustAsked.getAsBoolean();
+        if (answer instanceof RequestVoteResponse vote && vote.getGranted()) {
             var candidate = new LogId(request.getLastLogIndex(), request.getLastLogTerm());
-            if (selfId < PeerIds.idOf(request.getServerId())
-                    && candidate.equals(node.fields.log().getLastLogId(false))) {
+            long id = PeerIds.idOf(request.getServerId());
+            if (selfId < id
+                    && candidate.equals(node.fields.log().getLastLogId(false))
+                    && (asking || (crosses && isFirstCrossing(id, request.getTerm())))) {
                 return vote.toBuilder().setGranted(false).build();
             }
             asking = false;
         }
         return answer;
+    }
+
+    /** This member may be unable to win, so it stands in another's way only once in a term. */
+    private boolean isFirstCrossing(long memberId, long term) {
+        return !Objects.equals(crossedInTerm.put(memberId, term), term);
     }
 }

@@ -90,7 +90,7 @@ class ThreeMembersTest {
 
     /** Otherwise both would become candidates, split the vote, and wait for another timeout. */
     @Test
-    void a_member_that_has_just_asked_for_pre_votes_grants_one_only_to_a_lower_id() {
+    void a_member_that_has_just_asked_for_pre_votes_refuses_a_higher_id_once() {
         try (var group = new TestGroup(directory, 3, HOUR_MILLIS, TestMember.HEARTBEAT_MILLIS)) {
             TestMember second = group.members().get(1).start();
             var node = (ElectingNode) second.node().orElseThrow();
@@ -99,8 +99,9 @@ class ThreeMembersTest {
 
             node.fields.checkLeader();
 
-            assertThat(preVote(second, 3)).contains("granted: false");
             assertThat(preVote(second, 1)).contains("granted: true");
+            assertThat(preVote(second, 3)).contains("granted: false");
+            assertThat(preVote(second, 3)).contains("granted: true");
         }
     }
 
