@@ -92,7 +92,9 @@ final class CarelessLife {
         for (int i = 0; i < ACCIDENTS_MAX; i++) {
             copies.add(Disks.of(cluster));
             production.protect();
-            work();
+            do {
+                work();
+            } while (isEmpty());
             Disks behind = Disks.of(cluster);
             production.protect();
             // Without an identity, a lineage that has overtaken in every number cannot be told
@@ -106,6 +108,13 @@ final class CarelessLife {
                 return;
             }
         }
+    }
+
+    /** The agent asks nothing before it gives up a timeline without keys and tenants. */
+    private boolean isEmpty() {
+        return cluster.tenants.isEmpty()
+                && production.now().tenants().values().stream()
+                        .allMatch(part -> part.state().revision() <= 1);
     }
 
     private void note(String what) {

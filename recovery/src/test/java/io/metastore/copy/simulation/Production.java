@@ -84,7 +84,7 @@ final class Production {
         String name = world.any(NAMES);
         Cluster tenant = cluster.tenants.get(name);
         if (cluster.etcd || world.happens(3)) {
-            use(stage.source, writesDefault);
+            use(stage.source, writesDefault || cluster.etcd);
         } else if (tenant == null) {
             add(name);
         } else if (world.happens(6)) {

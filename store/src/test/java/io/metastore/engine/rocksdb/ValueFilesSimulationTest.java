@@ -150,9 +150,7 @@ final class ValueFilesSimulationTest {
     }
 
     private boolean before(Step step) throws IOException {
-        if (cutIsWanted && cut == null && random.nextInt(3) == 0) {
-            cutPower();
-        }
+        cutPowerIfDue();
         boolean ofFlush = isWithin(FlushBarrier.class);
         if (snapshotting && ofFlush && step == Step.SYNC) {
             // The snapshot's last file gets records that its state does not have.
@@ -246,6 +244,13 @@ final class ValueFilesSimulationTest {
             }
         }
         readings.clear();
+    }
+
+    /** RocksDB's threads come here too, and the engine is closed soon after any cut. */
+    private synchronized void cutPowerIfDue() throws IOException {
+        if (cutIsWanted && cut == null && random.nextInt(3) == 0) {
+            cutPower();
+        }
     }
 
     private synchronized void cutPower() throws IOException {
