@@ -64,10 +64,13 @@ def fill(root, home, programs):
     link_runtime(home, runtime)
     unpacked = [find_library(name) for name in UNPACKED_NEEDS]
     binaries = [runtime / "bin/java", *runtime.glob("lib/**/*.so"), *unpacked, *programs]
-    for library in needed_libraries(binaries) | set(unpacked) | set(programs):
-        copy = root / library.lstrip("/")
+    # Without the machine's ld.so.cache, the loader would miss the libraries of a compiler that is installed elsewhere.
+    usual = pathlib.Path(find_library("libc.so.6")).parent
+    for file in map(pathlib.Path, needed_libraries(binaries) | set(unpacked) | set(programs)):
+        place = usual / file.name if file.name.startswith("lib") else file
+        copy = root / place.relative_to("/")
         copy.parent.mkdir(parents=True, exist_ok=True)
-        shutil.copy(library, copy)
+        shutil.copy(file, copy)
     if programs and not (root / "bin").exists():
         # Scripts name /bin/sh.
         (root / "bin").symlink_to("usr/bin")
