@@ -1,6 +1,6 @@
 """Runs the tiers of .ci/run or .ci/long. Each is a shell function tier_NAME, and the comment above it describes it.
 
---release takes those whose first line ends with ", release", and calls release_NAME in place of tier_NAME if there is one."""
+--release takes those with ", release" in their first line, and calls release_NAME in place of tier_NAME if there is one."""
 
 import argparse
 import contextlib
@@ -24,7 +24,7 @@ BUILD = "build"
 """The tier whose results all later ones use."""
 
 LANES = 2
-"""How many tiers run at once if their first line ends with "# shares". All others have the machine for themselves."""
+"""How many tiers run at once if their first line ends with "shares". All others have the machine for themselves."""
 
 SOURCES = r"(^|/)pom\.xml$|^\.mvn/|./src/(main|test|fixtures)/|^src/test/(java|resources)/|^deploy/prometheus/"
 """What the build compiles or packs. Scripts and pages are read where they are."""
@@ -59,12 +59,12 @@ class Result:
 
 
 def read_tiers(script: Path) -> list[Tier]:
-    found = re.findall(r"(?m)^# (.*)\ntier_([\w-]+)\(\) \{(?: # (shares)| # (\d+) minutes(, release)?)?$", script.read_text())
+    found = re.findall(r"(?m)^# (.*)\ntier_([\w-]+)\(\) \{(?: # (?:(\d+) minutes(, release)?)?(?:, )?(shares)?)?$", script.read_text())
     defined = re.findall(r"(?m)^tier_([\w-]+)", script.read_text())
     if unread := set(defined) - {name for _, name, *_ in found}:
         sys.exit(f"{script}: write a comment and then \"tier_NAME() {{\" for {', '.join(sorted(unread))}")
     return [Tier(name, description, bool(shares), 60 * int(minutes or USUAL_MINUTES), bool(release))
-            for description, name, shares, minutes, release in found]
+            for description, name, minutes, release, shares in found]
 
 
 def release_tiers(script: Path, tiers: list[Tier]) -> list[Tier]:
@@ -72,8 +72,11 @@ def release_tiers(script: Path, tiers: list[Tier]) -> list[Tier]:
     chosen = [dataclasses.replace(tier, description=short[tier.name], form="release") if tier.name in short else tier
               for tier in tiers if tier.in_release or tier.name == BUILD]
     if unused := set(re.findall(r"(?m)^release_([\w-]+)", script.read_text())) - {tier.name for tier in chosen if tier.name in short}:
-        sys.exit(f'{script}: the short form of {some(sorted(unused))} needs a comment, and a tier whose first line ends with ", release"')
-    return chosen
+        sys.exit(f'{script}: the short form of {some(sorted(unused))} needs a comment, and a tier with ", release" in its first line')
+    # Only neighbours can share the machine. With the longest first, both lanes end at about the same time.
+    sharing = sorted((tier for tier in chosen if tier.shares), key=lambda tier: -tier.expected_seconds)
+    build, *alone = (tier for tier in chosen if not tier.shares)
+    return [build, *sharing, *alone]
 
 
 def git(*arguments: str) -> str:

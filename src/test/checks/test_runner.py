@@ -213,6 +213,13 @@ class RunnerTest(unittest.TestCase):
         self.assertFalse((self.home / "ci-gate.json").exists())
         self.assertEqual(self.gate(), ["build", "one", "weekly", "two"])
 
+    def test_a_release_runs_the_tiers_that_share_side_by_side_and_first(self) -> None:
+        self.write_release(one="[ -e met ]", two="until [ -e begun ]; do sleep 0.01; done; touch met")
+        gate = self.home / "gate"
+        third = "# About three.\ntier_three() { # 1 minutes, release, shares\ntouch begun\n}\nrun_tiers"
+        gate.write_text(gate.read_text().replace("tier_two() { # 1 minutes, release", "tier_two() { # 2 minutes, release, shares").replace("run_tiers", third))
+        self.assertEqual(self.gate("--release"), ["build", "release_two", "one"])
+
     def test_a_release_resumes_until_the_product_changes(self) -> None:
         self.write_release(one="[ -e mended ]")
         self.gate("--release", status=1)

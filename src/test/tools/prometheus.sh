@@ -12,5 +12,6 @@ if ! command -v prometheus >/dev/null || ! command -v promtool >/dev/null; then
     download 2>/dev/null || { retry apt-get -qq update && retry download; }
     dpkg --extract "$work"/prometheus_*.deb "$work/files"
     mkdir -p "$(dirname "$programs")"
-    mv -T "$work/files" "$programs"
+    # Another check may have been faster.
+    mv -T "$work/files" "$programs" || [[ -d $programs ]]
 fi
