@@ -15,6 +15,7 @@ import io.metastore.grpc.interceptor.CallRules;
 import io.metastore.grpc.interceptor.CallSpans;
 import io.metastore.grpc.interceptor.Presented;
 import io.metastore.grpc.transport.GrpcRoute;
+import io.metastore.grpc.transport.Shelf;
 import io.metastore.message.MessageWork;
 import io.metastore.node.Node;
 import io.metastore.node.Tenant;
@@ -41,6 +42,7 @@ public final class GrpcMethods {
     private final List<ServerInterceptor> interceptors;
     private final List<ServerServiceDefinition> ofCluster;
     private final MessageWork work;
+    private final Shelf shelf = new Shelf();
 
     /**
      * @param interceptors the last one runs first
@@ -140,7 +142,7 @@ public final class GrpcMethods {
                 methods.stream().<BindableService>map(service -> () -> service).toList();
         int bytesMax =
                 node.parts().settings().proposals().requestBytesMax() + MESSAGE_OVERHEAD_BYTES;
-        return new GrpcRoute(services, List.of(), bytesMax, work);
+        return new GrpcRoute(services, List.of(), bytesMax, work, shelf);
     }
 
     /** Ends a call that no service has seen. */

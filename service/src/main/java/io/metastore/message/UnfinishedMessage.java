@@ -11,7 +11,7 @@ public final class UnfinishedMessage {
     private static final int PREFIX_BYTES = 1 + Integer.BYTES;
 
     /** From this size on, the rest of a message is expected to arrive, too. */
-    private static final int BEGUN_BYTES = 64 << 10;
+    public static final int BEGUN_BYTES = 64 << 10;
 
     /** Clients may say that a message is long and never send it. */
     private static final int EXPECTED_BYTES_MAX = 16 << 20;

@@ -23,9 +23,7 @@ public final class UnreadData {
      */
     public void add(Buffer piece, long message) {
         if (start == end) {
-            bytes = piece.getBytes();
-            start = 0;
-            end = bytes.length;
+            begin(piece.getBytes(), piece.length());
             return;
         }
         int size = size() + piece.length();
@@ -39,6 +37,13 @@ public final class UnreadData {
         }
         piece.getBytes(bytes, end);
         end += piece.length();
+    }
+
+    /** Takes over an array, whose beginning is then the only unread data. */
+    public void begin(byte[] data, int size) {
+        bytes = data;
+        start = 0;
+        end = size;
     }
 
     public int size() {

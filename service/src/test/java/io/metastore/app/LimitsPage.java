@@ -22,7 +22,7 @@ final class LimitsPage {
             - As in etcd, a client that may write can fill the quota of its tenant. In `default`, that is the quota of the cluster.
             - Many clients that do not read their responses can delay the large responses of their tenant for some seconds. From `default`, that also hits the other tenants.
             - Writes are applied one at a time. One that deletes 100,000 keys, or ends a lease with as many, [can take seconds](#large-reads-and-writes).
-            - A client that floods a member with large requests, and never finishes them, makes Java's collector pause the member for 100 ms or more at a time.
+            - A client that floods a member with requests, and never finishes them, can make Java's collector pause the member for 100 ms or more.
             - A new process is slower for its first minute or two.
             - A member that takes over four fifths of its machine's memory collects garbage more often, and is slower. With 512 MiB, a full quota can cause that.
             - A connection with TLS and a watch takes about 22 kB. With a heap below 1 GiB, lower `max-connections`.

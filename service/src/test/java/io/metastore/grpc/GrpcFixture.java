@@ -4,6 +4,7 @@ import io.grpc.BindableService;
 import io.grpc.ServerInterceptor;
 import io.metastore.connection.PreparedConnections;
 import io.metastore.grpc.transport.GrpcRoute;
+import io.metastore.grpc.transport.Shelf;
 import io.metastore.message.MessageWork;
 import io.metastore.node.kv.AmpleMemory;
 import io.vertx.core.Future;
@@ -40,7 +41,8 @@ public final class GrpcFixture implements AutoCloseable {
                                 services,
                                 List.of(interceptors),
                                 MESSAGE_BYTES_MAX,
-                                new MessageWork(AmpleMemory::open)));
+                                new MessageWork(AmpleMemory::open),
+                                new Shelf()));
         server = await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"));
     }
 

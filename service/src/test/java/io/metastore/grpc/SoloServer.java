@@ -8,6 +8,7 @@ import io.metastore.app.reload.FlagSettings;
 import io.metastore.grpc.interceptor.CallRules;
 import io.metastore.grpc.interceptor.CertificateUsers;
 import io.metastore.grpc.transport.GrpcRoute;
+import io.metastore.grpc.transport.Shelf;
 import io.metastore.message.MessageWork;
 import io.metastore.node.Node;
 import io.metastore.node.SoloMember;
@@ -82,7 +83,8 @@ public final class SoloServer implements AutoCloseable {
                                 services,
                                 List.of(credentials(member.node())),
                                 MESSAGE_BYTES_MAX,
-                                new MessageWork(AmpleMemory::open)));
+                                new MessageWork(AmpleMemory::open),
+                                new Shelf()));
         server =
                 GrpcFixture.await(
                         vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"));

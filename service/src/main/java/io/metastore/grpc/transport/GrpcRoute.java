@@ -36,6 +36,7 @@ public final class GrpcRoute implements Handler<RoutingContext> {
     private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
     private final int messageBytesMax;
     private final MessageWork work;
+    private final Shelf shelf;
 
     /**
      * @param interceptors interceptors for every call; the last one runs first
@@ -44,7 +45,9 @@ public final class GrpcRoute implements Handler<RoutingContext> {
             Iterable<? extends BindableService> services,
             List<ServerInterceptor> interceptors,
             int messageBytesMax,
-            MessageWork work) {
+            MessageWork work,
+            Shelf shelf) {
+        this.shelf = shelf;
         this.work = work;
         this.messageBytesMax = messageBytesMax;
         for (BindableService service : services) {
@@ -94,7 +97,7 @@ public final class GrpcRoute implements Handler<RoutingContext> {
                     .withDescription("malformed grpc-timeout: \"" + timeout + "\"")
                     .asException();
         }
-        var reader = new MessageReader(request.getHeader("grpc-encoding"), messageBytesMax);
+        var reader = new MessageReader(request.getHeader("grpc-encoding"), messageBytesMax, shelf);
         // Fails if it is malformed, and then nothing may receive the body.
         Metadata headers = HttpMetadata.read(request.headers());
         new Http2Call<>(method, request, reader, work).start(headers);

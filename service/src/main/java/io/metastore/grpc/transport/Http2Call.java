@@ -150,6 +150,7 @@ final class Http2Call<Q, A> extends ServerCall<Q, A> implements RequestMessages.
         if (!ended) {
             ended = true;
             cancelled = true;
+            messages.discard();
             served.run();
             guarded(listener::onCancel);
         }
@@ -186,6 +187,7 @@ final class Http2Call<Q, A> extends ServerCall<Q, A> implements RequestMessages.
     public void close(Status status, Metadata trailers) {
         if (!ended) {
             ended = true;
+            messages.discard();
             served.run();
             response.end(status, trailers, messages::isBodyEnded);
             guarded(listener::onComplete);

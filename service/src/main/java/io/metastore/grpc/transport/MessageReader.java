@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.KnownLength;
 import io.grpc.Status;
 import io.grpc.StatusException;
+import io.metastore.message.UnfinishedMessage;
 import io.metastore.message.UnreadData;
 import io.vertx.core.buffer.Buffer;
 import java.io.ByteArrayInputStream;
@@ -23,11 +24,20 @@ final class MessageReader {
     private final boolean compressed;
 
     private final UnreadData unread = new UnreadData();
+    private final Shelf shelf;
+
+    /** All that has arrived of an incomplete message. While it is here, nothing is unread. */
+    private Shelf.@Nullable Beginning shelved;
+
+    /** The size at which that message is whole, or gets an array of its whole size. */
+    private long shelvedUntilBytes;
 
     /**
      * @param encoding compression of messages with the flag; null for none
      */
-    MessageReader(@Nullable String encoding, int messageBytesMax) throws StatusException {
+    MessageReader(@Nullable String encoding, int messageBytesMax, Shelf shelf)
+            throws StatusException {
+        this.shelf = shelf;
         this.messageBytesMax = messageBytesMax;
         this.compressed = "gzip".equals(encoding);
         if (!compressed && encoding != null && !encoding.equals("identity")) {
@@ -38,7 +48,32 @@ final class MessageReader {
     }
 
     void add(Buffer piece) {
+        if (shelved != null) {
+            if (shelved.size() + piece.length() < shelvedUntilBytes) {
+                shelved.add(ByteBuffer.wrap(piece.getBytes()));
+                return;
+            }
+            int size = shelved.size();
+            unread.begin(shelved.take(piece.length()), size);
+            shelved = null;
+        }
         unread.add(piece, PREFIX_BYTES + length());
+    }
+
+    /** Must be called when the call has ended, because the shelf outlives it. */
+    void discard() {
+        if (shelved != null) {
+            shelved.discard();
+            shelved = null;
+        }
+    }
+
+    private void shelve(long messageBytes) {
+        shelvedUntilBytes = Math.min(messageBytes, UnfinishedMessage.BEGUN_BYTES + 1);
+        if (unread.size() >= Shelf.BLOCK_BYTES && unread.size() < shelvedUntilBytes) {
+            shelved = shelf.begin();
+            shelved.add(unread.read(unread.size()));
+        }
     }
 
     /** Returns the next message, or null if it is incomplete. */
@@ -54,6 +89,7 @@ final class MessageReader {
                             .formatted(length, messageBytesMax));
         }
         if (unread.size() - PREFIX_BYTES < length) {
+            shelve(PREFIX_BYTES + length);
             return null;
         }
         boolean packed = isPacked(unread.at(0));
@@ -72,7 +108,7 @@ final class MessageReader {
     }
 
     boolean isEmpty() {
-        return unread.isEmpty();
+        return unread.isEmpty() && shelved == null;
     }
 
     /**
@@ -83,9 +119,8 @@ final class MessageReader {
      */
     void finish(boolean early) throws StatusException {
         if (early || !isEmpty()) {
-            throw Status.UNKNOWN
-                    .withDescription(unread.size() < PREFIX_BYTES ? "EOF" : "unexpected EOF")
-                    .asException();
+            boolean begun = shelved != null || unread.size() >= PREFIX_BYTES;
+            throw Status.UNKNOWN.withDescription(begun ? "unexpected EOF" : "EOF").asException();
         }
     }
 

@@ -85,6 +85,11 @@ final class RequestMessages {
         deliver();
     }
 
+    /** Called when the call has ended. */
+    void discard() {
+        reader.discard();
+    }
+
     /** Whether the client has closed its side of the stream. */
     boolean isBodyEnded() {
         return bodyEnded;

@@ -41,6 +41,17 @@ final class PlainClient implements AutoCloseable {
 
     /** Adds a unary call to what the next {@link #receive} sends. */
     void call(String method, MessageLite request) throws Http2Exception {
+        int stream = open(method);
+        byte[] message = request.toByteArray();
+        add(
+                Http2FrameTypes.DATA,
+                Http2Flags.END_STREAM,
+                stream,
+                Unpooled.buffer().writeByte(0).writeInt(message.length).writeBytes(message));
+    }
+
+    /** Adds only the headers of a call, and returns its stream. */
+    int open(String method) throws Http2Exception {
         lastStream += 2;
         ByteBuf block = Unpooled.buffer();
         headers.encodeHeaders(
@@ -54,12 +65,7 @@ final class PlainClient implements AutoCloseable {
                         .add("te", "trailers"),
                 block);
         add(Http2FrameTypes.HEADERS, Http2Flags.END_HEADERS, lastStream, block);
-        byte[] message = request.toByteArray();
-        add(
-                Http2FrameTypes.DATA,
-                Http2Flags.END_STREAM,
-                lastStream,
-                Unpooled.buffer().writeByte(0).writeInt(message.length).writeBytes(message));
+        return lastStream;
     }
 
     /** The same for any frame. */

@@ -4,17 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
+import io.metastore.Eventually;
 import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.connection.PreparedConnections;
+import io.metastore.grpc.GrpcFixture;
 import io.metastore.message.MessageWork;
 import io.metastore.node.limits.MessageMemory;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Flags;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.ext.web.Router;
 import java.io.IOException;
@@ -22,6 +26,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The frames on a real connection. */
 @Tag("real-time")
@@ -32,6 +38,7 @@ final class TransportTest {
     private final MessageMemory memory =
             new MessageMemory(1L << 30, 7_000, 3_000, System::nanoTime);
 
+    private final Shelf shelf = new Shelf();
     private final PlainClient client = new PlainClient();
 
     @AfterEach
@@ -56,7 +63,8 @@ final class TransportTest {
                                 List.of(new Values()),
                                 List.of(),
                                 1024,
-                                new MessageWork(memory::open)));
+                                new MessageWork(memory::open),
+                                shelf));
         var server = vertx.createHttpServer(options).requestHandler(router).listen(0, "127.0.0.1");
         client.connect(server.toCompletionStage().toCompletableFuture().join().actualPort());
         for (int call = 0; call < calls; call++) {
@@ -76,6 +84,56 @@ final class TransportTest {
         awaitPong();
         client.call(RANGE, RangeRequest.getDefaultInstance());
         assertThat(client.awaitEnd()).isPositive();
+    }
+
+    enum Ending {
+        RESET,
+        END_OF_STREAM,
+        CLOSED_CONNECTION,
+        STOPPED_SERVER
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void an_unfinished_request_is_on_the_shelf_until_its_call_ends(Ending ending) throws Exception {
+        var route =
+                new GrpcRoute(
+                        List.of(new Values()),
+                        List.of(),
+                        1 << 20,
+                        new MessageWork(memory::open),
+                        shelf);
+        Router router = Router.router(vertx);
+        PreparedConnections.on(router);
+        router.route().handler(route);
+        HttpServer server =
+                GrpcFixture.await(
+                        vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"));
+        client.connect(server.actualPort());
+        int stream = client.open(RANGE);
+        client.add(
+                Http2FrameTypes.DATA,
+                0,
+                stream,
+                Unpooled.buffer().writeByte(0).writeInt(1 << 20).writeZero(16_000));
+        awaitPong();
+        Eventually.until("it is on the shelf", () -> !shelf.isEmpty());
+
+        switch (ending) {
+            case RESET -> {
+                int code = (int) Http2Error.CANCEL.code();
+                client.add(Http2FrameTypes.RST_STREAM, 0, stream, Unpooled.copyInt(code));
+                awaitPong();
+            }
+            case END_OF_STREAM -> {
+                client.add(Http2FrameTypes.DATA, Http2Flags.END_STREAM, stream, Unpooled.buffer());
+                assertThat(client.awaitEnd()).isZero();
+            }
+            case CLOSED_CONNECTION -> client.close();
+            case STOPPED_SERVER -> GrpcFixture.await(server.close());
+        }
+
+        Eventually.until("the shelf is empty", shelf::isEmpty);
     }
 
     private void awaitPong() throws IOException {
