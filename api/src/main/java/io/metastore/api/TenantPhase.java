@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * What a tenant is in one cluster. Members, commands and the operator all judge by this value,
- * which follows from the tenant's place and mode (docs/running/pools.md has the table).
+ * which follows from the tenant's place and mode (ADR 0075 has the table).
  */
 public enum TenantPhase {
     SERVING(LET_IN, true, true, TenantPlace.HERE),
