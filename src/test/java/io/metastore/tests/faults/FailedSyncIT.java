@@ -3,7 +3,6 @@ package io.metastore.tests.faults;
 import static io.metastore.tests.client.Requests.prefix;
 import static io.metastore.tests.client.Requests.put;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.mvccpb.KeyValue;
@@ -33,8 +32,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class FailedSyncIT {
     private static final int DISK_MEGABYTES = 512;
 
-    /** More than the zeros at the end of the log, and the blocks that ext4 has set aside for it. */
     private static final int LARGE_BYTES = 1_200_000;
+
+    /** Far more than ext4 sets aside for a file. Such blocks stay in the pool, and take writes. */
+    private static final int LARGE_PUTS = 30;
 
     @ParameterizedTest
     @CsvSource({"MEMORY", "ROCKSDB"})
@@ -50,10 +51,9 @@ final class FailedSyncIT {
                 assertThat(member.dataDir().resolve("member/log/segments")).exists();
 
                 disk.exhaustPool();
-                assertThatThrownBy(
-                                () -> client.kv().put(put("key/failed", "x".repeat(LARGE_BYTES))))
-                        .isInstanceOf(StatusRuntimeException.class);
+                int acknowledged = putUntilOneFails(client);
                 assertThat(member.awaitExit()).isNotZero();
+                assertThat(member.log().sinceMark()).contains("cannot write the log");
                 disk.refillPool();
                 cluster.start();
                 client.kv().put(put("key/after", "v"));
@@ -65,8 +65,28 @@ final class FailedSyncIT {
                 Tool.METASTORE.run(List.of("check", member.dataDir().toString()));
                 cluster.start();
                 assertThat(keys(client)).hasSizeGreaterThanOrEqualTo(2).isEqualTo(served);
+                assertThat(versionOfLargeKey(served)).isBetween(acknowledged, acknowledged + 1);
             }
         }
+    }
+
+    /** Returns how many puts have succeeded. */
+    private static int putUntilOneFails(Client client) {
+        for (int puts = 0; puts < LARGE_PUTS; puts++) {
+            try {
+                client.kv().put(put("key/large", "x".repeat(LARGE_BYTES)));
+            } catch (StatusRuntimeException _) {
+                return puts;
+            }
+        }
+        throw new AssertionError("no put has failed, although the disk has no blocks left");
+    }
+
+    private static int versionOfLargeKey(List<KeyValue> keys) {
+        return keys.stream()
+                .filter(key -> key.getKey().toStringUtf8().equals("key/large"))
+                .mapToInt(key -> (int) key.getVersion())
+                .sum();
     }
 
     private static List<KeyValue> keys(Client client) {
