@@ -91,6 +91,26 @@ operator_tests() {
   by_tags operator "$@" -Pkubernetes "-Dkube.programs=$programs" "-Detcd.binary=$etcd/etcd" "-Dminio.program=$minio/minio"
 }
 
+# only TESTS COMMAND...: limits one of these three to some tests, which blanks separate. Each is CLASS or CLASS#BEGINNING_OF_METHODS.
+# Fails if one of them has not run, which Maven lets pass.
+only() {
+  local name names patterns='' method
+  read -rd '' -a names <<<"$1" || true
+  for name in "${names[@]}"; do
+    [[ $name != *'#'* ]] || name+='*'
+    patterns+=${patterns:+,}$name
+  done
+  "${@:2}" "-Dtest=$patterns" "-Dit.test=$patterns" -D{surefire,failsafe}.failIfNoSpecifiedTests=false
+  # Behind the command, "|| return" would turn off set -e within it.
+  local status=$?
+  ((status == 0)) || return "$status"
+  for name in "${names[@]}"; do
+    method=${name#"${name%%#*}"}
+    grep -qs "<testcase name=\"${method#'#'}" {*,*/*}/target/*-reports/"$tier"/TEST-*."${name%%#*}".xml ||
+      { echo "$name has not run; correct its name in .ci/long" >&2; return 1; }
+  done
+}
+
 # random_faults SEED
 random_faults() {
   local directory

@@ -223,8 +223,9 @@ def other_orphans(tree: Tree, by_hand: list[str]) -> Iterator[str]:
 def missing_classes(tree: Tree) -> Iterator[str]:
     """A short form may name classes, and Maven passes over one that is gone."""
     classes = {Path(path).stem for path in tree if path.endswith(".java")}
-    for names in re.findall(r"-Dit\.test=([\w,]+)", "\n".join(gate_lines(tree))):
-        yield from (f".ci: there is no class {name}" for name in names.split(",") if name not in classes)
+    for tests in re.findall(r"\bonly '([^']*)'", "\n".join(gate_lines(tree))):
+        names = (test.partition("#")[0] for test in tests.split())
+        yield from (f".ci: there is no class {name}" for name in names if name not in classes)
 
 
 def orphans(tree: Tree) -> list[str]:

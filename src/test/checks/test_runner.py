@@ -290,7 +290,7 @@ class ShortFormsTest(unittest.TestCase):
     def test_they_hide_no_orphan_and_name_no_class_that_is_gone(self) -> None:
         tree = orphans.read_tree()
         tree["src/test/checks/planted.sh"] = "exit 1"
-        tree[".ci/long"] += "release_planted() {\n  src/test/checks/planted.sh\n  end_to_end long -Dit.test=GrowthIT,GoneIT\n}\n"
+        tree[".ci/long"] += "release_planted() {\n  src/test/checks/planted.sh\n  only 'GrowthIT#seven\n GoneIT' end_to_end long\n}\n"
         found = orphans.orphans(tree)
         self.assertIn(".ci: there is no class GoneIT", found)
         self.assertIn("planted.sh: no gate runs this script", "\n".join(found))

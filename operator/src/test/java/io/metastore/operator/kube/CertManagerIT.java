@@ -15,7 +15,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * A cluster whose certificates come from cert-manager. Its real controllers run beside the packaged
- * operator. Started by {@code .ci/long cert-manager}.
+ * operator. Started by {@code .ci/long operator}.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("cert-manager")
