@@ -155,6 +155,8 @@ final class UndoTest {
                         "--until now");
         assertThat(ok("undo / --before 5 --only-deleted --until now --dry-run").lines()).hasSize(3);
         assertThat(ok("undo / --before 5 --until 5 --dry-run").lines()).hasSize(2);
+        assertThat(run("undo / --before 5 --without /config/b -y")).isNotZero();
+        assertThat(script.err()).contains("with a moment, --only-deleted");
         assertThat(run("undo --action 5 --without /config/x -y")).isNotZero();
         assertThat(ok("undo --action 5 --without /config/b -y")).isEqualTo("+ /config/a\n");
     }

@@ -59,6 +59,11 @@ final class Questions {
                 .collect(Collectors.toSet());
     }
 
+    static boolean namesKeys(Invocation call) {
+        Answers given = given(call);
+        return !given.with().isEmpty() || !given.without().isEmpty();
+    }
+
     /** A misspelt key must not pass for one that is left out. */
     static void requireKnown(Invocation call, Predicate<ByteString> known) {
         Answers given = given(call);

@@ -177,8 +177,9 @@ Neither does a deleted object, such as deployment/web. It comes back with what i
     }
 
     private int run() {
-        if (object == null) {
-            Questions.requireKnown(call, key -> false);
+        if (object == null && Questions.namesKeys(call)) {
+            throw CommandFailure.arguments(
+                    "--with and --without name keys of an --action; with a moment, --only-deleted keeps all keys that exist now");
         }
         List<Point> points = TimeFlags.points(call);
         if (points.isEmpty() && object != null) {
