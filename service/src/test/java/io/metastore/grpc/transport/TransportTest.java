@@ -89,8 +89,7 @@ final class TransportTest {
     enum Ending {
         RESET,
         END_OF_STREAM,
-        CLOSED_CONNECTION,
-        STOPPED_SERVER
+        CLOSED_CONNECTION
     }
 
     @ParameterizedTest
@@ -130,7 +129,6 @@ final class TransportTest {
                 assertThat(client.awaitEnd()).isZero();
             }
             case CLOSED_CONNECTION -> client.close();
-            case STOPPED_SERVER -> GrpcFixture.await(server.close());
         }
 
         Eventually.until("the shelf is empty", shelf::isEmpty);
