@@ -184,7 +184,7 @@ class Release(History):
             print(f"the release check is incomplete on commit {self.commit}; --release goes on with: {' '.join(missing)}")
         else:
             minutes = sum(self.passed[tier.name][1] for tier in tiers) / 60
-            print(f"the release check has passed on commit {self.commit}; its {len(tiers)} tiers took {minutes:.0f} minutes")
+            print(f"the release check has passed on commit {self.commit}; its {len(tiers)} tiers add up to {minutes:.0f} minutes")
 
 
 def longest_waiting(tiers: list[Tier], ran: dict[str, tuple[float, float]], left: Callable[[], float]) -> Iterator[Tier]:

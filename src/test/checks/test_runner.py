@@ -209,7 +209,7 @@ class RunnerTest(unittest.TestCase):
     def test_only_a_release_takes_short_forms_and_it_puts_off_no_long_one(self) -> None:
         self.write_release()
         self.assertEqual(self.gate("--release"), ["build", "one", "release_two"])
-        self.assertIn(f"has passed on commit {self.git('rev-parse', 'HEAD')}; its 2 tiers took", self.output)
+        self.assertIn(f"has passed on commit {self.git('rev-parse', 'HEAD')}; its 2 tiers add up to", self.output)
         self.assertFalse((self.home / "ci-gate.json").exists())
         self.assertEqual(self.gate(), ["build", "one", "weekly", "two"])
 
